@@ -28,6 +28,7 @@ let package = Package(
         // The pure core: no I/O, no clock, no chance, no tasks, no Foundation.
         .target(name: "Mutants"),
         .target(name: "Codec"),
+        .target(name: "Machine"),
         .target(
             name: "Cryptography",
             dependencies: [
@@ -293,7 +294,8 @@ for target in package.targets where target.type != .system {
         .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
     ]
     // Without the optimiser the check of one key takes 20 ms, and tests make thousands of them.
-    if target.name == "Cryptography" {
+    // They also run contracts for millions of instructions.
+    if ["Cryptography", "Machine"].contains(target.name) {
         target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
     }
     if mutated.contains(target.name) {

@@ -54,8 +54,9 @@ extension BannedWord {
             instead: "an effect"),
         BannedWord(
             word: "unsafe", within: shared.filter { $0 != "Sources/Codec" },
-            // The switch of the mutation check is a global variable.
-            except: ["Sources/Mutants/Mutant.swift"],
+            // The switch of the mutation check is a global variable, and the processor makes its
+            // own checks of bounds.
+            except: ["Sources/Mutants/Mutant.swift", "Sources/Machine/Processor.swift"],
             instead: "unsafe code is in Codec, Cryptography, Storage and Networking"),
     ]
 }

@@ -10,12 +10,13 @@ enum Imports {
     static let allowed: [String: Set<String>] = [
         "Sources/Mutants": [],
         "Sources/Codec": [],
+        "Sources/Machine": [],
         "Sources/Cryptography": ["Codec", "CSodium", "Crypto", "Mutants"],
         "Sources/StateTree": pure,
         "Sources/Chain": pure,
         "Sources/Texts": ["Chain"],
         "Sources/Consensus": pure.union(["Chain", "OrderedCollections"]),
-        "Sources/Ledger": pure.union(["Chain", "StateTree", "OrderedCollections"]),
+        "Sources/Ledger": pure.union(["Chain", "Machine", "StateTree", "OrderedCollections"]),
         "Sources/Replica": pure.union(["Chain", "Consensus", "OrderedCollections"]),
         "Sources/Host": pure.union(["Chain", "Consensus", "Ledger", "Replica", "StateTree"]),
         "Sources/LightClient": pure.union(["Chain", "StateTree"]),
@@ -63,6 +64,6 @@ enum Imports {
     static let pureFolders = [
         "Sources/Mutants", "Sources/Codec", "Sources/Cryptography", "Sources/StateTree",
         "Sources/Chain", "Sources/Texts", "Sources/Consensus", "Sources/Ledger", "Sources/Replica",
-        "Sources/Host", "Sources/LightClient",
+        "Sources/Host", "Sources/LightClient", "Sources/Machine",
     ]
 }
