@@ -89,14 +89,22 @@ extension Instruction {
         }
     }
 
-    /// The ten bits that tell valid instructions apart, as a number below 1,024: five of the
-    /// opcode, `funct3`, and bits 25 and 30.
-    var key: Int { Int(word & 0x7C | word >> 5 & 0x380 | word >> 25 & 1 | word >> 29 & 2) }
+    /// Ten bits tell valid instructions apart: five of the opcode, `funct3`, and bits 25 and 30.
+    private static let keyBits: UInt32 = 0x4200_707C
+
+    /// A number below 2,048 that differs for each pattern of `keyBits`. The product adds three
+    /// shifted copies, which gathers the bits at the top in fewer steps than shifts and masks do.
+    var key: Int { Int(((word & Self.keyBits) &* 0x10_8002) >> 21) }
 
     /// The operation for each `key`, with which the processor needs one switch for an instruction
     /// instead of three. A key that no instruction has stops the program.
-    static let operations: [Operation] = (0..<1_024 as Range<UInt32>).map { key in
-        let high = (key & 0x380) << 5 | (key & 1) << 25 | (key & 2) << 29
-        return Instruction(word: high | key & 0x7C | 3).operation ?? .unimp
-    }
+    static let operations: [Operation] = {
+        var operations = [Operation](repeating: .unimp, count: 2_048)
+        for bits in 0..<1_024 as Range<UInt32> {
+            let high = (bits & 0x380) << 5 | (bits & 1) << 25 | (bits & 2) << 29
+            let instruction = Instruction(word: high | bits & 0x7C | 3)
+            operations[instruction.key] = instruction.operation ?? .unimp
+        }
+        return operations
+    }()
 }

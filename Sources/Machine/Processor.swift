@@ -235,9 +235,9 @@ private struct Core {
 
     /// Writes `rd`, and extends a narrow value as its type says.
     @inline(__always) private func set(_ value: some FixedWidthInteger) -> Exit? {
-        // Safe because `rd` has five bits. A second store is cheaper than a test for register 0.
+        guard instruction.rd != 0 else { return nil }
+        // Safe because `rd` has five bits.
         unsafe registers[instruction.rd] = Int64(truncatingIfNeeded: value)
-        unsafe registers[0] = 0
         return nil
     }
 
