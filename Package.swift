@@ -148,6 +148,7 @@ let package = Package(
 
         // One test target per target.
         .testTarget(name: "CodecTests", dependencies: ["Codec"]),
+        .testTarget(name: "MachineTests", dependencies: ["Machine"]),
         .testTarget(
             name: "CryptographyTests",
             dependencies: ["Codec", "Cryptography"],
