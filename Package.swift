@@ -263,7 +263,7 @@ var fuzzed: [Target.Dependency] {
     [
         "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Consensus", "Ledger", "Replica",
         "Host", "LightClient", "Networking", "Storage", "Terminal", "KeyTool", "GenesisTool",
-        .product(name: "NIOCore", package: "swift-nio"),
+        "Machine", .product(name: "NIOCore", package: "swift-nio"),
     ]
 }
 
