@@ -136,20 +136,31 @@ private struct Core {
     var settled: Int
     var gas: UInt64
     var instruction = Instruction(word: 0)
+    /// The word at `next`, looked up one step early. When the real machine has guessed the switch
+    /// wrong, which a hostile program can force at every word, it need not wait for these loads.
+    var fetched = (instruction: Instruction(word: 0), operation: Operation.unimp)
 
     @inline(__always) mutating func run() -> Exit {
+        fetch()
         while next < textBytes {
-            // Safe because `next` is at a word of the text, and the text lies in the image.
-            let word = unsafe image.loadUnaligned(
-                fromByteOffset: Image.headerBytes &+ next, as: UInt32.self)
-            instruction = Instruction(word: UInt32(littleEndian: word))
+            let operation = fetched.operation
+            instruction = fetched.instruction
             next &+= 4
-            // Safe because the table has an operation for every key.
-            let operation = unsafe operations.load(
-                fromByteOffset: instruction.key, as: Operation.self)
+            fetch()
             if let exit = perform(operation) { return exit }
         }
         return settle() ?? .stopped(.jump, at: UInt32(truncatingIfNeeded: address &+ 4))
+    }
+
+    @inline(__always) private mutating func fetch() {
+        guard next < textBytes else { return }
+        // Safe because `next` is at a word of the text, and the text lies in the image.
+        let word = unsafe image.loadUnaligned(
+            fromByteOffset: Image.headerBytes &+ next, as: UInt32.self)
+        fetched.instruction = Instruction(word: UInt32(littleEndian: word))
+        // Safe because the table has an operation for every key.
+        fetched.operation = unsafe operations.load(
+            fromByteOffset: fetched.instruction.key, as: Operation.self)
     }
 
     @inline(__always) private mutating func perform(_ operation: Operation) -> Exit? {
@@ -256,6 +267,7 @@ private struct Core {
         guard target.unsigned < textBytes.unsigned, target & 3 == 0 else { return stop(.jump) }
         next = target
         settled = target
+        fetch()
         return nil
     }
 
