@@ -69,6 +69,13 @@ let package = Package(
         // The page for people that every node serves, as part of the program.
         .target(name: "PageFiles", exclude: ["www"]),
 
+        // Authors build and test contracts with this. The excluded folders are for RISC-V.
+        .target(name: "ContractFiles"),
+        .target(
+            name: "ContractKit",
+            dependencies: ["Machine", "ContractFiles"],
+            exclude: ["SDK", "Standard", "Template"]),
+
         // The shells: sockets, disk, HTTP.
         .target(
             name: "Sockets",
@@ -224,6 +231,8 @@ let package = Package(
                 "Mutants", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Simulator",
             ]),
+        .testTarget(
+            name: "ContractKitTests", dependencies: ["Machine", "ContractKit"], exclude: ["probe"]),
         .testTarget(name: "TerminalTests", dependencies: ["Chain", "Terminal"]),
         .testTarget(
             name: "ToolsTests",
@@ -243,7 +252,7 @@ let package = Package(
         .testTarget(name: "TidyTests"),
     ],
     swiftLanguageModes: [.v6],
-    // PageFiles embeds files.
+    // PageFiles and ContractFiles embed files.
     cLanguageStandard: .c2x
 )
 

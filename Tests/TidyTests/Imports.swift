@@ -23,6 +23,9 @@ enum Imports {
         "Sources/Simulator": pure.union([
             "Chain", "StateTree", "Consensus", "Host", "Ledger", "Replica",
         ]),
+        "Sources/ContractKit": pure.union([
+            "Chain", "ContractFiles", "Foundation", "Ledger", "Machine", "StateTree", "Texts",
+        ]),
         "Sources/Sockets": system.union(["Logging", "NIOCore"]),
         "Sources/Networking": pure.union(system).union([
             "Logging", "NIOCore", "NIOPosix", "Sockets",

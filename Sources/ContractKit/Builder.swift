@@ -1,0 +1,69 @@
+import Foundation
+import Machine
+
+/// Compiles and links copies of a contract's files in a folder of its own, so that nothing else
+/// that lies beside them reaches the image.
+struct Builder {
+    private static let target = ["-target", "riscv64-none-none-eabi"]
+    private static let machine = ["-march=rv64im", "-mabi=lp64", "-mno-strict-align"]
+    private static let swiftOptions = [
+        "-enable-experimental-feature", "Embedded", "-swift-version", "6", "-wmo", "-Osize", "-g",
+        "-parse-as-library", "-Xfrontend", "-disable-stack-protector",
+        "-Xfrontend", "-function-sections", "-module-name", "Contract",
+        "-import-objc-header", "SDK/Host.h", "-file-compilation-dir", "/contract",
+        "-c", "-o", "contract.o",
+    ]
+    private static let clangOptions = [
+        "-Os", "-g", "-ffreestanding", "-ffunction-sections", "-fdata-sections",
+        "-ffile-compilation-dir=/contract", "-c", "SDK/Runtime.c", "-o", "runtime.o",
+    ]
+    private static let linkerOptions = [
+        "--gc-sections", "--icf=all", "--discard-locals", "-T", "SDK/contract.ld",
+        "contract.o", "runtime.o", "-o", "contract.elf",
+    ]
+
+    let toolchain: Toolchain
+    private let folder = FileManager.default.temporaryDirectory.resolvingSymlinksInPath()
+        .appendingPathComponent("althing-\(UUID())").path
+
+    func build(_ sources: [String: [UInt8]], sdk: [String: [UInt8]]) throws(KitError) -> (
+        image: Image, elf: [UInt8]
+    ) {
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        try Files.write(sources, into: folder)
+        try Files.write(sdk, into: "\(folder)/SDK")
+        // People verify the folders of strangers, so no name of a file may read as an option.
+        var files = sources.keys.map { "./\($0)" }
+        files += sdk.keys.filter { $0.hasSuffix(".swift") }.map { "SDK/\($0)" }
+        var options = Builder.target + Builder.machine.flatMap { ["-Xcc", $0] }
+        options += Builder.swiftOptions + ["-file-prefix-map", "\(folder)=/contract"]
+        try run("swiftc", options + files.sorted(), else: KitError.compiler)
+        try run(
+            "clang", Builder.target + Builder.machine + Builder.clangOptions,
+            else: KitError.compiler)
+        try run("ld.lld", Builder.linkerOptions, else: KitError.linker)
+        let (text, data) = (try section(".text"), try section(".data"))
+        let elf = try Files.read("\(folder)/contract.elf")
+        let length = (0..<4).map { UInt8(truncatingIfNeeded: text.count >> (8 * $0)) }
+        do {
+            return (try Image(checking: Array("ALT\u{1}".utf8) + length + text + data), elf)
+        } catch {
+            throw .image(error)
+        }
+    }
+
+    private func section(_ name: String) throws(KitError) -> [UInt8] {
+        let arguments = ["-O", "binary", "--only-section=\(name)", "contract.elf", "section"]
+        try run("llvm-objcopy", arguments, else: KitError.linker)
+        return try Files.read("\(folder)/section")
+    }
+
+    private func run(_ tool: String, _ arguments: [String], else failure: (String) -> KitError)
+        throws(KitError)
+    {
+        let result = try toolchain.run(tool, arguments, in: folder)
+        guard result.isSuccess else {
+            throw failure(result.output.replacing("\(folder)/", with: ""))
+        }
+    }
+}

@@ -1,0 +1,51 @@
+import Machine
+
+/// Why the kit could not make, build or read a contract's folder.
+public enum KitError: Error, Hashable {
+    case exists(path: String)
+    case file(path: String, reason: String)
+    case noSources(path: String)
+    case toolMissing(name: String)
+    case otherToolchain(expected: String, found: String)
+    case compiler(output: String)
+    case linker(output: String)
+    case image(ImageError)
+    case description(problem: String)
+    case resultSize(method: String, described: Int, found: Int)
+
+    public var message: String {
+        switch self {
+        case .exists(let path): "\(path) exists already"
+        case .file(let path, let reason): "cannot use \(path): \(reason)"
+        case .noSources(let path): "\(path) is no folder with Swift files"
+        case .toolMissing(let name): "cannot run \(name)"
+        case .otherToolchain(let expected, let found):
+            "the contract is for \(expected), and this is \(found)"
+        case .compiler(let output): "the contract does not compile:\n\(output)"
+        case .linker(let output): "the contract does not link:\n\(output)"
+        case .image(.size(let found)): "the image has \(found) bytes, more than \(Image.bytesMax)"
+        case .image(let error): "the image has a bad \(error.name) at byte \(error.offset)"
+        case .description(let problem): "the contract describes itself wrongly: \(problem)"
+        case .resultSize(let method, let described, let found):
+            "the result of \(method) has \(found) bytes, and its type describes \(described)"
+        }
+    }
+
+    public var advice: String {
+        switch self {
+        case .exists: "choose another name"
+        case .file: "check the path and its permissions"
+        case .noSources: "name a contract's folder, or make one with `althing contract new NAME`"
+        case .toolMissing: "install the toolchain of https://swift.org/install and put it on PATH"
+        case .otherToolchain:
+            "install that toolchain, or pass --any-toolchain and expect another digest"
+        case .compiler: "correct the source; it is Embedded Swift, built with swift.org's toolchain"
+        case .linker:
+            "a contract has one @main, and no floating point, Dictionary, Set, String or print"
+        case .image(.size), .image(.data): "make the contract smaller, or split it in two"
+        case .image: "a contract uses RV64IM alone: no atomics and no assembly of other kinds"
+        case .description: "check `methods` and the `type` of each result"
+        case .resultSize: "list every field in `type`, and order the fields from wide to narrow"
+        }
+    }
+}
