@@ -65,9 +65,9 @@ import Testing
         until isEnough: @Sendable (Status) -> Bool
     ) async throws -> (lines: LogLines, status: Status, failure: (any Error)?) {
         let lines = LogLines()
-        let (node, port) = try network.node(
-            0, logger: lines.logger, lostSignerRecord: lostSignerRecord)
-        return try await withThrowingTaskGroup(of: (any Error)?.self) { group in
+        let result = try await withThrowingTaskGroup(of: (any Error)?.self) { group in
+            let (node, port) = try network.node(
+                0, logger: lines.logger, lostSignerRecord: lostSignerRecord)
             group.addTask {
                 do {
                     try await node.run()
@@ -85,6 +85,8 @@ import Testing
             group.cancelAll()
             return (lines, status, try await group.next() ?? nil)
         }
+        try await network.waitUntilClosed()
+        return result
     }
 
     @Test func `S29 a node that halted says why at its next start, and only answers`()

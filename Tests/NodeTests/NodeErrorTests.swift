@@ -15,6 +15,7 @@ import Testing
             #expect(try await client.waitForHeight(2).height >= 2)
             group.cancelAll()
         }
+        try await network.waitUntilClosed()
         return network
     }
 

@@ -98,7 +98,32 @@ struct TestNetwork {
     }
 
     func remove() {
+        // RocksDB aborts a process that ends while a database closes.
+        for _ in 0..<200 {
+            guard isOpen else { break }
+            usleep(10_000)
+        }
         try? FileManager.default.removeItem(atPath: folder)
+    }
+
+    /// Waits until this process has no file of the network open.
+    ///
+    /// A node's last thread closes its database a moment after `run` has returned. Until then
+    /// RocksDB writes and deletes files by their paths, also in a folder that was put in their
+    /// place.
+    func waitUntilClosed() async throws {
+        while isOpen { try await Task.sleep(for: .milliseconds(10)) }
+    }
+
+    private var isOpen: Bool {
+        let files = FileManager.default
+        let name = URL(fileURLWithPath: folder).lastPathComponent
+        func isOurs(_ descriptor: String) -> Bool {
+            let path = try? files.destinationOfSymbolicLink(atPath: "/proc/self/fd/" + descriptor)
+            return path?.contains(name) ?? false
+        }
+        let descriptors = try? files.contentsOfDirectory(atPath: "/proc/self/fd")
+        return descriptors?.contains(where: isOurs) ?? false
     }
 
     /// Quiet but for what is wrong.
