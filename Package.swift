@@ -36,14 +36,15 @@ let package = Package(
             ]),
         .target(name: "StateTree", dependencies: ["Codec", "Cryptography"]),
         .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
-        .target(name: "Texts", dependencies: ["Chain"]),
+        .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),
         .target(
             name: "Consensus",
             dependencies: ["Mutants", "Codec", "Cryptography", "Chain", orderedCollections]),
         .target(
             name: "Ledger",
             dependencies: [
-                "Mutants", "Codec", "Cryptography", "StateTree", "Chain", orderedCollections,
+                "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Machine",
+                orderedCollections,
             ]),
         .target(
             name: "Replica",
@@ -73,7 +74,10 @@ let package = Package(
         .target(name: "ContractFiles"),
         .target(
             name: "ContractKit",
-            dependencies: ["Machine", "ContractFiles"],
+            dependencies: [
+                "Codec", "Cryptography", "StateTree", "Machine", "Chain", "Texts", "Ledger",
+                "ContractFiles",
+            ],
             exclude: ["SDK", "Standard", "Template"]),
 
         // The shells: sockets, disk, HTTP.
@@ -113,7 +117,7 @@ let package = Package(
             name: "Simulator",
             dependencies: [
                 "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
-                "Replica", "Host",
+                "Replica", "Host", "ContractKit",
             ]),
 
         // The operators' package, and the programs.
@@ -135,7 +139,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LightClient",
                 "API", "APIServer", "Node", "Host", "Storage", "Simulator", "Terminal", "KeyTool",
-                "GenesisTool", argumentParser, log, lifecycle,
+                "GenesisTool", "Machine", "ContractKit", argumentParser, log, lifecycle,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
                 .product(name: "TOMLKit", package: "TOMLKit"),
             ]),
@@ -214,6 +218,7 @@ let package = Package(
             name: "APITests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
+                "ContractKit",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),

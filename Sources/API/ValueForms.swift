@@ -157,6 +157,25 @@ extension Signature: TextForm {
     public var formText: String { hex }
 }
 
+/// Any number of bytes.
+public struct BytesJSON: TextForm, Hashable {
+    public static var form: String { "an even number of lower-case hexadecimal digits" }
+    public static var schema: AnyJSON { ["type": "string", "pattern": "^([0-9a-f]{2})*$"] }
+    public static var example: String { "00" }
+    public let bytes: [UInt8]
+
+    public init(_ bytes: [UInt8]) {
+        self.bytes = bytes
+    }
+
+    public init?(form text: String) {
+        guard let bytes = [UInt8](hex: text) else { return nil }
+        self.init(bytes)
+    }
+
+    public var formText: String { bytes.hex }
+}
+
 extension Digest: TextForm {}
 extension PublicKey: TextForm {}
 

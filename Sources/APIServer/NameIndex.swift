@@ -42,7 +42,7 @@ struct NameIndex: Sendable {
                 FoundJSON(type: "asset", id: view.id.description, title: symbol.uppercased()),
                 called: "\(symbol) \(name)")
         }
-        let parameters = ParameterID.allCases.map { id in
+        let parameters = Queries.parameters(over: state).all.map { id, _ in
             Entry(FoundJSON(type: "parameter", id: id.name, title: id.name), called: id.name)
         }
         titles = NameIndex.titles(of: state, known: titles)

@@ -101,12 +101,18 @@ struct Query {
     }
 }
 
-extension APIContext {
-    func digest(_ name: String) throws(Problem) -> Digest {
-        guard let digest = Digest(hex: parameters.get(name) ?? "") else {
+extension Digest {
+    init(parameter name: String, _ text: String) throws(Problem) {
+        guard let digest = Digest(hex: text) else {
             throw .badParameter(name, "A hash is 64 lower-case hexadecimal digits.")
         }
-        return digest
+        self = digest
+    }
+}
+
+extension APIContext {
+    func digest(_ name: String) throws(Problem) -> Digest {
+        try Digest(parameter: name, parameters.get(name) ?? "")
     }
 
     func number(_ name: String) throws(Problem) -> UInt64 {

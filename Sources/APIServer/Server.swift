@@ -220,6 +220,7 @@ struct Handlers: Sendable {
         addStakeRoutes(to: &table)
         addGovernanceRoutes(to: &table)
         addHoldingRoutes(to: &table)
+        addContractRoutes(to: &table)
         addRepresentationRoutes(to: &table)
         addGasRoute(to: &table)
         addSearchRoute(to: &table)

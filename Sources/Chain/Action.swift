@@ -17,6 +17,9 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
     /// Tries once more to execute a decision whose execution failed.
     case executeProposal(ProposalID)
     case signPetition(PetitionSignature)
+    indirect case contract(ContractAction)
+    case token(TokenAction)
+    case account(AccountAction)
     /// What only a proposal decides: it has a place on the wire, so that a refusal can name it.
     case misplaced(Decision)
 
@@ -46,6 +49,9 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case 8: self = .executeProposal(try reader.read())
         case 9: self = .signPetition(try reader.read())
         case 10: self = .claimStream(try reader.read())
+        case 11: self = .contract(try reader.read())
+        case 12: self = .token(try reader.read())
+        case 13: self = .account(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -63,6 +69,9 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .executeProposal(let proposal): writer.write(Tag(8), proposal)
         case .signPetition(let signature): writer.write(Tag(9), signature)
         case .claimStream(let stream): writer.write(Tag(10), stream)
+        case .contract(let action): writer.write(Tag(11), action)
+        case .token(let action): writer.write(Tag(12), action)
+        case .account(let action): writer.write(Tag(13), action)
         case .misplaced(let decision): writer.write(decision)
         }
     }
@@ -81,7 +90,22 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .executeProposal: "executeProposal"
         case .signPetition: "signPetition"
         case .claimStream: "claimStream"
+        case .contract(let action): action.name
+        case .token(let action): action.name
+        case .account(.setAuthority): "setAuthority"
         case .misplaced(let decision): decision.name
+        }
+    }
+
+    /// The first rules whose nodes can decode it; no block of older ones may have it.
+    public var revision: Revision {
+        switch self {
+        case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
+            .claimStream, .representation, .executeProposal, .signPetition:
+            .one
+        case .contract, .token, .account: .two
+        case .submitProposal(let draft): draft.decisions.map(\.revision).max() ?? .one
+        case .misplaced(let decision): decision.revision
         }
     }
 }

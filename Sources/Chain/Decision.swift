@@ -19,6 +19,11 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
     case upgrade(UpgradePlan)
     /// Drops the scheduled upgrade to a version before it is active.
     case cancelUpgrade(Digest)
+    /// The treasury acts as an account would.
+    indirect case contract(ContractAction)
+    /// For so many milliseconds.
+    case pauseContract(Address, duration: UInt64)
+    case resumeContract(Address)
     /// What only an account asks for: it has a place on the wire, so that a refusal can name it.
     indirect case misplaced(Action)
 
@@ -53,6 +58,9 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
         case 42: self = .cancelQueued(try reader.read())
         case 43: self = .upgrade(try reader.read())
         case 44: self = .cancelUpgrade(try reader.read())
+        case 45: self = .contract(try reader.read())
+        case 46: self = .pauseContract(try reader.read(), duration: try reader.read())
+        case 47: self = .resumeContract(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -71,6 +79,9 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
         case .cancelQueued(let proposal): writer.write(Tag(42), proposal)
         case .upgrade(let plan): writer.write(Tag(43), plan)
         case .cancelUpgrade(let version): writer.write(Tag(44), version)
+        case .contract(let action): writer.write(Tag(45), action)
+        case .pauseContract(let contract, let duration): writer.write(Tag(46), contract, duration)
+        case .resumeContract(let contract): writer.write(Tag(47), contract)
         case .misplaced(let action): writer.write(action)
         }
     }
@@ -90,7 +101,23 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
         case .cancelQueued: "cancelQueued"
         case .upgrade: "upgrade"
         case .cancelUpgrade: "cancelUpgrade"
+        case .contract(let action): action.name
+        case .pauseContract: "pauseContract"
+        case .resumeContract: "resumeContract"
         case .misplaced(let action): action.name
+        }
+    }
+
+    /// The first rules whose nodes can decode it.
+    public var revision: Revision {
+        switch self {
+        case .setParameter, .spend, .stream, .recallStream, .createAsset, .mint, .returnStake,
+            .cancelQueued, .upgrade, .cancelUpgrade:
+            .one
+        case .pause(let pause): pause.module.revision
+        case .resume(let module): module.revision
+        case .contract, .pauseContract, .resumeContract: .two
+        case .misplaced(let action): action.revision
         }
     }
 }

@@ -7,6 +7,9 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
     case validators(ValidatorEvent)
     case staking(StakingEvent)
     case governance(GovernanceEvent)
+    case contract(ContractEvent)
+    case token(TokenEvent)
+    case account(AccountEvent)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -20,6 +23,9 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
             self = .staking(try StakingEvent(from: &reader))
         case 32:
             self = .governance(try GovernanceEvent(from: &reader))
+        case 48: self = .contract(try reader.read())
+        case 49: self = .token(try reader.read())
+        case 50: self = .account(try reader.read())
         case let tag:
             throw .unknownTag(type: "Event", tag: UInt64(tag))
         }
@@ -33,6 +39,9 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
             writer.write(Tag(16), event)
         case .staking(let event): writer.write(Tag(17), event)
         case .governance(let event): writer.write(Tag(32), event)
+        case .contract(let event): writer.write(Tag(48), event)
+        case .token(let event): writer.write(Tag(49), event)
+        case .account(let event): writer.write(Tag(50), event)
         }
     }
 
@@ -43,6 +52,9 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case .validators(let event): event.accounts
         case .staking(let event): event.accounts
         case .governance(let event): event.accounts
+        case .contract(let event): event.accounts
+        case .token(let event): event.accounts
+        case .account(.changed(let account)): [account]
         }
     }
 }

@@ -59,6 +59,23 @@ public enum Limits {
     public static let rangeBlocksMax: UInt64 = 32
     public static let rangeBytesMax = 4 * 1024 * 1024
 
+    /// What a contract may ask of the ledger (<doc:Contracts#Host-calls>).
+    public enum Contract {
+        /// Of a method or an event.
+        public static let nameBytesMax = 32
+        public static let inputBytesMax = 4_096
+        public static let resultBytesMax = 4_096
+        public static let refusalBytesMax = 256
+        public static let keyBytesMax = 128
+        public static let valueBytesMax = 4_096
+        public static let eventBytesMax = 1_024
+        public static let paymentsMax = 4
+        /// Contracts that are at work at once.
+        public static let framesMax = 8
+        /// A transaction or a proposal fails with so many: half of what a receipt can hold.
+        public static let eventsMax = 2_048
+    }
+
     /// The relations between the limits, with the reason beside each; called once at start.
     public static func check() {
         // A transaction of the largest size must fit into an otherwise empty block.

@@ -19,6 +19,8 @@ public enum Rejection: Error, Hashable, Sendable {
     case badSignature
     case moduleCannotSign(Address)
     case notAnAccountAction(String)
+    case needsRevision(Revision)
+    case malformedSigners
 
     // Fees; one of these is never in a block either.
     case gasLimitZero
@@ -44,6 +46,9 @@ public enum Rejection: Error, Hashable, Sendable {
 
     // Proposals, ballots and what they decide.
     case governance(GovernanceRejection)
+
+    // Contracts, and the tokens of users.
+    case contract(ContractRejection)
 }
 
 extension Rejection {
@@ -64,8 +69,7 @@ extension Rejection {
                 "tx.validity_too_long",
                 ["validUntil": .height(validUntil), "limit": .height(limit)])
         case .sequenceTooLow(let expected, let found):
-            Reason(
-                "tx.sequence_too_low", ["found": .number(found), "expected": .number(expected)])
+            Reason("tx.sequence_too_low", ["found": .number(found), "expected": .number(expected)])
         case .sequenceTooHigh(let expected, let found):
             Reason(
                 "tx.sequence_too_high", ["found": .number(found), "expected": .number(expected)])
@@ -82,6 +86,8 @@ extension Rejection {
             Reason("tx.module_cannot_sign", ["account": .account(account)])
         case .notAnAccountAction(let action):
             Reason("tx.action_not_allowed", ["action": .word(action)])
+        case .needsRevision(let new): Reason("tx.needs_version", ["version": .version(new.version)])
+        case .malformedSigners: Reason("account.signers")
         case .gasLimitZero: Reason("fee.gas_limit_zero")
         case .gasLimitTooLow(let limit, let needed):
             Reason("fee.gas_limit_too_low", ["limit": .number(limit), "needed": .number(needed)])
@@ -110,8 +116,7 @@ extension Rejection {
                 ])
         case .amountZero: Reason("bank.amount_zero")
         case .balanceOverflow(let account, let asset):
-            Reason(
-                "bank.balance_overflow", ["account": .account(account), "asset": .asset(asset)])
+            Reason("bank.balance_overflow", ["account": .account(account), "asset": .asset(asset)])
         case .recipientIsModule(let account):
             Reason("bank.recipient_is_module", ["account": .account(account)])
         case .balanceTooSmall(let account, let found, let minimum):
@@ -123,6 +128,7 @@ extension Rejection {
                 ])
         case .staking(let rejection): rejection.reason
         case .governance(let rejection): rejection.reason
+        case .contract(let rejection): rejection.reason
         }
     }
 
@@ -136,7 +142,7 @@ extension Rejection {
         case .oversized, .wrongChain, .expired, .sequenceTooLow, .noActions, .tooManyActions,
             .memoTooLong, .wrongSigners, .badSignature, .moduleCannotSign,
             .notAnAccountAction, .gasLimitZero, .gasLimitTooLow, .outOfGas, .amountZero,
-            .recipientIsModule, .balanceTooSmall:
+            .recipientIsModule, .balanceTooSmall, .needsRevision, .malformedSigners, .contract:
             false
         case .staking(let reason): reason.mayBeCuredByWaiting
         case .governance(let reason): reason.mayBeCuredByWaiting

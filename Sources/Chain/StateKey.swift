@@ -9,6 +9,7 @@ public enum StateModule: UInt16, CaseIterable, Sendable {
     case parameters = 3
     case staking = 4
     case governance = 5
+    case contracts = 6
 }
 
 /// The schema: every key that the state has, with the type of its value.
@@ -36,6 +37,8 @@ public enum StateKey: Hashable, Sendable {
     case lanes(Address)
     /// `Presence`: an account whose lanes are looked at after a height.
     case laneExpiry(Height, Address)
+    /// `Rights`.
+    case rights(Address)
 
     // Bank.
     /// `Amount`; absent for zero.
@@ -103,10 +106,12 @@ public enum StateKey: Hashable, Sendable {
     case assets(AssetKey)
     case upgrades(UpgradeKey)
 
+    case contracts(ContractKey)
+
     public var module: StateModule {
         switch self {
         case .chainFacts, .currentEpoch, .epoch, .chainClock, .revisions: .chain
-        case .account, .lanes, .laneExpiry: .accounts
+        case .account, .lanes, .laneExpiry, .rights: .accounts
         case .balance, .asset, .supply, .balanceDeposit: .bank
         case .parameters: .parameters
         case .validator, .operatorOfKey, .validatorSet, .validatorSetHash, .bondedTotal,
@@ -116,6 +121,7 @@ public enum StateKey: Hashable, Sendable {
             .execution, .waiting, .openCount, .proposalOfStatus, .depositsTotal, .proposals,
             .representation, .pauses, .treasury, .streams, .assets, .upgrades:
             .governance
+        case .contracts: .contracts
         }
     }
 
@@ -130,6 +136,7 @@ public enum StateKey: Hashable, Sendable {
         case .revisions: writer.kind(4)
         case .account(let address): writer.kind(0, address)
         case .lanes(let address): writer.kind(1, address)
+        case .rights(let address): writer.kind(3, address)
         case .laneExpiry(let height, let address):
             writer.kind(2)
             writer.bigEndian(height.value)
@@ -165,6 +172,7 @@ public enum StateKey: Hashable, Sendable {
         case .streams(let key): key.write(into: &writer)
         case .assets(let key): key.write(into: &writer)
         case .upgrades(let key): key.write(into: &writer)
+        case .contracts(let key): key.write(into: &writer)
         case .lastProposal, .proposal, .proposalContent, .deposit, .ballot, .closing, .expiry,
             .execution, .waiting, .openCount, .proposalOfStatus, .depositsTotal:
             writeGovernanceKey(into: &writer)
@@ -196,7 +204,8 @@ public enum StateKey: Hashable, Sendable {
         case .chainFacts, .currentEpoch, .epoch, .chainClock, .revisions, .account, .lanes,
             .laneExpiry, .balance, .asset, .supply, .balanceDeposit, .parameters, .validator,
             .operatorOfKey, .validatorSet, .validatorSetHash, .bondedTotal, .offence, .staking,
-            .proposals, .representation, .pauses, .treasury, .streams, .assets, .upgrades:
+            .proposals, .representation, .pauses, .treasury, .streams, .assets, .upgrades,
+            .contracts, .rights:
             preconditionFailure("a key of governance")
         }
     }

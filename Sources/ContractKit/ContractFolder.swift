@@ -30,7 +30,7 @@ public struct ContractFolder: Sendable {
             throw .exists(path: path)
         }
         var sdk = EmbeddedFiles.inFolder("SDK")
-        // A new contract has no digest to reproduce yet, so its author's toolchain is the right one.
+        // A new contract has no digest to reproduce yet, so it takes its author's toolchain.
         if let toolchain = try? Toolchain() {
             sdk["TOOLCHAIN"] = Array("\(toolchain.version)\n".utf8)
         }

@@ -1,63 +1,47 @@
+import Chain
+import Ledger
 import Machine
 
-/// Runs a new image once, to find what the compiler cannot: a description that misleads callers.
+/// Runs a new image, to find what the compiler cannot: a description that misleads callers.
 enum DescriptionCheck {
-    private static let sizes = [
-        "u8": 1, "bool": 1, "u64": 8, "asset": 8, "address": 32, "text": 64,
-    ]
-
     static func run(on image: Image) throws(KitError) {
-        var rest = try descriptionWithSizes(of: image)[...]
-        func text() -> String {
-            let bytes = rest.dropFirst().prefix(Int(rest.first ?? 0))
-            rest = rest.dropFirst(1 + bytes.count)
-            return String(decoding: bytes, as: UTF8.self)
+        guard let sizes = resultSizes(of: image) else {
+            throw .description(problem: "`methods` may only add methods")
+        }
+        guard let methods = Queries.interface(of: image.bytes)?.methods,
+            methods.count == sizes.count
+        else {
+            throw .description(
+                problem: "a type is unknown or above 255 bytes, a name or label is empty, "
+                    + "bytes do not stand last, or the whole is above 4,096 bytes")
         }
         var names: Set<String> = []
-        while !rest.isEmpty {
-            let name = text()
-            guard (1...32).contains(name.utf8.count), names.insert(name).inserted else {
-                throw .description(problem: "`\(name)` is taken twice, or has not 1 to 32 bytes")
+        for (method, found) in zip(methods, sizes) {
+            guard names.insert(method.name).inserted else {
+                throw .description(problem: "`\(method.name)` is taken twice")
             }
-            var types: [String] = []
-            while !text().isEmpty { types.append(text()) }
-            guard !types.dropLast().contains("bytes") else {
-                throw .description(problem: "\(name) takes an argument after its bytes")
+            guard method.name.utf8.count <= Limits.Contract.nameBytesMax else {
+                throw .description(problem: "the name `\(method.name)` is too long")
             }
-            let described = try size(of: text())
-            let found = Int(rest.popFirst() ?? 0) + Int(rest.popFirst() ?? 0) << 8
-            guard described == found else {
-                throw .resultSize(method: name, described: described, found: found)
+            let described = method.result.compactMap(\.type.byteCount).reduce(0, +)
+            guard method.result.last?.type == .bytes ? described <= found : described == found
+            else {
+                throw .resultSize(method: method.name, described: described, found: found)
             }
         }
     }
 
-    /// The SDK adds the size of each result if one more byte follows the empty name.
-    private static func descriptionWithSizes(of image: Image) throws(KitError) -> [UInt8] {
+    /// The SDK answers with two bytes for each method if one more byte follows the empty name.
+    private static func resultSizes(of image: Image) -> [Int]? {
         var processor = Processor(image)
-        var gas: UInt64 = 20_000_000
-        if processor.run(gas: &gas) == .host(0), processor.write([0, 1], at: processor.argument(0))
-        {
-            processor.answer(2)
-            if processor.run(gas: &gas) == .host(1),
-                let bytes = processor.read(at: processor.argument(0), count: processor.argument(1))
-            {
-                return bytes
-            }
-        }
-        throw .description(
-            problem: "`methods` may only add methods, with 255 bytes for a type and 4,096 in all")
-    }
-
-    private static func size(of type: String) throws(KitError) -> Int {
-        var sum = 0
-        for field in type.split(separator: ", ") {
-            let parts = field.split(separator: ": ", maxSplits: 1)
-            guard let size = sizes[String(parts.last ?? "")] else {
-                throw .description(problem: "`\(field)` names no type")
-            }
-            sum += size
-        }
-        return sum
+        var gas = Queries.callGasMax
+        let (input, finish) = (Exit.host(0), Exit.host(1))
+        guard processor.run(gas: &gas) == input, processor.write([0, 1], at: processor.argument(0))
+        else { return nil }
+        processor.answer(2)
+        guard processor.run(gas: &gas) == finish,
+            let bytes = processor.read(at: processor.argument(0), count: processor.argument(1))
+        else { return nil }
+        return (0..<bytes.count / 2).map { Int(bytes[2 * $0]) | Int(bytes[2 * $0 + 1]) << 8 }
     }
 }

@@ -50,6 +50,9 @@ public enum Domain: String, CaseIterable, Sendable {
     case dryRun = "alt.dryrun.v1"
     case version = "alt.version.v1"
 
+    // Contracts.
+    case code = "alt.code.v1"
+
     // Network.
     case handshake = "alt.noise.v1"
     case network = "alt.network.v1"

@@ -30,6 +30,12 @@ enum Actions {
             try Governance.executeAgain(proposal, context, in: &state)
         case .signPetition(let signature):
             try Governance.sign(signature, context, in: &state)
+        case .contract(let action):
+            try Contracts.perform(action, CallOrigin(context), in: &state)
+        case .token(let action):
+            try Tokens.perform(action, context, in: &state)
+        case .account(.setAuthority(let signers)):
+            Signers.set(signers, of: context.sender, in: &state)
         case .misplaced(let decision): throw .notAnAccountAction(decision.name)
         }
     }

@@ -20,14 +20,13 @@ struct Admission {
     /// - Parameter sequenceWindow: how many sequences from the next one on are accepted: 1 in a
     ///   block, more before the mempool, where those between may still come.
     /// - Parameter isUnsigned: for a simulation: leaves out the question whose keys signed, and
-    ///   counts one signature of each payer as if it were there.
+    ///   counts the signatures that it may need as if they were there.
     static func check(
         _ signed: SignedTransaction, at height: Height, rules: Rules, sequenceWindow: UInt64,
         isUnsigned: Bool = false, in state: State
     ) throws(Rejection) -> Admission {
         let transaction = signed.transaction
-        let hasOtherPayer = transaction.feePayer.map { $0 != transaction.sender } ?? false
-        let missing = isUnsigned ? (hasOtherPayer ? 2 : 1) : 0
+        let missing = isUnsigned ? Signers.countMax(of: transaction, in: state) : 0
         let byteCount = signed.encodedByteCount + missing * TransactionSignature.encodedByteCount
         try checkForm(transaction, byteCount: byteCount, at: height, rules: rules)
 
@@ -89,6 +88,11 @@ struct Admission {
         for case .misplaced(let decision) in transaction.actions {
             throw .notAnAccountAction(decision.name)
         }
+        for action in transaction.actions where action.revision > rules.revision {
+            throw .needsRevision(action.revision)
+        }
+        let new = transaction.newSigners
+        guard new.count <= 1, new.allSatisfy(\.isWellFormed) else { throw .malformedSigners }
     }
 
     private static func nextSequence(

@@ -8,6 +8,19 @@ struct ActionContext {
     let sender: Address
     let block: BlockContext
     let rules: Rules
+    var place = ActionPlace()
+}
+
+/// Where an action stands among all of its sender's. The address of what it creates follows from
+/// this, so that nothing that others do meanwhile changes it.
+struct ActionPlace {
+    var lane: UInt16 = 0
+    var sequence: UInt64 = 0
+    var index = 0
+
+    func address(of creator: Address) -> Address {
+        Address(creator: creator, lane: lane, sequence: sequence, actionIndex: UInt16(index))
+    }
 }
 
 /// A block that is being executed: one state, one count of gas, the receipts so far. Building and
@@ -209,7 +222,9 @@ struct BlockRun {
     private mutating func runActions(
         of transaction: Transaction, gas: inout UInt64
     ) throws(Rejection) {
-        let action = ActionContext(sender: transaction.sender, block: context, rules: rules)
+        var action = ActionContext(
+            sender: transaction.sender, block: context, rules: rules,
+            place: ActionPlace(lane: transaction.lane, sequence: transaction.sequence))
         for value in transaction.actions {
             let before = state.spentGas
             var failure: Rejection?
@@ -224,6 +239,10 @@ struct BlockRun {
             gas += state.spentGas - before
             if gas > transaction.gasLimit { throw .outOfGas(limit: transaction.gasLimit) }
             if let failure { throw failure }
+            action.place.index += 1
+        }
+        guard rules.revision == .one || state.events.count <= Receipt.eventsMax else {
+            throw .contract(.events)
         }
     }
 

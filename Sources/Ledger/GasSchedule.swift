@@ -24,6 +24,22 @@ public enum GasSchedule {
     /// What the actions of one proposal may use, executed or tried (<doc:Governance#Execution>).
     public static let proposalLimit: UInt64 = 10_000_000
 
+    /// What a contract asks of the ledger (<doc:Contracts#Gas>); the processor counts instructions.
+    public enum Contract {
+        /// For 64 KiB of fresh memory, and for reading record and code.
+        public static let call: UInt64 = 8_000
+        public static let imageBytesPerGas: UInt64 = 4
+        /// For hashing and checking each byte of an image that is stored.
+        public static let storedByte: UInt64 = 5
+        public static let hostCall: UInt64 = 100
+        /// For a value of the state that is looked up.
+        public static let record: UInt64 = 2_000
+        public static let token: UInt64 = 20_000
+        public static let event: UInt64 = 500
+        /// For each byte of a result or an event.
+        public static let toldByte: UInt64 = 10
+    }
+
     /// For the work of an action besides what it writes.
     public static func cost(of action: Action) -> UInt64 {
         switch action {
@@ -37,6 +53,12 @@ public enum GasSchedule {
         // All that a proposal's actions may cost besides what they write.
         case .executeProposal: 600_000
         case .signPetition: 20_000
+        case .contract(.store(let image)): 5_000 + Contract.storedByte * UInt64(image.count)
+        case .contract(.create), .contract(.migrate): 10_000
+        case .contract(.call): 0
+        case .token(.create): Contract.token
+        case .contract(.setKeeper), .token: 5_000
+        case .account(.setAuthority): 40_000
         case .misplaced(let decision): decision.rules.gas
         }
     }

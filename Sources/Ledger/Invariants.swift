@@ -14,7 +14,7 @@ public enum InvariantViolation: Hashable, Sendable, CustomStringConvertible {
     /// An account's summary is not what its positions say.
     case stakeAccount(Address)
     case zeroBalance(Address, AssetID)
-    /// What the account of deposits for balances has, and what it owes.
+    /// What the account of deposits has, and what it owes.
     case balanceDeposits(balance: UInt64, owed: UInt128)
     /// What a stream's account has, and what it may still have to pay.
     case stream(StreamID, balance: UInt64, owed: UInt64)
@@ -22,6 +22,8 @@ public enum InvariantViolation: Hashable, Sendable, CustomStringConvertible {
     case lent(recorded: UInt128, sum: UInt128)
     /// What is wrong with the order of the lots that representatives are lent from.
     case lentLots(String)
+    /// A contract's usage is not the sum of its entries.
+    case usage(Address)
 
     public var description: String {
         switch self {
@@ -42,9 +44,10 @@ public enum InvariantViolation: Hashable, Sendable, CustomStringConvertible {
         case .zeroBalance(let account, let asset):
             "the balance 0 of \(account) in asset \(asset) has an entry"
         case .balanceDeposits(let balance, let owed):
-            "the account of deposits for balances has \(balance) and owes \(owed)"
+            "the account of deposits has \(balance) and owes \(owed)"
         case .lent(let recorded, let sum):
             "a representative was lent \(recorded) shares, the parts sum to \(sum)"
+        case .usage(let contract): "the usage of \(contract) is not the sum of its entries"
         case .lentLots(let problem): "lots that a representative is lent from: \(problem)"
         }
     }
@@ -76,7 +79,9 @@ public enum Invariants {
                 violations.append(.supply(asset: asset, recorded: recorded, sum: sum))
             }
         }
-        var owed: UInt128 = 0
+        let storage = StorageDeposits.recount(in: state)
+        violations += storage.miscounted.map { .usage($0) }
+        var owed = storage.held
         forEachAmount(in: .balanceDeposits, of: state) { _, amount in
             owed += UInt128(amount.value)
         }

@@ -7,7 +7,7 @@ public struct AccountView: Hashable, Sendable {
     public let address: Address
     /// The next sequence of lane 0.
     public let sequence: UInt64
-    /// nil while the account has signed nothing: its key is not known yet.
+    /// nil while the account has signed nothing: its key is not known yet. Rights are looked up.
     public let authority: Authority?
     /// Only assets of which it has something.
     public let balances: [AssetBalance]
@@ -42,8 +42,15 @@ public enum Queries {
     public static func account(_ address: Address, over reader: some StateReader) -> AccountView {
         let state = State(over: reader)
         let account = state.read(.account(address), as: Account.self)
+        var authority = account?.authority
+        if authority == .rights, let signers = Signers.of(address, in: state) {
+            let keys = signers.keys
+            authority =
+                keys.count == 1
+                ? .key(keys[0].key) : .threshold(keys: keys, threshold: signers.threshold)
+        }
         return AccountView(
-            address: address, sequence: account?.sequence ?? 0, authority: account?.authority,
+            address: address, sequence: account?.sequence ?? 0, authority: authority,
             balances: balances(of: address, in: state),
             bonded: Staking.bonded(of: address, in: state))
     }
@@ -58,15 +65,23 @@ public enum Queries {
     /// there is none.
     private static func balances(of address: Address, in state: State) -> [AssetBalance] {
         let native = state.balance(of: address, asset: .native)
-        let range = StateKeyRange(
-            from: .balance(address, AssetID(1)), to: .balance(address, AssetID(.max)))
         let first = native > .zero ? [AssetBalance(asset: .native, amount: native)] : []
-        return first
-            + state.entries(in: range, limit: balancesMax - first.count).map { entry in
-                AssetBalance(
-                    asset: AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) }),
-                    amount: State.decode(entry.value))
-            }
+        let limit = balancesMax - first.count
+        return first + balances(of: address, after: .native, limit: limit, over: state.base)
+    }
+
+    /// A page of an account's balances: strangers may send it any number of tokens.
+    public static func balances(
+        of address: Address, after last: AssetID?, limit: Int, over reader: some StateReader
+    ) -> [AssetBalance] {
+        let range = StateKeyRange(
+            from: .balance(address, last?.advanced(by: 1) ?? .native),
+            to: .balance(address, AssetID(.max)))
+        return State(over: reader).entries(in: range, limit: limit).map { entry in
+            AssetBalance(
+                asset: AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) }),
+                amount: State.decode(entry.value))
+        }
     }
 
     /// The sequence that the next transaction of a lane has in a block of `height`.
@@ -92,8 +107,11 @@ public enum Queries {
         Rules(over: reader).parameters
     }
 
-    public static func asset(_ asset: AssetID, over reader: some StateReader) -> Asset? {
-        State(over: reader).read(.asset(asset))
+    /// An asset as people are shown it: the symbol of a token has its number.
+    public static func asset(_ id: AssetID, over reader: some StateReader) -> Asset? {
+        let state = State(over: reader)
+        let asset: Asset? = state.read(.asset(id))
+        return Tokens.isToken(id, in: state) ? asset?.numbered(id) : asset
     }
 
     public static func supply(

@@ -41,8 +41,16 @@ public struct State {
     }
 
     public mutating func write<Value: CanonicalCodable>(_ key: StateKey, _ value: Value) {
+        write(key, bytes: value.encoded())
+    }
+
+    /// A value that has no encoding.
+    func bytes(at key: StateKey) -> [UInt8]? {
+        overlay.value(for: key.bytes)
+    }
+
+    mutating func write(_ key: StateKey, bytes: [UInt8]) {
         let keyBytes = key.bytes
-        let bytes = value.encoded()
         writtenByteCount &+= UInt64(keyBytes.count + bytes.count)
         record(keyBytes)
         overlay.set(keyBytes, to: bytes)
@@ -120,6 +128,30 @@ public struct State {
         budget = nil
     }
 
+    /// Runs something with a budget of its own, or within the present one if that ends earlier.
+    mutating func spending(
+        atMost gas: UInt64, limit: UInt64, _ body: (inout State) throws(Rejection) -> Void
+    ) throws(Rejection) {
+        let outer = budget
+        defer { budget = outer }
+        if gas < room { budget = GasBudget(end: spentGas + gas, limit: limit) }
+        try body(&self)
+    }
+
+    /// Whether an account pays for what is at work.
+    var hasBudget: Bool { budget != nil }
+
+    /// What is left of the budget.
+    var room: UInt64 { budget.map { $0.end - min($0.end, spentGas) } ?? .max }
+
+    /// Charges work that writes nothing.
+    ///
+    /// - Throws: `outOfGas`.
+    mutating func work(_ gas: UInt64) throws(Rejection) {
+        workGas &+= gas
+        try checkBudget()
+    }
+
     /// Whether more was spent than the budget had.
     var isOutOfGas: Bool { budget.map { spentGas > $0.end } ?? false }
 
@@ -137,8 +169,7 @@ public struct State {
     mutating func searching<Value>(
         _ body: (State, inout SearchMeter) throws(Rejection) -> Value
     ) throws(Rejection) -> Value {
-        let room = budget.map { $0.end - min($0.end, spentGas) }
-        var meter = SearchMeter(room: room ?? .max, limit: budget?.limit ?? .max)
+        var meter = SearchMeter(room: room, limit: budget?.limit ?? .max)
         defer { workGas &+= meter.gas }
         return try body(self, &meter)
     }

@@ -63,6 +63,8 @@ extension GeneralParameter {
         case .outflowFloorLarge:
             "What large spends may take in 30 days, however little the treasury has."
         case .executionWindow: "How long a decision whose execution failed can be tried again."
+        case .byteDeposit:
+            "What a caller deposits for each byte that a contract stores, until the byte is freed."
         case .petitionPeriod: "How long a vote goes on that a petition has opened again."
         }
     }

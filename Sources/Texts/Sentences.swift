@@ -50,6 +50,12 @@ public enum Sentences {
         tx.action_not_allowed
             The action {action} is for proposals, not for transactions.
             - Put it into a proposal.
+        tx.needs_version
+            This needs the rules of {version}, which the chain does not follow yet.
+            - Holders bring them by a proposal for an upgrade.
+        account.signers
+            The new signers are not well formed, or the transaction changes them twice.
+            - Name 1 to 16 different keys in ascending order, whose weights reach the threshold.
         fee.gas_limit_zero
             The gas limit is 0.
             - Raise the gas limit.
@@ -472,6 +478,60 @@ public enum Sentences {
         gov.upgrade_not_scheduled
             No upgrade to {version} is scheduled.
             - Name the version of the upgrade that is scheduled.
+        contract.image
+            The bytes are no image of a contract: {problem}, at byte {offset}.
+            - Build the contract again.
+        contract.unknown_code
+            The chain has no code {code}.
+            - Store the image first.
+        contract.unknown
+            There is no contract {contract}.
+            - See the list of contracts.
+        contract.exists
+            There is a contract {contract} already.
+            - Send it again; the next sequence gives another address.
+        contract.code_changed
+            The contract {contract} has other code than the call expects.
+            - Its keeper changed it: look at the new code before you call it.
+        contract.paused
+            Holders have paused the contract {contract} until {until}.
+            - Wait until the pause ends.
+        contract.not_paused
+            The contract {contract} is not paused.
+            - Nothing has to be done.
+        contract.not_keeper
+            Only its keeper may change the contract {contract}.
+            - See who keeps it; one without a keeper never changes.
+        contract.at_work
+            The contract {contract} is called while it is at work.
+            - Contracts cannot call each other in a circle.
+        contract.too_deep
+            More than 8 contracts would be at work at once.
+            - Call them in several actions.
+        contract.payments
+            A call has at most 4 payments, each above 0, ascending by asset.
+            - Name each asset once.
+        contract.input
+            The method cannot be called, or its input has more than 4096 bytes.
+            - A name has 1 to 32 characters of ASCII; only the chain calls init and migrate.
+        contract.refused
+            The contract refuses: “{text}”.
+            - These are the contract's own words.
+        contract.stopped
+            The contract {contract} stopped at {place}: {cause}.
+            - An overflow or a broken precondition stops a contract; its author can find the line.
+        contract.deposit
+            The call needs a deposit of {needed}; its limit is {limit}.
+            - Allow a greater deposit.
+        contract.events
+            The actions cause more events than a receipt can hold.
+            - Split them into several transactions.
+        asset.not_minter
+            Only its minter may do this to the asset {asset}.
+            - See who mints it; the supply of one without a minter never grows.
+        asset.burns_native
+            The native asset cannot be burned.
+            - Send it to the treasury instead.
         gov.quorum_missed
             the quorum was not met
         gov.deposit_missed

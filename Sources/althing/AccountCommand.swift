@@ -1,6 +1,7 @@
 import API
 import ArgumentParser
 import Chain
+import Cryptography
 import KeyTool
 import Terminal
 import Texts
@@ -9,8 +10,8 @@ import Texts
 struct AccountCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "account",
-        abstract: "Show accounts and their balances.",
-        subcommands: [Show.self, List.self])
+        abstract: "Show accounts and their balances; change their keys.",
+        subcommands: [Show.self, List.self, SetAuthority.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -31,6 +32,18 @@ struct AccountCommand: ParsableCommand {
                     "sequence  \(account.sequence.value)",
                     "bonded    \(chain.text(account.bonded))",
                 ] + chain.texts(account.balances).map { "balance   \($0)" }
+                    + signers(account.value, chain)
+            }
+        }
+
+        /// Nothing for an account that has its first key.
+        private func signers(_ account: AccountJSON, _ chain: ChainInfo) -> [String] {
+            switch account.authority {
+            case .key(let key):
+                chain.text(Address(key)) == account.address.text ? [] : ["key       \(key)"]
+            case .threshold(let keys, let threshold):
+                ["threshold \(threshold)"] + keys.map { "key       \($0.publicKey) (\($0.weight))" }
+            case .module, .unsigned, .unknown: []
             }
         }
     }

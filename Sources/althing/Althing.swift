@@ -14,7 +14,8 @@ import Terminal
         subcommands: [
             InitCommand.self, GenesisCommand.self, KeysCommand.self, NodeCommand.self,
             ValidatorCommand.self, SendCommand.self, AccountCommand.self, StakeCommand.self,
-            GovernanceCommand.self, StreamCommand.self, AssetCommand.self,
+            GovernanceCommand.self, StreamCommand.self, AssetCommand.self, TokenCommand.self,
+            ContractCommand.self,
             TransactionCommand.self, BlockCommand.self, EventsCommand.self, QueryCommand.self,
             ProfileCommand.self, DoctorCommand.self, MonitorCommand.self, DevnetCommand.self,
             OpenCommand.self,

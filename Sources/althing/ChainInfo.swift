@@ -14,6 +14,8 @@ struct ChainInfo {
     let symbol: String
     let decimals: UInt8
     let parameters: Parameters
+    /// For telling actions as a node would.
+    let description: ChainDescription
 
     init(_ client: Client) async throws {
         try self.init(try await client.get(Routes.chain).value)
@@ -34,6 +36,10 @@ struct ChainInfo {
         prefix = answer.prefix
         symbol = answer.asset.symbol
         decimals = answer.asset.decimals
+        description = ChainDescription(
+            chainID: chainID, genesisHash: genesisHash, kind: answer.kind, addressPrefix: prefix,
+            symbol: symbol, decimals: decimals, genesisTime: answer.genesisTimeMs,
+            validatorCount: 0)
         var parameters = Parameters(kind: kind, decimals: decimals)
         // A parameter that only a newer node knows means nothing to this client.
         for item in answer.parameters {
@@ -58,6 +64,20 @@ struct ChainInfo {
 
     func text(_ value: ParameterValue, of id: ParameterID) -> String {
         ParameterText.print(value, for: id, symbol: symbol.uppercased(), decimals: decimals)
+    }
+
+    /// Asks on a terminal; elsewhere a chain whose tokens are worth something needs `--yes`.
+    func confirm(_ question: String) throws {
+        guard kind != .development else { return }
+        guard Console.isInputTerminal, Console.isErrorTerminal else {
+            guard kind == .main else { return }
+            throw CommandError(
+                "confirm.required", "this would be sent to a main chain without a question",
+                hint: "add --yes if that is meant", exit: .refused)
+        }
+        guard Console.confirm(question) else {
+            throw CommandError("confirm.declined", "nothing was sent", exit: .refused)
+        }
     }
 
     /// The account that a node names.

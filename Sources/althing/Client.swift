@@ -88,6 +88,18 @@ struct Client: Sendable {
         return try Answered(try await call(request(Routes.simulate, carrying: unsigned)))
     }
 
+    /// Runs a method of a contract on the node, which keeps nothing.
+    func query(
+        _ contract: String, _ query: ContractQueryJSON
+    ) async throws -> Answered<QueryResultJSON> {
+        var request = try request(Routes.contractQuery, [contract])
+        request.httpMethod = "POST"
+        request.httpBody = Data(API.json(query))
+        request.setValue("application/json", forHTTPHeaderField: "Content-Type")
+        await check?.noteUnproven(request.url?.path ?? "")
+        return try Answered(try await call(request))
+    }
+
     /// Sends a transaction and does not wait for what becomes of it.
     func send(_ transaction: SignedTransaction) async throws {
         _ = try await call(request(Routes.submit, carrying: transaction))

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import KeyTool
+import Ledger
 import Terminal
 
 /// What addresses are called here: by the keys of the keystore, and the ledger's own accounts.
@@ -27,6 +28,7 @@ struct NameBook {
         for module in ModuleID.allCases {
             names[chain.text(module.address)] = NameBook.title(of: module)
         }
+        names[chain.text(ModuleAccounts.deposits)] = "the deposits for storage"
         for number in 1...NameBook.streamsMax {
             names[chain.text(StreamID(number).account)] = "the account of stream \(number)"
         }

@@ -87,7 +87,7 @@ struct WriteOptions: ParsableArguments {
 
     @Option(
         name: .customLong("from"),
-        help: "The name of the key that signs; the profile's if not given.")
+        help: "The account that signs, by a key's name or its address; else the profile's.")
     var sender: String?
 
     @Flag(name: .shortAndLong, help: "Do not ask.")

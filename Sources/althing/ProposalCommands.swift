@@ -52,8 +52,9 @@ extension GovernanceCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let view = try await ProposalView(client, chain, home: options.home)
             let answer = try await ProposalView.present(id, client)
+            let view = try await ProposalView(
+                client, chain, home: options.home, actions: answer.actions)
             let proposal = answer.value
             let weights = try await OwnWeights(id, account, client, chain, home: options.home)
             let isTable = options.format == .table

@@ -1,5 +1,6 @@
 import API
 import Chain
+import Cryptography
 import Terminal
 import Texts
 
@@ -8,11 +9,16 @@ struct ProposalView {
     let chain: ChainInfo
     let names: NameBook
     let book: AssetBook
+    private var interfaces: [Digest: ContractInterface] = [:]
 
-    init(_ client: Client, _ chain: ChainInfo, home: String?) async throws {
+    /// - Parameter actions: those whose arguments for contracts are to be told in words.
+    init(
+        _ client: Client, _ chain: ChainInfo, home: String?, actions: [ActionJSON] = []
+    ) async throws {
         self.init(
             chain: chain, names: NameBook(chain, home: home),
             book: try await AssetBook(client, chain))
+        interfaces = await client.interfaces(for: actions)
     }
 
     init(chain: ChainInfo, names: NameBook, book: AssetBook) {
@@ -192,7 +198,7 @@ struct ProposalView {
     }
 
     func actionLines(_ proposal: ProposalJSON) -> [String] {
-        let text = ActionText(chain: chain, names: names, book: book)
+        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
         return proposal.actions.map { "action    \(text.action($0))" }
             + proposal.conditions.map { "only if   \(text.condition($0))" }
     }

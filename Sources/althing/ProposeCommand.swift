@@ -13,7 +13,8 @@ struct ProposeCommand: ParsableCommand {
         subcommands: [
             Parameter.self, Spend.self, Stream.self, RecallStream.self, CreateAsset.self,
             Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Pause.self,
-            Resume.self, CancelQueued.self, Custom.self,
+            Resume.self, CancelQueued.self, Deploy.self, Call.self, Migrate.self, SetKeeper.self,
+            PauseContract.self, ResumeContract.self, Custom.self,
         ])
 
     /// The flags of every kind.
@@ -234,7 +235,8 @@ struct Proposer {
         }
         let deposit = try await self.deposit(for: decisions, deposit)
         let view = try await ProposalView(
-            builder.client, builder.chain, home: options.write.client.home)
+            builder.client, builder.chain, home: options.write.client.home,
+            actions: decisions.map { ActionJSON($0, builder.chain.description) })
         let conditions =
             try conditions
             + options.onlyIf.map {

@@ -11,7 +11,7 @@ extension ProposeCommand {
         static let configuration = CommandConfiguration(
             abstract: "Stop a module for at most 7 days.",
             discussion: """
-                Modules are transfers, staking, assets and streams.
+                Modules are transfers, staking, assets, streams and contracts.
 
                 Example:
                   althing gov propose pause transfers 2d --from alice

@@ -19,7 +19,7 @@ struct TransactionBuilder {
     let keystore: Keystore
     /// The keys that sign, by name.
     let senders: [String]
-    private let planner: TransactionPlanner
+    let planner: TransactionPlanner
     /// The node's answer about its chain, and when it was asked.
     private let answer: (chain: ChainJSON, time: Timestamp)
 
@@ -48,7 +48,12 @@ struct TransactionBuilder {
 
     /// The address of a sender, as the API has it.
     func address(of sender: String) throws -> String {
-        chain.text(try keystore.address(named: sender))
+        chain.text(try account(of: sender))
+    }
+
+    /// An account that has changed its keys is named by its address in the homes of the new ones.
+    func account(of sender: String) throws -> Address {
+        try (try? Address(text: sender, prefix: chain.prefix)) ?? keystore.address(named: sender)
     }
 
     /// What the home calls addresses.
@@ -90,7 +95,7 @@ struct TransactionBuilder {
             try await failures.collect(of: sender) {
                 plans.append(
                     try await planner.plan(
-                        actions, of: try keystore.address(named: sender), named: sender))
+                        actions, of: try account(of: sender), named: sender))
             }
         }
         guard !plans.isEmpty else { throw failures.error }
@@ -159,18 +164,8 @@ struct TransactionBuilder {
         }
     }
 
-    /// Asks on a terminal; elsewhere a chain whose tokens are worth something needs `--yes`.
     private func confirm() throws {
-        guard !options.yes, chain.kind != .development else { return }
-        guard Console.isInputTerminal, Console.isErrorTerminal else {
-            guard chain.kind == .main else { return }
-            throw CommandError(
-                "confirm.required", "this would be sent to a main chain without a question",
-                hint: "add --yes if that is meant", exit: .refused)
-        }
-        guard Console.confirm("Send it?") else {
-            throw CommandError("confirm.declined", "nothing was sent", exit: .refused)
-        }
+        if !options.yes { try chain.confirm("Send it?") }
     }
 
     // MARK: Send and wait
@@ -190,13 +185,17 @@ struct TransactionBuilder {
     /// happens after; with `-q`, which is for scripts, when the node has answered.
     private func submit(_ plan: TransactionPlan, waits: Bool) async throws -> Sent {
         var plan = plan
-        let key = try keystore.signingKey(named: plan.sender, password: options.password)
+        let keys = try OpenKeys(for: plan, self)
         let time = min(
             try options.timeoutMilliseconds(), TransactionBuilder.waitMillisecondsMax)
         for _ in 0..<TransactionPlanner.attemptsMax {
             let transaction = plan.transaction
             try checkLimit(of: transaction)
-            let signed = sign(transaction, with: key)
+            guard let signed = keys.sign(transaction).signed(plan.authority) else {
+                throw CommandError(
+                    "tx.signatures_missing", "this home has too few of the keys that must sign",
+                    hint: "--write-to FILE makes a file that the others can sign", exit: .refused)
+            }
             announce(signed.id)
             do {
                 var result: Answered<TransactionJSON>?
@@ -218,7 +217,8 @@ struct TransactionBuilder {
             } catch let error as CommandError where error.code == "pool.full" {
                 try await raise(&plan, after: error)
             } catch let error as CommandError
-                where error.code == "tx.bad_signature" && planner.last != nil
+                where ["tx.bad_signature", "tx.wrong_signers"].contains(error.code)
+                && planner.last != nil
             {
                 throw LastTransaction.Outdated()
             }
@@ -239,35 +239,46 @@ struct TransactionBuilder {
         }
     }
 
-    private func sign(
-        _ transaction: Transaction, with key: borrowing SigningKey
-    ) -> SignedTransaction {
-        let signature = key.sign(transaction.signBytes(genesisHash: chain.genesisHash))
-        return SignedTransaction(
-            transaction: transaction,
-            signatures: [TransactionSignature(key: key.publicKey, signature: signature)])
-    }
-
     /// Signs all and writes each on a line of its own, as `tx submit` reads them.
     private func write(_ plans: [TransactionPlan], to file: String) throws {
         var lines: [String] = []
         for plan in plans {
             try checkLimit(of: plan.transaction)
-            let key = try keystore.signingKey(named: plan.sender, password: options.password)
-            lines.append(sign(plan.transaction, with: key).encoded().hex)
+            let keys = try OpenKeys(for: plan, self)
+            guard let signed = keys.sign(plan.transaction).signed(plan.authority) else {
+                return try share(plan, keys, in: file)
+            }
+            lines.append(signed.encoded().hex)
         }
-        guard file != "-" else {
-            lines.forEach(Console.write)
-            return
+        try Self.write(lines, to: file)
+        guard !options.client.quiet, file != "-" else { return }
+        Console.note("to send it: " + NextCommand.text(["tx", "submit", file]))
+    }
+
+    /// Writes a transaction that others still have to sign, who get a week for it.
+    private func share(_ plan: TransactionPlan, _ keys: OpenKeys, in file: String) throws {
+        guard senders.count == 1 else {
+            throw CommandError(
+                "tx.signatures_missing", "others must sign for \(plan.sender)",
+                hint: "write a file for this account alone", exit: .refused)
         }
+        var transaction = plan.transaction
+        let blocks = 7 * Milliseconds.day / max(1, chain.parameters.blockInterval)
+        transaction.validUntil = transaction.validUntil.advanced(by: blocks)
+        let shared = keys.sign(transaction)
+        try Self.write([shared.text], to: file)
+        guard !options.client.quiet else { return }
+        Console.note("more must sign it with `tx sign`, of \(shared.missing(plan.authority))")
+    }
+
+    static func write(_ lines: [String], to file: String) throws {
+        guard file != "-" else { return lines.forEach(Console.write) }
         let text = lines.joined(separator: "\n") + "\n"
         do {
             try text.write(toFile: file, atomically: true, encoding: .utf8)
         } catch {
             throw CommandError("file.write", "\(file) cannot be written")
         }
-        guard !options.client.quiet else { return }
-        Console.note("to send it: " + NextCommand.text(["tx", "submit", file]))
     }
 
     /// The pool has filled since the transaction was shown: offers what gets in now, if that is
@@ -324,7 +335,9 @@ struct TransactionBuilder {
             }
         }
         let all = results.map(\.answer.value)
-        if let last = all.last {
+        // The short way signs with the first key of an account.
+        let keys = sent.last?.transaction.signatures.map { Address($0.key) }
+        if let last = all.last, keys?.map(chain.text) == [last.sender.text] {
             LastTransaction.keep(last, answer.chain, asked: answer.time, options.client)
         }
         for (sender, result) in results {

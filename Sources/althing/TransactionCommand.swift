@@ -10,7 +10,7 @@ import Terminal
 struct TransactionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tx", abstract: "Show, wait for, make and submit transactions.",
-        subcommands: [Show.self, Wait.self, Build.self, Submit.self])
+        subcommands: [Show.self, Wait.self, Build.self, Sign.self, Submit.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -29,7 +29,8 @@ struct TransactionCommand: ParsableCommand {
             let chain = try await ChainInfo(client)
             let view = TransactionView(
                 chain: chain, names: NameBook(chain, home: options.home),
-                book: try await AssetBook(client, chain))
+                book: try await AssetBook(client, chain),
+                interfaces: await client.interfaces(for: transaction.actions))
             options.output.show(transaction, id: hash.hex) { view.lines(transaction.value) }
         }
     }
@@ -128,7 +129,7 @@ struct TransactionCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let all = try read().map { bytes in
+            let all = try await read().map { bytes in
                 do {
                     return try SignedTransaction(decoding: bytes)
                 } catch {
@@ -146,9 +147,19 @@ struct TransactionCommand: ParsableCommand {
             }
         }
 
-        private func read() throws -> [[UInt8]] {
-            Submit.transactions(
-                in: try GivenText.bytes(fileOrInput: file, atMost: GivenText.smallBytesMax))
+        private func read() async throws -> [[UInt8]] {
+            let bytes = try GivenText.bytes(fileOrInput: file, atMost: GivenText.smallBytesMax)
+            guard let shared = try SharedTransaction(file: file, bytes) else {
+                return Submit.transactions(in: bytes)
+            }
+            let (client, chain) = try await options.connect()
+            let authority = try await shared.authority(client, chain)
+            guard let signed = shared.signed(authority) else {
+                throw CommandError(
+                    "tx.signatures_missing", "more must sign, of \(shared.missing(authority))",
+                    hint: "each adds a signature with the command `tx sign`", exit: .refused)
+            }
+            return [signed.encoded()]
         }
 
         /// The bytes of each transaction.

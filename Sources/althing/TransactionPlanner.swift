@@ -9,12 +9,14 @@ struct TransactionPlan {
     /// The actions of a transaction, for the highest fee that it may have and the sender's balance.
     typealias Actions = (_ maxFee: Amount, _ balance: Amount) throws -> [Action]
 
-    /// The name of the sender's key.
+    /// The name of the sender's first key, or its address.
     let sender: String
     var transaction: Transaction
     let simulation: Answered<SimulationJSON>
     let balance: Amount
     let actions: Actions
+    /// Who signs for the sender; its first key as long as the node was not asked.
+    var authority = AuthorityJSON.unsigned
 
     /// Whether the node's pool would not take it at the least price.
     var isUnwelcome: Bool { simulation.pool != nil }
@@ -48,6 +50,7 @@ struct TransactionPlanner {
         let sequence: UInt64
         let balance: Amount
         let validUntil: Height
+        var authority = AuthorityJSON.unsigned
 
         init(sequence: UInt64, balance: Amount, after height: Height, blocks: UInt64 = 0) {
             let validity = TransactionPlanner.validityHeights
@@ -120,8 +123,10 @@ struct TransactionPlanner {
         }
         var plan = TransactionPlan(
             sender: name, transaction: transaction, simulation: simulation,
-            balance: standing.balance, actions: actions)
-        plan.transaction.gasLimit = TransactionPlanner.gasLimit(simulated: simulation.gasUsed.value)
+            balance: standing.balance, actions: actions, authority: standing.authority)
+        plan.transaction.gasLimit = min(
+            TransactionPlanner.gasLimit(simulated: simulation.gasUsed.value),
+            chain.parameters.blockGasLimit)
         let offer = try await offer(isFull: plan.isUnwelcome)
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
@@ -154,10 +159,12 @@ struct TransactionPlanner {
         let client = client
         async let status = client.get(Routes.status)
         let account = try await client.trusting.get(Routes.account, chain.text(sender))
-        return Standing(
+        var standing = Standing(
             sequence: account.pendingSequence.value,
             balance: account.balances.first { $0.asset == .native }?.amount ?? .zero,
             after: try await status.height)
+        standing.authority = account.authority
+        return standing
     }
 
     /// The next free sequence of the account, with what waits in the node's mempool counted.

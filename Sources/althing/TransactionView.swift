@@ -1,5 +1,6 @@
 import API
 import Chain
+import Cryptography
 import Terminal
 
 /// A transaction as a person and as a script reads it.
@@ -7,6 +8,7 @@ struct TransactionView {
     let chain: ChainInfo
     var names: NameBook?
     var book: AssetBook?
+    var interfaces: [Digest: ContractInterface] = [:]
 
     /// The fields that scripts rely on.
     private static let resultFields = [
@@ -31,7 +33,7 @@ struct TransactionView {
     }
 
     func lines(_ transaction: TransactionJSON) -> [String] {
-        let text = ActionText(chain: chain, names: names, book: book)
+        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
         let isFailed = transaction.status == "failed"
         var lines = [
             "hash      \(transaction.hash)",

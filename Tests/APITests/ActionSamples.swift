@@ -5,7 +5,24 @@ import Cryptography
 enum ActionSamples {
     static let all =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
-        + [.submitProposal(draft)]
+        + [.submitProposal(draft)] + ofVersionTwo
+
+    private static let terms = CallTerms(
+        arguments: [1, 255], payments: [AssetBalance(amount: Amount(5))], depositMax: Amount(9))
+    private static let call = ContractAction.call(bob, code: hash, method: "swap", terms)
+    private static let ofVersionTwo: [Action] = [
+        .contract(.store(image: [1, 2])), .contract(.create(code: hash, keeper: bob, terms)),
+        .contract(call), .contract(.setKeeper(bob, nil)),
+        .contract(.migrate(bob, code: hash, arguments: [], depositMax: .zero)),
+        .token(
+            .create(
+                name: "Gold", Asset(symbol: "gold", decimals: 3), minter: nil, supply: Amount(5))),
+        .token(.mint(AssetID(1), Amount(5), to: bob)), .token(.burn(AssetID(1), Amount(5))),
+        .token(.setMinter(AssetID(1), bob)), .account(.setAuthority(SignerSet(FakeChain.bob.key))),
+        .misplaced(.pauseContract(bob, duration: 5)), .misplaced(.resumeContract(bob)),
+        .submitProposal(
+            ProposalDraft(title: "Swap", body: "", decisions: [.contract(call)], deposit: .zero)),
+    ]
 
     private static let bob = FakeChain.bob.address
     private static let hash = Digest(.message, [1])

@@ -131,11 +131,12 @@ final class FakeChain: Sendable {
 
     func signed(
         _ actions: [Action], from sender: Person = alice, lane: UInt16 = 0, sequence: UInt64 = 0,
-        validUntil: UInt64 = 1_000, memo: String = "", signer: Person? = nil
+        validUntil: UInt64 = 1_000, memo: String = "", signer: Person? = nil,
+        gasLimit: UInt64 = 1_000_000
     ) -> SignedTransaction {
         let transaction = Transaction(
             chainID: genesis.chainID, sender: sender.address, sequence: sequence, lane: lane,
-            validUntil: Height(validUntil), maxFee: Amount(10_000), gasLimit: 1_000_000,
+            validUntil: Height(validUntil), maxFee: Amount(10_000), gasLimit: gasLimit,
             actions: actions, memo: Array(memo.utf8))
         let signer = signer ?? sender
         let message = transaction.signBytes(genesisHash: genesis.hash)

@@ -166,7 +166,7 @@ import Testing
             #expect(PausableModule(name: module.name) == module)
         }
         #expect(PausableModule(name: "governance") == nil)
-        #expect(throws: DecodeError.self) { try PausableModule(decoding: [4]) }
+        #expect(throws: DecodeError.self) { try PausableModule(decoding: [5]) }
         #expect(throws: DecodeError.self) { try PetitionKind(decoding: [2]) }
     }
 }

@@ -47,7 +47,7 @@ import Testing
         ("last.value + 1", "UInt64(Double(until) * 1.5)", "does not link"),
         ("last.value + 1", "UInt64(Set([until, 1]).count)", "does not link"),
         (", until: u64", "", "lockOf has 56 bytes, and its type describes 48"),
-        ("until: u64", "until: time", "`until: time` names no type"),
+        ("until: u64", "until: time", "a type is unknown"),
         ("\"unlock\"", "\"lock\"", "`lock` is taken twice"),
         ("m.add(\"unlock\"", "last.value = 1; m.add(\"unlock\"", "may only add methods"),
     ])

@@ -122,6 +122,7 @@ import Testing
                 case .transfers: action = transfer(world)
                 case .staking: action = .staking(.leave)
                 case .assets: action = transfer(world, AssetID(1))
+                case .contracts: action = .contract(.setKeeper(world.voters[1], nil))
                 case .streams: continue
                 }
                 var code: String?

@@ -114,6 +114,8 @@ import Testing
 
     /// Decides back everything, under the rules and beside a proposal that takes the first place.
     private func rescue(_ parameters: Parameters, _ revision: Revision) throws -> String? {
+        var parameters = parameters
+        parameters.revision = revision
         var world = GovernanceWorld(
             powers: Self.powers, parameters: parameters, revision: revision)
         // The chain is no longer young: spends and changes of the treasury's limits may open.
@@ -132,7 +134,8 @@ import Testing
         world.state.write(.pauses, table)
         let places = parameters.row(.text).places
         try world.submit([.set("gov.textPlaces", places == 1 ? 2 : 1)], by: world.voters[1])
-        let wanted = Parameters(kind: parameters.kind)
+        var wanted = Parameters(kind: parameters.kind)
+        wanted.revision = revision
         var decisions = 0
         while true {
             world.advance()

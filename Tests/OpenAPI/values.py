@@ -44,6 +44,7 @@ holding = st.sampled_from(
 
 format("address", address)
 format("block", height, digest, st.just("latest"), st.sampled_from(blocks).map(lambda it: it["hash"]))
+format("bytes", st.binary(max_size=128).map(bytes.hex))
 format("epoch", st.integers(0, 10).map(str), st.just("latest"))
 format("hash", digest, st.sampled_from(hashes))
 format("holding", holding)

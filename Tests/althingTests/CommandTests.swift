@@ -22,7 +22,11 @@ import Testing
         (["query", "bank", "balances"], "did you mean `althing account show`?"),
         (["keys", "add", "bob"], "did you mean `althing keys new`?"),
         (["unjail"], "did you mean `althing validator unjail`?"),
-        (["create"], "did you mean `althing validator create` or `althing asset create`?"),
+        (
+            ["create"],
+            "did you mean `althing validator create` or `althing asset create` or "
+                + "`althing token create`?"
+        ),
     ])
     func `an unknown word gets the nearest command`(_ words: [String], _ hint: String) {
         #expect(Suggestion.forUnknownWord(in: words, of: Althing.self)?.hint == hint)

@@ -8,7 +8,9 @@ import Testing
 @Suite struct ExampleTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Examples")
-    private static let files = ["decisions.txt", "devnet.txt", "genesis.txt", "stake.txt"]
+    private static let files = [
+        "contracts.txt", "decisions.txt", "devnet.txt", "genesis.txt", "stake.txt",
+    ]
     /// A step takes less than a second; a busy machine must not look like a program that hangs.
     private static let secondsMax = 90
 

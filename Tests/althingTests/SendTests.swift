@@ -46,7 +46,7 @@ import Testing
             answer(
                 AccountJSON.self,
                 """
-                {"pendingSequence": "4",
+                {"pendingSequence": "4", "authority": {"publicKey": "\(key.publicKey)"},
                  "balances": [{"asset": 0, "symbol": "alt", "decimals": 6, "amount": "9"}]}
                 """)
         default: problem(404, "request.unknown_route")

@@ -124,7 +124,9 @@ extension StrictReader {
     private mutating func parameters(_ json: JSON?, kind: ChainKind?, asset: Asset?) -> Parameters?
     {
         let values = fields(
-            of: json, at: "parameters", required: ParameterID.allCases.map(\.name))
+            of: json, at: "parameters",
+            required: ParameterID.allCases.filter { $0.revision == .one }.map(\.name),
+            optional: ParameterID.allCases.filter { $0.revision > .one }.map(\.name))
         let decimals = asset?.decimals ?? 6
         let symbol = asset?.symbol ?? "alt"
         var parameters = Parameters(kind: kind ?? .development, decimals: decimals)

@@ -56,6 +56,7 @@ public enum AuthorityJSON: Codable, Sendable {
     init(_ authority: Authority?) {
         switch authority {
         case nil: self = .unsigned
+        case .rights: preconditionFailure("the view of an account has the keys of its rights")
         case .key(let key): self = .key(publicKey: key)
         case .threshold(let keys, let threshold):
             self = .threshold(
@@ -72,6 +73,7 @@ public enum AuthorityJSON: Codable, Sendable {
         case .depositEscrow: "depositEscrow"
         case .slashEscrow: "slashEscrow"
         case .feeCollector: "feeCollector"
+        case nil where id == ContractRecord.moduleID: "contract"
         case nil: id == StreamID.moduleID ? "stream" : String(id)
         }
     }

@@ -27,6 +27,12 @@ extension ActionJSON {
         case .executeProposal(let id): self = .executeProposal(proposal: id)
         case .signPetition(let signature):
             self = .signPetition(proposal: signature.proposal, kind: Name(signature.kind))
+        case .contract(let action): self.init(action, chain)
+        case .token(let action): self.init(action, chain)
+        case .account(.setAuthority(let signers)):
+            self = .setAuthority(
+                keys: signers.keys.map { WeightedKeyJSON(publicKey: $0.key, weight: $0.weight) },
+                threshold: signers.threshold)
         case .misplaced(let decision): self.init(decision, chain)
         }
     }
@@ -71,7 +77,49 @@ extension ActionJSON {
         case .cancelQueued(let id): self = .cancelQueued(proposal: id)
         case .cancelUpgrade(let version): self = .cancelUpgrade(version: version)
         case .returnStake(let escrow): self = .returnStake(escrow: escrow)
+        case .contract(let action): self.init(action, chain)
+        case .pauseContract(let contract, let duration):
+            self = .pauseContract(contract: chain.text(contract), duration: Number(duration))
+        case .resumeContract(let contract): self = .resumeContract(contract: chain.text(contract))
         case .misplaced(let action): self.init(action, chain)
+        }
+    }
+
+    private init(_ action: ContractAction, _ chain: ChainDescription) {
+        let text = chain.text(_:)
+        switch action {
+        case .store(let image): self = .storeCode(image: BytesJSON(image))
+        case .create(let code, let keeper, let terms):
+            self = .createContract(
+                code: code, keeper: Nullable(keeper.map(text)),
+                arguments: BytesJSON(terms.arguments),
+                payments: terms.payments.map { CallPaymentJSON($0) }, depositMax: terms.depositMax)
+        case .call(let contract, let code, let method, let terms):
+            self = .callContract(
+                contract: text(contract), code: Nullable(code), method: method,
+                arguments: BytesJSON(terms.arguments),
+                payments: terms.payments.map { CallPaymentJSON($0) }, depositMax: terms.depositMax)
+        case .migrate(let contract, let code, let arguments, let depositMax):
+            self = .migrateContract(
+                contract: text(contract), code: code, arguments: BytesJSON(arguments),
+                depositMax: depositMax)
+        case .setKeeper(let contract, let keeper):
+            self = .setKeeper(contract: text(contract), keeper: Nullable(keeper.map(text)))
+        }
+    }
+
+    private init(_ action: TokenAction, _ chain: ChainDescription) {
+        let text = chain.text(_:)
+        switch action {
+        case .create(let name, let asset, let minter, let supply):
+            self = .createToken(
+                name: name, symbol: asset.symbol, decimals: asset.decimals,
+                minter: Nullable(minter.map(text)), amount: supply)
+        case .mint(let asset, let amount, let recipient):
+            self = .mintToken(asset: asset, amount: amount, recipient: text(recipient))
+        case .burn(let asset, let amount): self = .burnToken(asset: asset, amount: amount)
+        case .setMinter(let asset, let minter):
+            self = .setMinter(asset: asset, minter: Nullable(minter.map(text)))
         }
     }
 

@@ -17,6 +17,7 @@ public enum ActionJSON: Codable, Sendable {
     case signPetition(proposal: ProposalID, kind: Name<PetitionKind>)
     case setRepresentatives(topic: Name<TopicGroup>, representatives: [RepresentativeJSON])
     case claimStream(stream: StreamID)
+    case setAuthority(keys: [WeightedKeyJSON], threshold: UInt32)
 
     // The same with stake; commissions are in basis points. Release 0.1 left out the proofs that
     // the secrets of consensus keys are known.
@@ -38,6 +39,26 @@ public enum ActionJSON: Codable, Sendable {
     case claimStake
     case claimReturn(escrow: EscrowID)
 
+    // The same with tokens.
+    case createToken(
+        name: String, symbol: String, decimals: UInt8, minter: Nullable<AddressJSON>,
+        amount: Amount)
+    case mintToken(asset: AssetID, amount: Amount, recipient: AddressJSON)
+    case burnToken(asset: AssetID, amount: Amount)
+    case setMinter(asset: AssetID, minter: Nullable<AddressJSON>)
+
+    // The same with contracts; in a proposal the treasury asks for it.
+    case storeCode(image: BytesJSON)
+    case createContract(
+        code: Digest, keeper: Nullable<AddressJSON>, arguments: BytesJSON,
+        payments: [CallPaymentJSON], depositMax: Amount)
+    case callContract(
+        contract: AddressJSON, code: Nullable<Digest>, method: String, arguments: BytesJSON,
+        payments: [CallPaymentJSON], depositMax: Amount)
+    case migrateContract(
+        contract: AddressJSON, code: Digest, arguments: BytesJSON, depositMax: Amount)
+    case setKeeper(contract: AddressJSON, keeper: Nullable<AddressJSON>)
+
     // What proposals decide.
     /// What is expected is null if it does not matter what the value replaces.
     case setParameter(
@@ -57,6 +78,8 @@ public enum ActionJSON: Codable, Sendable {
     case pause(module: Name<PausableModule>, duration: Number)
     case resume(module: Name<PausableModule>)
     case cancelQueued(proposal: ProposalID)
+    case pauseContract(contract: AddressJSON, duration: Number)
+    case resumeContract(contract: AddressJSON)
 
     case unknown([String: AnyJSON])
 
@@ -66,7 +89,9 @@ public enum ActionJSON: Codable, Sendable {
         case editValidator, unjail, leaveValidator, rotateKey, delegate, undelegate
         case cancelUnbonding, redelegate, setStakeMode, claimStake, claimReturn, setParameter
         case spend, stream, recallStream, createAsset, mint, returnStake, upgrade, cancelUpgrade
-        case pause, resume, cancelQueued, unknown = "*"
+        case pause, resume, cancelQueued, createToken, mintToken, burnToken, setMinter, storeCode
+        case createContract, callContract, migrateContract, setKeeper, pauseContract
+        case resumeContract, setAuthority, unknown = "*"
     }
 }
 

@@ -16,6 +16,9 @@ extension EventJSON {
                 reporter: chain.text(reporter))
         case .staking(let event): self = event.json(chain, dates)
         case .governance(let event): self = event.json(chain, dates)
+        case .contract(let event): self = event.json(chain, dates)
+        case .token(let event): self = event.json(chain)
+        case .account(.changed(let owner)): self = .authorityChanged(account: chain.text(owner))
         }
     }
 }
@@ -194,6 +197,49 @@ extension UpgradeEvent {
             .upgradePostponed(proposal: id, firstEpoch: first, lastEpoch: last)
         case .upgradeDropped(let version): .upgradeDropped(proposal: id, version: version)
         case .upgradeCancelled(let version): .upgradeCancelled(proposal: id, version: version)
+        }
+    }
+}
+
+extension ContractEvent {
+    fileprivate func json(_ chain: ChainDescription, _ dates: DeadlineDates) -> EventJSON {
+        let text = chain.text(_:)
+        return switch self {
+        case .stored(let code, let sender): .codeStored(code: code, sender: text(sender))
+        case .created(let contract, let code, let creator):
+            .contractCreated(contract: text(contract), code: code, creator: text(creator))
+        case .called(let contract, let caller, let method, let result):
+            .contractCalled(
+                contract: text(contract), caller: text(caller), method: method,
+                result: BytesJSON(result))
+        case .emitted(let contract, let name, let data):
+            .contractEmitted(contract: text(contract), name: name, data: BytesJSON(data))
+        case .migrated(let contract, let code):
+            .contractMigrated(contract: text(contract), code: code)
+        case .keeperChanged(let contract, let keeper):
+            .keeperChanged(contract: text(contract), keeper: Nullable(keeper.map(text)))
+        case .paused(let contract, let end):
+            dates.tell(end) { .contractPaused(contract: text(contract), until: $0, untilMs: $1) }
+        case .resumed(let contract): .contractResumed(contract: text(contract))
+        }
+    }
+}
+
+extension TokenEvent {
+    fileprivate func json(_ chain: ChainDescription) -> EventJSON {
+        let text = chain.text(_:)
+        return switch self {
+        case .created(let id, let asset, let creator):
+            .tokenCreated(
+                asset: id, symbol: asset.numbered(id).symbol, decimals: asset.decimals,
+                creator: text(creator))
+        case .minted(let id, let amount, let owner):
+            .tokenMinted(asset: id, amount: amount, recipient: text(owner))
+        case .burned(let id, let amount, let owner):
+            .tokenBurned(asset: id, amount: amount, account: text(owner))
+        case .minterChanged(let id, let minter):
+            .minterChanged(asset: id, minter: Nullable(minter.map(text)))
+        case .closed(let id): .tokenClosed(asset: id)
         }
     }
 }

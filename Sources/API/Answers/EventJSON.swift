@@ -34,6 +34,7 @@ public struct EventPageJSON: Codable, Sendable {
 /// One thing that happened.
 public enum EventJSON: Codable, Sendable {
     case transferred(from: AddressJSON, to: AddressJSON, asset: AssetID, amount: Amount)
+    case authorityChanged(account: AddressJSON)
 
     // Validators; commissions are in basis points.
     /// With `isFallback` the election gave no set, so that the one before stands again.
@@ -127,6 +128,23 @@ public enum EventJSON: Codable, Sendable {
     case upgradeDropped(proposal: ProposalID, version: Digest)
     case upgradeCancelled(proposal: ProposalID, version: Digest)
 
+    // Contracts, and the tokens of users.
+    case codeStored(code: Digest, sender: AddressJSON)
+    case contractCreated(contract: AddressJSON, code: Digest, creator: AddressJSON)
+    case contractCalled(
+        contract: AddressJSON, caller: AddressJSON, method: String, result: BytesJSON)
+    case contractEmitted(contract: AddressJSON, name: String, data: BytesJSON)
+    case contractMigrated(contract: AddressJSON, code: Digest)
+    case keeperChanged(contract: AddressJSON, keeper: Nullable<AddressJSON>)
+    case contractPaused(contract: AddressJSON, until: TimeJSON, untilMs: Timestamp)
+    case contractResumed(contract: AddressJSON)
+    /// The symbol has the token's number.
+    case tokenCreated(asset: AssetID, symbol: String, decimals: UInt8, creator: AddressJSON)
+    case tokenMinted(asset: AssetID, amount: Amount, recipient: AddressJSON)
+    case tokenBurned(asset: AssetID, amount: Amount, account: AddressJSON)
+    case minterChanged(asset: AssetID, minter: Nullable<AddressJSON>)
+    case tokenClosed(asset: AssetID)
+
     case unknown([String: AnyJSON])
 
     enum CodingKeys: String, CodingKey, CaseIterable {
@@ -141,7 +159,10 @@ public enum EventJSON: Codable, Sendable {
         case petitionSigned, voteReopened, parameterChanged, stakeReturned, modulePaused
         case moduleResumed, pauseEnded, streamCreated, streamClaimed, streamRecalled
         case assetCreated, minted, upgradeScheduled, upgradeActivated, upgradePostponed
-        case upgradeDropped, upgradeCancelled, unknown = "*"
+        case upgradeDropped, upgradeCancelled, codeStored, contractCreated, contractCalled
+        case contractEmitted, contractMigrated, keeperChanged, contractPaused, contractResumed
+        case tokenCreated, tokenMinted, tokenBurned, minterChanged, tokenClosed, authorityChanged
+        case unknown = "*"
     }
 }
 

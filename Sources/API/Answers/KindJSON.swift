@@ -134,7 +134,7 @@ public struct KindsJSON: Codable, Sendable {
     public let tracks: [Rules]
 
     public init(_ parameters: Parameters) {
-        items = GovernanceKinds.all
+        items = GovernanceKinds.all + (parameters.revision >= .two ? GovernanceKinds.contracts : [])
         conditions = GovernanceKinds.conditions
         draft = Draft(
             titleCharactersMax: 140, bodyBytesMax: Number(ProposalDraft.bodyBytesMax),
@@ -229,13 +229,7 @@ enum GovernanceKinds {
             [FieldJSON(name: "version", type: .hash, description: "the version's hash")]),
         KindJSON(
             "pause", "pause", "Stop a module for at most 7 days.", .general, .fast, "always",
-            isAtOnce: true,
-            [
-                module,
-                FieldJSON(
-                    name: "duration", type: .duration, description: "for how long", unit: "ms",
-                    min: "1", max: String(ModulePause.durationMax)),
-            ]),
+            isAtOnce: true, [module, pauseDuration]),
         KindJSON(
             "resume", "resume", "End a module's pause before its time.", .general, .fast, "always",
             [module]),
@@ -243,6 +237,57 @@ enum GovernanceKinds {
             "cancel", "cancelQueued", "Drop another proposal that is queued.", .general, .fast,
             "always", [.integer("proposal", "the number of the proposal to drop")]),
     ]
+
+    /// From revision two on.
+    static let contracts: [KindJSON] = [
+        KindJSON(
+            "deploy", "createContract", "Let the treasury create a contract of stored code.",
+            .treasury, nil, callRule, [code, keeper, arguments, payments, depositMax]),
+        KindJSON(
+            "call", "callContract", "Let the treasury call a contract, and pay it.", .treasury, nil,
+            callRule,
+            [
+                contract,
+                FieldJSON(
+                    name: "method", type: .text, description: "the method's name", min: "1",
+                    bytesMax: Number(Limits.Contract.nameBytesMax)),
+                arguments, payments, depositMax,
+            ]),
+        KindJSON(
+            "migrate", "migrateContract", "Give other code to a contract that the treasury keeps.",
+            .treasury, nil, "protocol, or that of a spend of the deposit if it is higher",
+            [contract, code, arguments, depositMax]),
+        KindJSON(
+            "set-keeper", "setKeeper", "Give up a contract that the treasury keeps.", .treasury,
+            .protocol, "always", [contract, keeper]),
+        KindJSON(
+            "pause-contract", "pauseContract", "Stop a contract for at most 7 days.", .general,
+            .fast, "always", isAtOnce: true, [contract, pauseDuration]),
+        KindJSON(
+            "resume-contract", "resumeContract", "End a contract's pause before its time.",
+            .general, .fast, "always", [contract]),
+    ]
+
+    private static let callRule =
+        "parameter, or that of a spend of the payments and the deposit if it is higher"
+    private static let contract = FieldJSON.account("contract", "the contract")
+    private static let code = FieldJSON(
+        name: "code", type: .hash, description: "the digest of an image that is stored")
+    private static let keeper = FieldJSON(
+        name: "keeper", type: .account, description: "who can change the code; nobody if left out",
+        required: false)
+    private static let arguments = FieldJSON(
+        name: "arguments", type: .text, description: "their bytes, in hexadecimal digits",
+        required: false, bytesMax: Number(2 * Limits.Contract.inputBytesMax))
+    private static let payments = FieldJSON.list(
+        "payments", "what the treasury pays, ascending by asset", 0...Limits.Contract.paymentsMax,
+        required: false, [.asset, .amount("amount", "how much")])
+    private static let depositMax = FieldJSON(
+        name: "depositMax", type: .amount, description: "the most to deposit for storage",
+        unit: "baseUnits", min: "0", max: String(UInt64.max))
+    private static let pauseDuration = FieldJSON(
+        name: "duration", type: .duration, description: "for how long", unit: "ms", min: "1",
+        max: String(ModulePause.durationMax))
 
     static let conditions: [KindJSON] = [
         KindJSON(
@@ -313,7 +358,13 @@ enum GovernanceKinds {
         case .pause: "pause"
         case .resume: "resume"
         case .cancelQueued: "cancel"
-        case .misplaced: nil
+        case .contract(.create): "deploy"
+        case .contract(.call): "call"
+        case .contract(.migrate): "migrate"
+        case .contract(.setKeeper): "set-keeper"
+        case .pauseContract: "pause-contract"
+        case .resumeContract: "resume-contract"
+        case .misplaced, .contract(.store): nil
         }
     }
 }

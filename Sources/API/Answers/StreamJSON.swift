@@ -88,17 +88,24 @@ public struct AssetViewJSON: Codable, Sendable {
     public let supply: Amount
     /// null for the native asset.
     @Nullable public var name: String?
-    /// `none`, `governance`, or `inflation` for the native asset.
+    /// `none`, `governance`, `minter`, or `inflation` for the native asset.
     public let mintAuthority: String
     @Nullable public var proposal: ProposalID?
+    /// Of a token that an account or a contract made, whose symbol has its number.
+    public let creator: AddressJSON?
+    public let minter: AddressJSON?
 
-    public init(_ view: AssetView) {
+    public init(_ view: AssetView, _ chain: ChainDescription) {
         asset = view.id
         symbol = view.asset.symbol
         decimals = view.asset.decimals
         supply = view.supply
-        name = view.record?.name
-        mintAuthority = view.record?.mintAuthority.name ?? "inflation"
+        name = view.record?.name ?? view.token?.name
+        mintAuthority =
+            view.token.map { $0.minter == nil ? MintAuthority.none.name : "minter" }
+            ?? view.record?.mintAuthority.name ?? "inflation"
+        creator = view.token.map { chain.text($0.creator) }
+        minter = view.token?.minter.map { chain.text($0) }
         proposal = view.record?.proposal
     }
 }

@@ -17,7 +17,7 @@ extension Event {
     /// Which topic of the stream an event belongs to besides its transaction's.
     public var topic: StreamTopic? {
         switch self {
-        case .transferred: nil
+        case .transferred, .contract, .token, .account: nil
         case .validators: .validator
         case .staking(let event): event.isOfAccount ? .stake : .validator
         case .governance: .gov

@@ -7,6 +7,8 @@ extension Action {
     public init(_ json: ActionJSON, _ chain: ChainDescription) throws(IntentProblem) {
         if let action = try json.stakingAction(chain) {
             self = .staking(action)
+        } else if let action = try json.contractOrTokenAction(chain) {
+            self = action
         } else if let decision = try json.decision(chain) {
             self = .misplaced(decision)
         } else {
@@ -22,6 +24,10 @@ extension Decision {
             return
         }
         let action = try Action(json, chain)
+        if case .contract(let action) = action {
+            self = .contract(action)
+            return
+        }
         guard case .submitProposal = action else {
             self = .misplaced(action)
             return
@@ -70,13 +76,17 @@ extension ActionJSON {
                             weight: item.weight)
                     }))
         case .claimStream(let stream): return .claimStream(stream)
+        case .setAuthority(let keys, let threshold):
+            return .account(.setAuthority(SignerSet(keys, threshold: threshold)))
         case .unknown(let fields):
             throw IntentProblem("type", "there is no action `\(fields["type"]?.plain ?? "")`")
         case .createValidator, .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate,
             .undelegate, .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn,
             .setParameter, .spend, .stream, .recallStream, .createAsset, .mint, .returnStake,
-            .upgrade, .cancelUpgrade, .pause, .resume, .cancelQueued:
-            preconditionFailure("an action with stake, or a decision, was read before: \(self)")
+            .upgrade, .cancelUpgrade, .pause, .resume, .cancelQueued, .storeCode, .createContract,
+            .callContract, .migrateContract, .setKeeper, .createToken, .mintToken, .burnToken,
+            .setMinter, .pauseContract, .resumeContract:
+            preconditionFailure("all other kinds were read before: \(self)")
         }
     }
 
@@ -117,9 +127,57 @@ extension ActionJSON {
         case .claimStake: return .claim
         case .claimReturn(let escrow): return .claimReturn(escrow)
         case .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setParameter,
+            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setAuthority,
+            .setParameter,
             .spend, .stream, .recallStream, .createAsset, .mint, .returnStake, .upgrade,
-            .cancelUpgrade, .pause, .resume, .cancelQueued, .unknown:
+            .cancelUpgrade, .pause, .resume, .cancelQueued, .storeCode, .createContract,
+            .callContract, .migrateContract, .setKeeper, .createToken, .mintToken, .burnToken,
+            .setMinter, .pauseContract, .resumeContract, .unknown:
+            return nil
+        }
+    }
+
+    fileprivate func contractOrTokenAction(
+        _ chain: ChainDescription
+    ) throws(IntentProblem) -> Action? {
+        switch self {
+        case .storeCode(let image): return .contract(.store(image: image.bytes))
+        case .createContract(let code, let keeper, let arguments, let payments, let depositMax):
+            let terms = CallTerms(
+                arguments: arguments.bytes, payments: payments.map(\.value), depositMax: depositMax)
+            return .contract(
+                .create(code: code, keeper: try chain.address(keeper, "keeper"), terms))
+        case .callContract(let to, let code, let method, let arguments, let payments, let most):
+            let terms = CallTerms(
+                arguments: arguments.bytes, payments: payments.map(\.value), depositMax: most)
+            let contract = try chain.address(to, "contract")
+            return .contract(.call(contract, code: code.wrappedValue, method: method, terms))
+        case .migrateContract(let contract, let code, let arguments, let depositMax):
+            return .contract(
+                .migrate(
+                    try chain.address(contract, "contract"), code: code, arguments: arguments.bytes,
+                    depositMax: depositMax))
+        case .setKeeper(let contract, let keeper):
+            return .contract(
+                .setKeeper(
+                    try chain.address(contract, "contract"), try chain.address(keeper, "keeper")))
+        case .createToken(let name, let symbol, let decimals, let minter, let amount):
+            return .token(
+                .create(
+                    name: name, Asset(symbol: symbol, decimals: decimals),
+                    minter: try chain.address(minter, "minter"), supply: amount))
+        case .mintToken(let asset, let amount, let recipient):
+            return .token(.mint(asset, amount, to: try chain.address(recipient, "recipient")))
+        case .burnToken(let asset, let amount): return .token(.burn(asset, amount))
+        case .setMinter(let asset, let minter):
+            return .token(.setMinter(asset, try chain.address(minter, "minter")))
+        case .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
+            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setAuthority,
+            .createValidator, .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate,
+            .undelegate, .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn,
+            .setParameter, .spend, .stream, .recallStream, .createAsset, .mint, .returnStake,
+            .upgrade, .cancelUpgrade, .pause, .resume, .cancelQueued, .unknown, .pauseContract,
+            .resumeContract:
             return nil
         }
     }
@@ -162,10 +220,17 @@ extension ActionJSON {
                 ModulePause(module: try module.known("module"), duration: duration.value))
         case .resume(let module): return .resume(try module.known("module"))
         case .cancelQueued(let proposal): return .cancelQueued(proposal)
+        case .pauseContract(let contract, let duration):
+            return .pauseContract(try chain.address(contract, "contract"), duration: duration.value)
+        case .resumeContract(let contract):
+            return .resumeContract(try chain.address(contract, "contract"))
         case .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .createValidator,
+            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setAuthority,
+            .createValidator,
             .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate, .undelegate,
-            .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn, .unknown:
+            .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn, .storeCode,
+            .createContract, .callContract, .migrateContract, .setKeeper, .createToken, .mintToken,
+            .burnToken, .setMinter, .unknown:
             return nil
         }
     }
@@ -184,6 +249,13 @@ extension ChainDescription {
                 "this is no address of this chain, which begins with \(addressPrefix)1 and ends "
                     + "with a checksum")
         }
+    }
+
+    fileprivate func address(
+        _ json: Nullable<AddressJSON>, _ place: String
+    ) throws(IntentProblem) -> Address? {
+        guard let json = json.wrappedValue else { return nil }
+        return try address(json, place)
     }
 
     fileprivate func place(
@@ -287,6 +359,14 @@ extension ParameterValue {
         case .ratio(let ratio):
             self = .ratio(numerator: ratio.numerator, denominator: ratio.denominator)
         }
+    }
+}
+
+extension SignerSet {
+    public init(_ keys: [WeightedKeyJSON], threshold: UInt32) {
+        self.init(
+            keys: keys.map { WeightedKey(key: $0.publicKey, weight: $0.weight) },
+            threshold: threshold)
     }
 }
 

@@ -8,6 +8,9 @@ public struct ActionSentences {
     let amount: (Amount, AssetID) -> String
     /// An account, by a name if it has one.
     let account: (AddressJSON) -> String
+    /// The arguments of a method of some code in words; nil where its description is not at hand.
+    public var arguments: (_ code: Digest, _ method: String, [UInt8]) -> String? = { _, _, _ in nil
+    }
 
     public init(
         amount: @escaping (Amount, AssetID) -> String,
@@ -54,6 +57,10 @@ public struct ActionSentences {
                 : "Ask that proposal \(proposal) is dropped."
         case .setRepresentatives(let topic, let list): representatives(list, topic)
         case .claimStream(let stream): "Take what is due of stream \(stream)."
+        case .setAuthority(let keys, let threshold):
+            "Give the account, with all that it has, to these keys alone, of which a weight of "
+                + "\(threshold) must sign: "
+                + keys.map { "\($0.publicKey) (\($0.weight))" }.joined(separator: ", ") + "."
         case .createValidator, .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate,
             .undelegate, .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn:
             staking(action)
@@ -61,6 +68,9 @@ public struct ActionSentences {
         case .setParameter, .spend, .stream, .recallStream, .createAsset, .mint, .returnStake,
             .upgrade, .cancelUpgrade, .pause, .resume, .cancelQueued:
             (decision(action) ?? "") + " Only a proposal can decide this."
+        case .storeCode, .createContract, .callContract, .migrateContract, .setKeeper, .createToken,
+            .mintToken, .burnToken, .setMinter, .pauseContract, .resumeContract:
+            contractOrToken(action)
         case .unknown: "Do something that this node does not know."
         }
     }
@@ -115,9 +125,12 @@ public struct ActionSentences {
         case .claimStake: "Take all rewards that are due."
         case .claimReturn(let escrow): "Take back slashed stake of escrow \(escrow)."
         case .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setParameter,
+            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setAuthority,
+            .setParameter,
             .spend, .stream, .recallStream, .createAsset, .mint, .returnStake, .upgrade,
-            .cancelUpgrade, .pause, .resume, .cancelQueued, .unknown:
+            .cancelUpgrade, .pause, .resume, .cancelQueued, .storeCode, .createContract,
+            .callContract, .migrateContract, .setKeeper, .createToken, .mintToken, .burnToken,
+            .setMinter, .pauseContract, .resumeContract, .unknown:
             preconditionFailure("it has nothing to do with stake: \(action)")
         }
     }
@@ -157,9 +170,12 @@ public struct ActionSentences {
         case .resume(let module): "End the pause of \(line(module.text))."
         case .cancelQueued(let proposal): "Drop proposal \(proposal) before it is executed."
         case .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .createValidator,
+            .executeProposal, .signPetition, .setRepresentatives, .claimStream, .setAuthority,
+            .createValidator,
             .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate, .undelegate,
-            .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn, .unknown:
+            .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn, .storeCode,
+            .createContract, .callContract, .migrateContract, .setKeeper, .createToken, .mintToken,
+            .burnToken, .setMinter, .pauseContract, .resumeContract, .unknown:
             nil
         }
     }

@@ -9,9 +9,9 @@ import Ledger
 /// pay for its trial.
 public struct GasTrial: Sendable {
     private static let limitMin: UInt64 = 20_000
-    private static let limitMax: UInt64 = 10_000_000
+    private static let firstLimit: UInt64 = 10_000_000
 
-    /// Ascending, each a quarter above the one before.
+    /// Ascending, up to the first one tried each a quarter above the one before.
     private let limits: [UInt64]
     /// Those that may still do.
     private var open: Range<Int>
@@ -21,14 +21,14 @@ public struct GasTrial: Sendable {
     public init(most: UInt64) {
         var limits: [UInt64] = []
         var limit = GasTrial.limitMin
-        while limit < min(most, GasTrial.limitMax) {
+        while limit < min(most, GasTrial.firstLimit) {
             limits.append(limit)
             limit += limit / 4
         }
-        self.limits = limits + [min(most, GasTrial.limitMax)]
+        // Nearly everybody can pay for this one, and only a long call of a contract needs more.
+        index = limits.count
+        self.limits = limits + (most > GasTrial.firstLimit ? [GasTrial.firstLimit, most] : [most])
         open = 0..<self.limits.count
-        // Nearly everybody can pay for the greatest.
-        index = open.upperBound - 1
     }
 
     public var limit: UInt64 { limits[index] }

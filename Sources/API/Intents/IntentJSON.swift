@@ -58,31 +58,19 @@ public struct TransactionIntent: Sendable {
     public let feePayer: Address?
 
     public static let bytesMax = 256 * 1_024
-    /// No action has objects and lists within one another nearly so deep.
-    private static let depthMax = 32
 
     /// Reads the JSON of an intent.
     ///
     /// What is signed has to be what was written: the actions are shown once more, and a field that
     /// is not there then, or says something else, is refused.
     public init(reading bytes: [UInt8], _ chain: ChainDescription) throws(IntentProblem) {
-        guard AnyJSON.depth(of: bytes) <= TransactionIntent.depthMax else {
-            throw IntentProblem("", "there are too many objects within one another")
-        }
-        let written: AnyJSON = try read(bytes)
-        guard case .object(let fields) = written else {
-            throw IntentProblem("", "an object is expected")
-        }
         let known = IntentJSON.CodingKeys.allCases.map(\.rawValue)
-        if let name = fields.keys.sorted().first(where: { !known.contains($0) }) {
-            throw IntentProblem(
-                name, "there is no such field; there are \(known.joined(separator: ", "))")
-        }
+        let fields = try AnyJSON.fields(of: bytes, known: known)
         // Of a number that is too large the library does not say where it stands.
         if case .number(let lane)? = fields["lane"], lane > Decimal(UInt16.max) {
             throw IntentProblem("lane", "it is at most \(UInt16.max)")
         }
-        let intent: IntentJSON = try read(json(written.completed))
+        let intent: IntentJSON = try readIntent(json(AnyJSON.object(fields).completed))
         sender = try chain.address(intent.sender, "sender")
         feePayer = try intent.feePayer.map { address throws(IntentProblem) in
             try chain.address(address, "feePayer")
@@ -100,7 +88,7 @@ public struct TransactionIntent: Sendable {
         }
         let shown = AnyJSON.list(
             try actions.map { action throws(IntentProblem) in
-                try read(json(ActionJSON(action, chain)))
+                try readIntent(json(ActionJSON(action, chain)))
             })
         if let problem = fields["actions"]?.difference(from: shown) {
             throw problem.within("actions")
@@ -108,7 +96,7 @@ public struct TransactionIntent: Sendable {
     }
 }
 
-private func read<Value: Decodable>(_ bytes: [UInt8]) throws(IntentProblem) -> Value {
+func readIntent<Value: Decodable>(_ bytes: [UInt8]) throws(IntentProblem) -> Value {
     do {
         return try JSONDecoder().decode(Value.self, from: Data(bytes))
     } catch let error as DecodingError {
@@ -133,6 +121,27 @@ extension Action {
 }
 
 extension AnyJSON {
+    /// No action has objects and lists within one another nearly so deep.
+    private static let depthMax = 32
+
+    /// The fields of a request's object, of which none may be misspelled.
+    static func fields(of bytes: [UInt8], known: [String]) throws(IntentProblem) -> [String:
+        AnyJSON]
+    {
+        guard depth(of: bytes) <= depthMax else {
+            throw IntentProblem("", "there are too many objects within one another")
+        }
+        let written: AnyJSON = try readIntent(bytes)
+        guard case .object(let fields) = written else {
+            throw IntentProblem("", "an object is expected")
+        }
+        if let name = fields.keys.sorted().first(where: { !known.contains($0) }) {
+            throw IntentProblem(
+                name, "there is no such field; there are \(known.joined(separator: ", "))")
+        }
+        return fields
+    }
+
     /// How deep objects and lists stand within one another, before anybody walks through them.
     static func depth(of bytes: [UInt8]) -> Int {
         var (depth, most) = (0, 0)
@@ -159,6 +168,7 @@ extension AnyJSON {
     /// What may be left out of actions, wherever it belongs.
     private static let usual: [String: AnyJSON] = [
         "asset": 0, "text": "", "time": "", "start": "", "cliff": "", "end": "", "supply": [],
+        "arguments": "", "payments": [],
     ]
 
     /// With what may be left out; a decoder passes over fields that a type does not have.

@@ -48,6 +48,8 @@ extension Parameter {
     }
 
     static let account = text("address", "An account's address.", format: "address")
+    static let table = Parameter(
+        "table", "A table's number.", ["type": "integer", "minimum": 0, "maximum": 255])
     static let proposal = number("id", "A proposal's number.")
 
     static let validator = text(

@@ -16,6 +16,7 @@ extension ProblemKind {
     public static let malformedBatch = ProblemKind(400, "tx.malformed_batch")
 
     public static let malformedIntent = ProblemKind(400, "tx.malformed_intent")
+    public static let malformedQuery = ProblemKind(400, "contract.malformed_query")
 
     // A transaction that is sent. What pool and ledger refuse has codes of theirs.
     public static let refusedTransaction = ProblemKind(422, "*")
@@ -43,6 +44,9 @@ extension ProblemKind {
     public static let parameterNotFound = ProblemKind(404, "gov.unknown_parameter")
     public static let streamNotFound = ProblemKind(404, "gov.stream_not_found")
     public static let assetNotFound = ProblemKind(404, "bank.asset_not_found")
+    public static let contractNotFound = ProblemKind(404, "contract.unknown")
+    public static let codeNotFound = ProblemKind(404, "contract.unknown_code")
+    public static let methodNotFound = ProblemKind(404, "contract.unknown_method")
 
     public static let tooManyStreams = ProblemKind(429, "request.too_many_streams")
 }

@@ -93,6 +93,9 @@ public enum Routes {
 
     public static let account = Route<AccountJSON>.ofState(
         "/v1/accounts/:address", "Balances, sequence and key of an account.", [.account])
+    public static let balances = Route<Page<BalanceJSON>>.ofState(
+        "/v1/accounts/:address/balances", "All balances of an account, however many.",
+        [.account] + Parameter.page())
     public static let lanes = Route<Page<LaneJSON>>.ofState(
         "/v1/accounts/:address/lanes", "The lanes other than 0 that an account uses.",
         [.account] + Parameter.page())
@@ -128,6 +131,26 @@ public enum Routes {
     public static let paymentStream = Route<StreamJSON>.ofState(
         "/v1/streams/:id", "One payment over time.", [.number("id", "Its number.")],
         problems: [.streamNotFound])
+
+    // MARK: Contracts
+
+    public static let contracts = Route<Page<ContractJSON>>.ofState(
+        "/v1/contracts", "Contracts, in the order of their addresses.",
+        [.text("code", "Only those with this code.", format: "hash")] + Parameter.page("address"))
+    public static let contract = Route<ContractJSON>.ofState(
+        "/v1/contracts/:address", "One contract with its methods.", [.account],
+        problems: [.contractNotFound])
+    public static let contractTable = Route<Page<StorageEntryJSON>>.ofState(
+        "/v1/contracts/:address/tables/:table", "What a contract keeps in one of its tables.",
+        [.account, .table] + Parameter.page("bytes"), problems: [.contractNotFound])
+    public static let contractQuery = Route<QueryResultJSON>(
+        "/v1/contracts/:address/query", "Runs a method of a contract and keeps nothing.",
+        [.account],
+        body: BodyDescription(ContractQueryJSON.self, summary: "The method and its arguments."),
+        problems: [.contractNotFound, .methodNotFound, .malformedQuery, .tooLarge])
+    public static let code = Route<CodeJSON>.ofState(
+        "/v1/codes/:code", "An image that the chain has stored, with its methods.",
+        [.text("code", "Its digest.", format: "hash")], problems: [.codeNotFound])
 
     // MARK: Stake
 

@@ -93,6 +93,11 @@ final class Gate: RouterMiddleware {
         }
     }
 
+    /// Counts a request that was dear as so many more.
+    func charge(_ requests: Int64, to client: IPAddress) {
+        limiter.withLock { $0.charge(requests, to: client, at: now) }
+    }
+
     /// Takes one of the address's places for streams.
     func openStream(_ client: IPAddress) throws(Problem) {
         guard limiter.withLock({ $0.openStream(from: client, at: now) }) else {

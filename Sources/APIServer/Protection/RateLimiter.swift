@@ -43,6 +43,12 @@ struct RateLimiter: Sendable {
         return isAllowed
     }
 
+    /// Takes tokens for work that is done already; the address may owe them.
+    mutating func charge(_ requests: Int64, to address: IPAddress, at now: Int64) {
+        let key = key(for: address, at: now)
+        buckets[key]?.tokens -= requests * 1_000
+    }
+
     /// Counts a stream; false if the address has as many as it may.
     mutating func openStream(from address: IPAddress, at now: Int64) -> Bool {
         let key = key(for: address, at: now)

@@ -8,6 +8,14 @@ import StateTree
 extension Handlers {
     func addAccountRoutes(to table: inout RouteTable) {
         table.answer(Routes.account) { _, context in try await account(context) }
+        table.answer(Routes.balances) { request, context in
+            let address = try address("address", context.parameters.get("address") ?? "")
+            let size = try request.query.pageSize()
+            let last = try request.query.numberCursor().map { AssetID($0) }
+            let state = await node.state()
+            let found = Queries.balances(of: address, after: last, limit: size + 1, over: state)
+            return Page(first: size, of: balances(found, over: state)) { "\($0.asset)" }
+        }
         table.answer(Routes.lanes) { request, context in
             try await lanes(request, context)
         }

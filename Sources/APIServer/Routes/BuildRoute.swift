@@ -11,7 +11,8 @@ extension Handlers {
             let body = try await request.collectBody(
                 limit: TransactionIntent.bytesMax, within: bodyTime, context)
             do throws(IntentProblem) {
-                return await build(try TransactionIntent(reading: Array(buffer: body), node.chain))
+                let intent = try TransactionIntent(reading: Array(buffer: body), node.chain)
+                return await build(intent, context)
             } catch {
                 throw Problem(
                     .malformedIntent,
@@ -26,7 +27,7 @@ extension Handlers {
     /// at once must not get the same bytes, of which one would be for nothing.
     private static let validityHeights: ClosedRange<UInt64> = 1_000...9_999
 
-    private func build(_ intent: TransactionIntent) async -> BuildJSON {
+    private func build(_ intent: TransactionIntent, _ context: APIContext) async -> BuildJSON {
         let status = await node.status()
         let state = await node.state()
         let stored = Queries.nextSequence(
@@ -39,12 +40,13 @@ extension Handlers {
             maxFee: .zero, gasLimit: 0, feePayer: intent.feePayer, actions: intent.actions,
             memo: intent.memo)
         let parameters = Queries.parameters(over: state)
-        transaction.gasLimit = await gasLimit(of: transaction, parameters)
+        transaction.gasLimit = min(
+            await gasLimit(of: transaction, parameters, context), parameters.blockGasLimit)
         transaction.maxFee =
             intent.maxFee
             ?? leastFee(forGas: transaction.gasLimit, parameters, status.offerToExceed)
         let signed = SignedTransaction(transaction: transaction, signatures: [])
-        let answer = await node.simulate(signed)
+        let answer = await trial(of: signed, context)
         let simulation = SimulationJSON(
             answer, isSigned: false, objection: await objection(to: signed, answer), node.chain,
             DeadlineDates(after: status))
@@ -65,16 +67,16 @@ extension Handlers {
     }
 
     /// What a transaction asks for, by dry runs at the least price.
-    private func gasLimit(of transaction: Transaction, _ parameters: Chain.Parameters) async
-        -> UInt64
-    {
+    private func gasLimit(
+        of transaction: Transaction, _ parameters: Chain.Parameters, _ context: APIContext
+    ) async -> UInt64 {
         var trial = GasTrial(most: parameters.blockGasLimit)
         while true {
             var attempt = transaction
             attempt.gasLimit = trial.limit
             attempt.maxFee = leastFee(forGas: trial.limit, parameters, nil)
-            let answer = await node.simulate(
-                SignedTransaction(transaction: attempt, signatures: []))
+            let answer = await self.trial(
+                of: SignedTransaction(transaction: attempt, signatures: []), context)
             let code = answer.failure?.code ?? ""
             if GasTrial.shortOfFunds.contains(code), trial.isTooDear() { continue }
             if GasTrial.shortOfGas.contains(code), trial.isTooLittle() { continue }

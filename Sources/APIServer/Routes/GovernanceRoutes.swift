@@ -54,12 +54,15 @@ extension Handlers {
         let state = await node.state()
         let view = try proposal(context, over: state)
         let id = view.proposal.id
-        let run =
-            isNow
-            ? GovernanceQueries.dryRunNow(
-                of: id, in: BlockContext(after: status, at: status.timestamp, over: state),
-                over: state)
-            : view.dryRun
+        var run = view.dryRun
+        if isNow {
+            let block = BlockContext(after: status, at: status.timestamp, over: state)
+            (run, _) = await inTurn(of: context) {
+                let run = GovernanceQueries.dryRunNow(of: id, in: block, over: state)
+                // A dry run does not tell the gas of the decision that failed.
+                return (run, run?.failure == nil ? run?.gas ?? 0 : GasSchedule.proposalLimit)
+            }
+        }
         guard let run else {
             throw Problem(.dryRunNotFound, "Proposal \(id) has no dry run.")
         }
@@ -77,12 +80,14 @@ extension Handlers {
                 request.query)
         }
         table.answer(Routes.parameter) { _, context in
-            guard let id = ParameterID(name: context.parameters.get("name") ?? "") else {
+            let parameters = Queries.parameters(over: await node.state())
+            guard let id = ParameterID(name: context.parameters.get("name") ?? ""),
+                id.revision <= parameters.revision
+            else {
                 throw Problem(
                     .parameterNotFound, "There is no parameter of this name.",
                     hint: "The names are at /v1/gov/params.")
             }
-            let parameters = Queries.parameters(over: await node.state())
             return ParameterJSON(id, parameters[id], node.chain)
         }
     }

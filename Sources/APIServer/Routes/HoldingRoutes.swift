@@ -32,7 +32,7 @@ extension Handlers {
                     .assetNotFound, "There is no such asset.",
                     hint: "Name its number or its symbol; all are at /v1/assets.")
             }
-            return AssetViewJSON(view)
+            return AssetViewJSON(view, node.chain)
         }
         table.answer(Routes.upgrade) { _, _ in
             let state = await node.state()
@@ -83,6 +83,6 @@ extension Handlers {
         {
             next = last.description
         }
-        return Page(items: found.map { AssetViewJSON($0) }, next: next)
+        return Page(items: found.map { AssetViewJSON($0, node.chain) }, next: next)
     }
 }

@@ -145,3 +145,11 @@ func page<Item>(of items: [Item], _ query: Query) throws(Problem) -> Page<Item> 
     return Page(
         items: Array(rest.prefix(size)), next: rest.count > size ? String(start + size) : nil)
 }
+
+extension Page {
+    /// - Parameter found: one more than `size` if there is a next page.
+    init(first size: Int, of found: [Item], cursor: (Item) -> String) {
+        let items = Array(found.prefix(size))
+        self.init(items: items, next: found.count > size ? items.last.map(cursor) : nil)
+    }
+}

@@ -16,7 +16,7 @@ extension Handlers {
         }
         table.answer(Routes.simulate) { request, context in
             let transaction = try await readTransaction(request, context)
-            let answer = await simulate(transaction)
+            let answer = await simulate(transaction, context)
             return SimulationJSON(
                 answer, isSigned: !transaction.signatures.isEmpty,
                 objection: await objection(to: transaction, answer), node.chain, await dates())
@@ -167,8 +167,10 @@ extension Handlers {
 
     /// What would come of a transaction, or why the pool would not take it as it is. One that has
     /// no signature yet is tried as if it had.
-    private func simulate(_ transaction: SignedTransaction) async -> SimulationAnswer {
-        let answer = await node.simulate(transaction)
+    private func simulate(
+        _ transaction: SignedTransaction, _ context: APIContext
+    ) async -> SimulationAnswer {
+        let answer = await trial(of: transaction, context)
         guard case .executed = answer, !transaction.signatures.isEmpty else { return answer }
         let verified = try? Verified(transaction, genesisHash: node.chain.genesisHash)
         return verified == nil ? .refused(.badSignature) : answer

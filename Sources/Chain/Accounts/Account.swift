@@ -31,6 +31,8 @@ public enum Authority: CanonicalCodable, Hashable, Sendable {
     case threshold(keys: [WeightedKey], threshold: UInt32)
     /// Nobody: the ledger acts for it.
     case module(UInt16)
+    /// The signers in the account's `Rights`.
+    case rights
 
     public static let keysMax = 16
 
@@ -44,6 +46,7 @@ public enum Authority: CanonicalCodable, Hashable, Sendable {
             self = .threshold(keys: keys, threshold: try reader.readUInt32())
         case 2:
             self = .module(try reader.readUInt16())
+        case 3: self = .rights
         case let tag:
             throw .unknownTag(type: "Authority", tag: UInt64(tag))
         }
@@ -57,6 +60,7 @@ public enum Authority: CanonicalCodable, Hashable, Sendable {
             writer.writeList(keys)
             writer.write(threshold)
         case .module(let id): writer.write(Tag(2), id)
+        case .rights: writer.write(Tag(3))
         }
     }
 }

@@ -7,7 +7,7 @@ public struct Activity: OptionSet, Hashable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// Tokens that came or went: payments, mints, streams.
+    /// Tokens that came or went (payments, mints, streams, calls), and the keys that move them.
     public static let transfers = Activity(rawValue: 1 << 0)
     /// Stake that moved, and what became of the account's validator.
     public static let stake = Activity(rawValue: 1 << 1)
@@ -19,7 +19,7 @@ public struct Activity: OptionSet, Hashable, Sendable {
 extension Event {
     public var activity: Activity {
         switch self {
-        case .transferred: .transfers
+        case .transferred, .contract, .token, .account: .transfers
         case .validators: .stake
         case .staking(.rewardsClaimed), .staking(.rewarded): .rewards
         case .staking: .stake
@@ -33,7 +33,7 @@ extension Action {
     /// What its sender meant to do, whether or not it came to that.
     public var activity: Activity {
         switch self {
-        case .transfer, .claimStream: .transfers
+        case .transfer, .claimStream, .contract, .token, .account: .transfers
         case .staking(.claim): .rewards
         case .staking: .stake
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,

@@ -18,6 +18,10 @@ extension Genesis {
         if let problem = nativeAsset.problem {
             problems.append(GenesisProblem("nativeAsset", problem))
         }
+        for (id, _) in parameters.all where id.revision > revision {
+            problems.append(
+                GenesisProblem("parameters.\(id.name)", "needs version \(id.revision.name)"))
+        }
         for problem in parameters.validate(supply: supply) {
             problems.append(
                 GenesisProblem("parameters.\(problem.parameter)", problem.message))

@@ -68,6 +68,7 @@ extension DecisionRejection {
 /// What a decision over other decisions is about.
 public enum DecisionObject: Hashable, Sendable {
     case module(PausableModule)
+    case contract(Address)
     case proposal(ProposalID)
     /// The upgrade to a version.
     case upgrade(Digest)
@@ -75,6 +76,7 @@ public enum DecisionObject: Hashable, Sendable {
     fileprivate var fact: Fact {
         switch self {
         case .module(let module): Fact("module", .word(module.name))
+        case .contract(let contract): Fact("contract", .account(contract))
         case .proposal(let id): Fact("proposal", .proposal(id))
         case .upgrade(let version): Fact("version", .version(version))
         }

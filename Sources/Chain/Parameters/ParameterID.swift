@@ -86,6 +86,7 @@ public enum GeneralParameter: UInt16, CaseIterable, Hashable, Sendable {
     case outflowFloorLarge = 51
     case executionWindow = 52
     case petitionPeriod = 53
+    case byteDeposit = 64
 }
 
 /// The name of a value that holders may change. Raw values are stored and never reused.
@@ -116,6 +117,9 @@ public enum ParameterID: CaseIterable, Hashable, Sendable {
     }
 
     public var name: String { definition.name }
+
+    /// The first rules that have the parameter.
+    public var revision: Revision { self == .general(.byteDeposit) ? .two : .one }
 
     /// The parameter's row in the table.
     public var definition: ParameterDefinition { ParameterID.definitions[index] }
@@ -223,6 +227,9 @@ extension GeneralParameter {
                 "gov.executionWindow", .milliseconds, 14 * Milliseconds.day,
                 dev: 5 * Milliseconds.minute, Milliseconds.day...60 * Milliseconds.day,
                 devMin: Milliseconds.second, .constitution)
+        case .byteDeposit:
+            .integer(
+                "contracts.byteDeposit", .baseUnits, 100, dev: 100, 0...1_000_000_000, .parameter)
         case .petitionPeriod:
             // How long a vote goes on that a petition reopened.
             .integer(
@@ -262,7 +269,7 @@ extension GeneralParameter {
             .retryInterval, .epochLength, .blockGasLimit, .priceFloor, .minSelfBond,
             .minDelegation, .minValidators, .maxValidators, .unbonding, .warmUp, .exitPeriod,
             .depositBase, .depositPeriod, .outflowFloorSmall, .outflowFloorLarge,
-            .executionWindow, .petitionPeriod:
+            .executionWindow, .petitionPeriod, .byteDeposit:
             preconditionFailure("a part of staking: \(self)")
         }
     }

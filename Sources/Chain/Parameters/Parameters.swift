@@ -11,6 +11,9 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
     public let kind: ChainKind
     /// In the order of `ParameterID.allCases`, each of the form that its row says.
     private var values: [ParameterValue]
+    /// The record lists the parameters of this revision, and later ones have their defaults: so
+    /// what a chain of older rules has stored keeps its bytes.
+    public var revision = Revision.one
 
     /// The defaults of a kind of chain.
     ///
@@ -26,6 +29,8 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
             let definition = id.definition
             let value =
                 kind == .development ? definition.development : definition.standard
+            // A byte costs far less than a token, so its row declares base units.
+            guard id != .general(.byteDeposit) else { return value }
             switch (definition.unit, value) {
             case (.baseUnits, .integer(let tokens)): return .integer(tokens * scale)
             case (_, .integer), (_, .ratio): return value
@@ -43,10 +48,18 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
         kind = try ChainKind(from: &reader)
         let ids = ParameterID.allCases
         let count = try reader.readLength(limit: ids.count, minimumElementSize: 11)
-        guard count == ids.count else { throw .invalidValue(type: "Parameters") }
+        let listed = Revision.allCases.first { revision in
+            ids.count { $0.revision <= revision } == count
+        }
+        guard let listed else { throw .invalidValue(type: "Parameters") }
+        revision = listed
         values = []
-        values.reserveCapacity(count)
+        values.reserveCapacity(ids.count)
         for id in ids {
+            guard id.revision <= listed else {
+                values.append(id.definition.standard)
+                continue
+            }
             let raw = try reader.readUInt16()
             guard raw == id.rawValue else { throw .unknownTag(type: "Parameter", tag: UInt64(raw)) }
             let value = try ParameterValue(from: &reader)
@@ -59,17 +72,19 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(kind)
-        writer.writeLength(values.count)
-        for (id, value) in zip(ParameterID.allCases, values) {
+        let listed = all
+        writer.writeLength(listed.count)
+        for (id, value) in listed {
             writer.write(id.rawValue, value)
         }
     }
 
     public subscript(id: ParameterID) -> ParameterValue { values[id.index] }
 
-    /// Every parameter with its value, in the order of the table.
+    /// Every listed parameter with its value, in the order of the table.
     public var all: [(id: ParameterID, value: ParameterValue)] {
         zip(ParameterID.allCases, values).map { (id: $0, value: $1) }
+            .filter { $0.id.revision <= revision }
     }
 
     /// Sets one value. The form is checked here; the bounds are a matter of `validate`, since only
@@ -92,6 +107,7 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
             throw ParameterProblem(id.name, id.definition.unit == .ratio ? .ratio : .number)
         }
         values[id.index] = value
+        revision = max(revision, id.revision)
     }
 
     private func integer(_ id: ParameterID) -> UInt64 {
@@ -164,6 +180,8 @@ extension Parameters {
     public var outflowFloorLarge: Amount { Amount(integer(.general(.outflowFloorLarge))) }
     public var executionWindow: UInt64 { integer(.general(.executionWindow)) }
     public var petitionPeriod: UInt64 { integer(.general(.petitionPeriod)) }
+    /// For each byte that a contract or a token takes in the state.
+    public var byteDeposit: Amount { Amount(integer(.general(.byteDeposit))) }
 
     /// The rules of a track as they are now.
     public func row(_ track: Track) -> TrackRow {

@@ -6,10 +6,15 @@ public enum PausableModule: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
     case transfers = 0
     /// Everything that validators and delegators ask for, but for claims and unjailing.
     case staking = 1
-    /// Transfers of the other assets.
+    /// Transfers of the other assets, and what accounts do with tokens.
     case assets = 2
     /// Claims from streams.
     case streams = 3
+    /// Everything that accounts ask of contracts.
+    case contracts = 4
+
+    /// The first rules that have the module.
+    public var revision: Revision { self == .contracts ? .two : .one }
 
     public var name: String {
         switch self {
@@ -17,6 +22,7 @@ public enum PausableModule: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
         case .staking: "staking"
         case .assets: "assets"
         case .streams: "streams"
+        case .contracts: "contracts"
         }
     }
 
@@ -154,8 +160,10 @@ extension Action {
         case .transfer(_, let asset, _): asset == .native ? .transfers : .assets
         case .staking(let action): action.isNeverPaused ? nil : .staking
         case .claimStream: .streams
+        case .contract: .contracts
+        case .token: .assets
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .executeProposal, .signPetition, .representation, .misplaced:
+            .executeProposal, .signPetition, .representation, .account, .misplaced:
             nil
         }
     }

@@ -57,8 +57,8 @@ public enum FactValue: CanonicalCodable, Hashable, Sendable {
     /// What a person wrote.
     case text(String)
 
-    /// No name or symbol that a transaction can carry is longer.
-    public static let textBytesMax = 128
+    /// No name or symbol that a transaction can carry is longer, and no refusal of a contract.
+    public static let textBytesMax = Limits.Contract.refusalBytesMax
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {

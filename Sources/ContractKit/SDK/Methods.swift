@@ -268,8 +268,7 @@ private struct Description {
     @inline(never) private func end(_ type: UnsafePointer<UInt8>, _ size: Int) {
         Output.append("")
         Output.append(literal: type)
-        // The builder sends one byte more to learn the size, which it compares with the type.
-        if Input.left > 0 { withUnsafeBytes(of: UInt16(clamping: size)) { Output.append($0) } }
+        if Input.asksForSizes { withUnsafeBytes(of: UInt16(clamping: size)) { Output.append($0) } }
     }
 }
 
@@ -278,6 +277,10 @@ enum Input {
     nonisolated(unsafe) private static var offset = 0
 
     static var left: Int { count - offset }
+
+    /// The builder sends a byte after the empty name. It then gets the size of each result in place
+    /// of the description, and compares the two.
+    fileprivate static var asksForSizes: Bool { offset < count }
 
     @inline(never) static func take(_ size: Int) -> UnsafeRawPointer {
         guard size <= left else { Host.refuse("the method takes more arguments") }
@@ -299,6 +302,7 @@ enum Output {
     @inline(__always) static func append(_ text: StaticString) { append(literal: text.utf8Start) }
 
     @inline(never) fileprivate static func append(literal: UnsafePointer<UInt8>) {
+        guard !Input.asksForSizes else { return }
         var length: UInt8 = 0
         while literal[Int(length)] != 0 { length += 1 }
         length.write()

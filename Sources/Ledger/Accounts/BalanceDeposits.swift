@@ -9,9 +9,7 @@ import StateTree
 /// For a balance of another asset the sender who begins it deposits native tokens, and the owner
 /// who empties it gets them back.
 enum BalanceDeposits {
-    /// Holds the deposits for balances of other assets. It is no `ModuleID`: chains of revision one
-    /// have no record of it, and took payments to it.
-    static let account = Address(module: 8)
+    static let account = ModuleAccounts.deposits
 
     /// The price of a deposit, at the floor: about 80 bytes of key and value, and their part of the
     /// tree, for ever.
@@ -19,8 +17,11 @@ enum BalanceDeposits {
 
     /// In base units of the native asset.
     static func least(_ rules: Rules) -> Amount {
-        guard rules.revision >= .two else { return .zero }
-        return Fees.minimumFee(gasLimit: gas, floor: rules.parameters.priceFloor) ?? .zero
+        rules.revision >= .two ? least(rules.parameters) : .zero
+    }
+
+    static func least(_ parameters: Parameters) -> Amount {
+        Fees.minimumFee(gasLimit: gas, floor: parameters.priceFloor) ?? .zero
     }
 
     // MARK: A transfer
@@ -45,11 +46,17 @@ enum BalanceDeposits {
 
     /// Pays the deposit for another asset back to who has nothing left of it.
     static func end(of owner: Address, _ asset: AssetID, in state: inout State) throws(Rejection) {
+        guard let deposit = release(of: owner, asset, in: &state) else { return }
+        try state.move(deposit, from: account, to: owner)
+    }
+
+    /// Forgets the deposit of a balance that is empty; the caller pays it back.
+    static func release(of owner: Address, _ asset: AssetID, in state: inout State) -> Amount? {
         guard asset != .native, state.balance(of: owner, asset: asset) == .zero,
             let deposit: Amount = state.read(.balanceDeposit(owner, asset))
-        else { return }
+        else { return nil }
         state.remove(.balanceDeposit(owner, asset))
-        try state.move(deposit, from: account, to: owner)
+        return deposit
     }
 
     // MARK: A transaction

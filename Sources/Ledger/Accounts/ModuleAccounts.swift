@@ -9,6 +9,10 @@ public enum ModuleAccounts {
     public static let slashEscrow = ModuleID.slashEscrow.address
     public static let feeCollector = ModuleID.feeCollector.address
 
+    /// Holds the deposits for balances, tokens and the storage of contracts. It is no `ModuleID`:
+    /// chains of revision one have no record of it, and took payments to it.
+    public static let deposits = Address(module: 8)
+
     public static let all = ModuleID.allCases.map(\.address)
 
     /// Whether the ledger itself holds the account, so that nobody could take out what it gets.

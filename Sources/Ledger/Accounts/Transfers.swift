@@ -13,21 +13,34 @@ enum Transfers {
             try transfer(amount, of: asset, from: context.sender, to: recipient, in: &state)
             return
         }
-        guard recipient != BalanceDeposits.account else { throw .recipientIsModule(recipient) }
-        // What holders decide about the treasury's balances pays no deposits back.
-        let isNew =
-            recipient != ModuleAccounts.treasury
-            && state.balance(of: recipient, asset: asset) == .zero
-        // A stream pays out its own asset alone.
-        if isNew, case .module = state.read(.account(recipient), as: Account.self)?.authority {
-            throw .recipientIsModule(recipient)
-        }
+        let isNew = try beginsBalance(of: recipient, asset, in: state)
         try transfer(amount, of: asset, from: context.sender, to: recipient, in: &state)
         // First back, so that one who has nothing else can pass an asset on.
         try BalanceDeposits.end(of: context.sender, asset, in: &state)
         if isNew {
             try BalanceDeposits.begin(of: recipient, asset, with: amount, context, in: &state)
         }
+    }
+
+    /// Whether a payment begins a balance that needs a deposit.
+    ///
+    /// - Throws: if the recipient could never take the tokens out again.
+    static func beginsBalance(
+        of recipient: Address, _ asset: AssetID, in state: State
+    ) throws(Rejection) -> Bool {
+        guard recipient != BalanceDeposits.account else { throw .recipientIsModule(recipient) }
+        // What holders decide about the treasury's balances pays no deposits back.
+        let isNew =
+            recipient != ModuleAccounts.treasury
+            && state.balance(of: recipient, asset: asset) == .zero
+        // A stream pays out its own asset alone.
+        if isNew,
+            case .module(let module) = state.read(.account(recipient), as: Account.self)?.authority,
+            module != ContractRecord.moduleID
+        {
+            throw .recipientIsModule(recipient)
+        }
+        return isNew
     }
 
     static func transfer(

@@ -5,10 +5,13 @@ import StateTree
 /// An asset as a query shows it.
 public struct AssetView: Hashable, Sendable {
     public let id: AssetID
+    /// The symbol of a token has its number.
     public let asset: Asset
     public let supply: Amount
-    /// nil for the native asset.
+    /// Of an asset that holders made.
     public let record: AssetRecord?
+    /// Of one that an account or a contract made.
+    public let token: TokenRecord?
 }
 
 extension Queries {
@@ -19,18 +22,22 @@ extension Queries {
         _ id: AssetID, over reader: some StateReader
     ) -> AssetView? {
         let state = State(over: reader)
-        guard let asset: Asset = state.read(.asset(id)) else { return nil }
+        guard let asset = asset(id, over: reader) else { return nil }
         return AssetView(
             id: id, asset: asset, supply: state.read(.supply(id)) ?? .zero,
-            record: state.read(.assets(.asset(id))))
+            record: state.read(.assets(.asset(id))), token: state.read(.contracts(.token(id))))
     }
 
-    /// The asset of a symbol.
+    /// The asset of a symbol; a token is found only with its number, as in `gold-17`.
     public static func asset(
         symbol: String, over reader: some StateReader
     ) -> AssetView? {
         if let native = assetView(.native, over: reader), native.asset.symbol == symbol {
             return native
+        }
+        if let number = symbol.split(separator: "-").last.flatMap({ UInt64($0) }) {
+            let view = assetView(AssetID(number), over: reader)
+            return view?.asset.symbol == symbol ? view : nil
         }
         guard symbol.utf8.count <= Asset.symbolBytesMax,
             let id: AssetID = State(over: reader).read(.assets(.assetOfSymbol(symbol)))

@@ -15,15 +15,7 @@ enum Assets {
     @discardableResult
     static func check(_ creation: AssetCreation, in state: State) throws(Rejection) -> Amount {
         let symbol = creation.asset.symbol
-        guard isPlainText(creation.name, bytesMax: AssetCreation.nameBytesMax) else {
-            throw .governance(.enacted(.assetName))
-        }
-        guard creation.asset.decimals <= Asset.decimalsMax else {
-            throw .governance(.enacted(.assetDecimals(creation.asset.decimals)))
-        }
-        guard creation.asset.problem == nil else {
-            throw .governance(.enacted(.assetSymbol(symbol)))
-        }
+        try checkForm(of: creation.asset, name: creation.name)
         let native: Asset? = state.read(.asset(.native))
         guard native?.symbol != symbol, !state.contains(.assets(.assetOfSymbol(symbol))) else {
             throw .governance(.enacted(.assetExists(symbol)))
@@ -41,6 +33,18 @@ enum Assets {
             throw .governance(.enacted(.assetEmpty))
         }
         return supply
+    }
+
+    static func checkForm(of asset: Asset, name: String) throws(Rejection) {
+        guard isPlainText(name, bytesMax: AssetCreation.nameBytesMax) else {
+            throw .governance(.enacted(.assetName))
+        }
+        guard asset.decimals <= Asset.decimalsMax else {
+            throw .governance(.enacted(.assetDecimals(asset.decimals)))
+        }
+        guard asset.problem == nil else {
+            throw .governance(.enacted(.assetSymbol(asset.symbol)))
+        }
     }
 
     /// Whether governance may mint this, as far as one action says.
@@ -67,9 +71,9 @@ enum Assets {
         }
     }
 
-    /// New tokens go to the treasury or to an account that somebody signs for.
+    /// New tokens go to the treasury, to a contract or to an account that somebody signs for.
     private static func checkRecipient(_ recipient: Address, in state: State) throws(Rejection) {
-        guard recipient != ModuleAccounts.treasury else { return }
+        if recipient == ModuleAccounts.treasury || Contracts.exists(recipient, in: state) { return }
         try Streams.checkRecipient(recipient, in: state)
     }
 
@@ -83,7 +87,7 @@ enum Assets {
     }
 
     /// The supply after a mint.
-    private static func supply(of mint: AssetMint, in state: State) throws(Rejection) -> Amount {
+    static func supply(of mint: AssetMint, in state: State) throws(Rejection) -> Amount {
         let asset: Asset? = state.read(.asset(mint.asset))
         let before: Amount = state.read(.supply(mint.asset)) ?? .zero
         return try added(mint.amount, to: before, asset?.symbol ?? "")
@@ -91,17 +95,23 @@ enum Assets {
 
     // MARK: Actions
 
-    static func create(
-        _ creation: AssetCreation, of proposal: ProposalID, in state: inout State
-    ) throws(Rejection) {
-        let supply = try check(creation, in: state)
+    /// Gives a new asset its number.
+    static func register(_ asset: Asset, in state: inout State) -> AssetID {
         var id = (state.read(.assets(.lastAsset)) ?? AssetID.native).advanced(by: 1)
         // A number that genesis gave away is passed over.
         while state.contains(.asset(id)), id.value < .max {
             id = id.advanced(by: 1)
         }
         state.write(.assets(.lastAsset), id)
-        state.write(.asset(id), creation.asset)
+        state.write(.asset(id), asset)
+        return id
+    }
+
+    static func create(
+        _ creation: AssetCreation, of proposal: ProposalID, in state: inout State
+    ) throws(Rejection) {
+        let supply = try check(creation, in: state)
+        let id = register(creation.asset, in: &state)
         state.write(
             .assets(.asset(id)),
             AssetRecord(

@@ -24,7 +24,7 @@ protocol DecisionRules {
     func contradiction(to earlier: ArraySlice<Decision>) -> DecisionObject?
     /// The decision with the value that must still be there when it is executed; nil if it needs
     /// none.
-    func guarded(by parameters: Parameters) -> Decision?
+    func guarded(_ context: DecisionContext, in state: State) -> Decision?
     /// Writes down that a proposal with it was submitted.
     func note(_ id: ProposalID, in state: inout State)
 
@@ -47,8 +47,12 @@ struct DecisionContext {
     let block: BlockContext
     /// As they were before the proposal.
     let parameters: Parameters
-    /// Of a draft: the decisions before this one.
+    /// Of a draft and of an execution: the decisions before this one.
     var earlier: ArraySlice<Decision> = []
+    /// Of an execution: what is left of the proposal's gas, and how many of the state's events
+    /// count against the limits of others.
+    var gasLeft: UInt64 = 0
+    var eventsBefore = 0
 }
 
 /// The topic of a decision, and its row.
@@ -77,7 +81,7 @@ extension DecisionRules {
     }
 
     func contradiction(to earlier: ArraySlice<Decision>) -> DecisionObject? { nil }
-    func guarded(by parameters: Parameters) -> Decision? { nil }
+    func guarded(_ context: DecisionContext, in state: State) -> Decision? { nil }
     func note(_ id: ProposalID, in state: inout State) {}
     func firstSnapshot(in state: State) -> Height? { nil }
 
@@ -99,6 +103,10 @@ extension Decision {
         case .cancelQueued(let proposal): QueueCancellation(proposal: proposal)
         case .upgrade(let plan): plan
         case .cancelUpgrade(let version): UpgradeCancellation(version: version)
+        case .contract(let action): action
+        case .pauseContract(let contract, let duration):
+            ContractPause(contract: contract, duration: duration)
+        case .resumeContract(let contract): ContractResumption(contract: contract)
         case .misplaced(let action): MisplacedAction(name: action.name)
         }
     }

@@ -19,17 +19,19 @@ enum Decisions {
     // MARK: A draft
 
     /// Checks the form of a draft's decisions and conditions and that they would work today, and
-    /// writes the guards: the value that each change of a parameter replaces.
+    /// writes the guards: the value that each change of a parameter replaces, the code of a call.
     static func prepared(
         _ decisions: [Decision], _ conditions: [ProposalCondition] = [], at block: BlockContext,
         in state: State
     ) throws(Rejection) -> [Decision] {
         let parameters = parameters(in: state)
+        let contexts = decisions.indices.map { index in
+            DecisionContext(
+                proposal: ProposalID(0), block: block, parameters: parameters,
+                earlier: decisions[..<index])
+        }
         for turn in CheckTurn.allCases {
-            for (index, decision) in decisions.enumerated() where decision.rules.turn == turn {
-                let context = DecisionContext(
-                    proposal: ProposalID(0), block: block, parameters: parameters,
-                    earlier: decisions[..<index])
+            for (decision, context) in zip(decisions, contexts) where decision.rules.turn == turn {
                 try decision.rules.check(context, in: state)
             }
             switch turn {
@@ -39,7 +41,7 @@ enum Decisions {
             case .last: break
             }
         }
-        return decisions.map { $0.rules.guarded(by: parameters) ?? $0 }
+        return zip(decisions, contexts).map { $0.rules.guarded($1, in: state) ?? $0 }
     }
 
     /// Refuses decisions of which one undoes the other, or says the same again.
@@ -94,24 +96,28 @@ enum Decisions {
         in state: inout State
     ) throws(Rejection) {
         let parameters = parameters(in: state)
-        let context = DecisionContext(proposal: id, block: block, parameters: parameters)
-        for decision in decisions {
-            let written = state.writtenByteCount
+        var context = DecisionContext(proposal: id, block: block, parameters: parameters)
+        // All proposals that one transaction executes share its receipt.
+        context.eventsBefore = state.hasBudget ? 0 : state.events.count
+        for (index, decision) in decisions.enumerated() {
+            let spent = state.spentGas
             gas += decision.rules.gas
+            context.earlier = decisions[..<index]
+            context.gasLeft = GasSchedule.proposalLimit - min(gas, GasSchedule.proposalLimit)
             try decision.rules.perform(context, in: &state)
-            try charge(since: written, to: &gas, in: state)
+            try charge(since: spent, to: &gas, in: state)
         }
         let changed = try ParameterChanges.changed(by: decisions, parameters, in: state)
         guard let changed else { return }
-        let written = state.writtenByteCount
+        let spent = state.spentGas
         ParameterChanges.enact(changed, over: parameters, of: id, in: &state)
-        try charge(since: written, to: &gas, in: state)
+        try charge(since: spent, to: &gas, in: state)
     }
 
     private static func charge(
-        since written: UInt64, to gas: inout UInt64, in state: State
+        since spent: UInt64, to gas: inout UInt64, in state: State
     ) throws(Rejection) {
-        gas += (state.writtenByteCount - written) * GasSchedule.writtenByte
+        gas += state.spentGas - spent
         guard gas <= GasSchedule.proposalLimit else {
             throw .outOfGas(limit: GasSchedule.proposalLimit)
         }

@@ -28,9 +28,9 @@ extension ParameterChange: DecisionRules {
     }
 
     /// The value that the change replaces.
-    func guarded(by parameters: Parameters) -> Decision? {
+    func guarded(_ context: DecisionContext, in state: State) -> Decision? {
         var change = self
-        change.expected = ParameterID(name: name).map { parameters[$0] }
+        change.expected = ParameterID(name: name).map { context.parameters[$0] }
         return .setParameter(change)
     }
 

@@ -25,9 +25,16 @@ enum Pauses {
 
     /// Refuses an action of a block's transaction.
     static func check(_ action: Action, _ context: ActionContext) throws(Rejection) {
-        guard !context.rules.pauses.entries.isEmpty, let module = action.pausableModule,
-            let entry = context.rules.pauses[module], context.block.now < entry.until
-        else { return }
+        guard !context.rules.pauses.entries.isEmpty, let module = action.pausableModule else {
+            return
+        }
+        try check(module, in: context.rules.pauses, at: context.block.now)
+    }
+
+    static func check(
+        _ module: PausableModule, in pauses: PauseTable, at now: Timestamp
+    ) throws(Rejection) {
+        guard let entry = pauses[module], now < entry.until else { return }
         throw .governance(.decision(.paused(module, until: entry.until)))
     }
 

@@ -19,7 +19,7 @@ extension TreasurySpend: DecisionRules {
             guard !ModuleAccounts.holds(payment.recipient, in: state) else {
                 throw .governance(.paymentToModule(payment.recipient))
             }
-            if context.block.revision >= .two {
+            if context.block.revision >= .two, !Contracts.exists(payment.recipient, in: state) {
                 try Streams.checkRecipient(payment.recipient, in: state)
             }
             guard payment.asset == .native || state.contains(.asset(payment.asset)) else {

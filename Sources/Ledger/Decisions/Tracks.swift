@@ -36,6 +36,11 @@ enum Tracks {
         var group: TopicGroup?
         var needs: [(track: Track, isAtOnce: Bool)] = []
         for decision in decisions {
+            if case .setParameter(let change) = decision,
+                let id = ParameterID(name: change.name), id.revision > parameters.revision
+            {
+                throw .governance(.unknownParameter(change.name))
+            }
             let need = try decision.rules.need()
             guard group == nil || group == need.group else { throw .governance(.mixedTopics) }
             group = need.group

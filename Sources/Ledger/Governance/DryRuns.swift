@@ -194,6 +194,7 @@ extension StateModule {
         case .parameters: "parameters"
         case .staking: "staking"
         case .governance: "governance"
+        case .contracts: "contracts"
         }
     }
 }

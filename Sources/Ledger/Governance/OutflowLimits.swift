@@ -7,7 +7,7 @@ import StateTree
 ///
 /// In each asset: at most max(floor, 3 % of the average) by spends on rows below spend-L, and
 /// max(floor, 10 %) on spend-L, each counting all spends of both kinds. The floors are parameters
-/// in the native asset; other assets have none.
+/// in the native asset; other assets have none. Tokens of users have no limit and no average.
 ///
 /// Spends on the row of the constitution are counted apart, so that large decisions and small
 /// grants do not block each other. Under revision one they have no limit. From revision two on they
@@ -40,7 +40,7 @@ enum OutflowLimits {
         guard !isHighest || block.revision >= .two else { return }
         let today = block.now.value / Milliseconds.day
         let first = block.now.lowered(by: window).value / Milliseconds.day
-        for (asset, sum) in sums {
+        for (asset, sum) in sums where !Tokens.isToken(asset, in: state) {
             func key(_ day: UInt64) -> StateKey {
                 isHighest
                     ? .treasury(.constitutionOutflow(asset, day: day))
@@ -148,12 +148,7 @@ enum OutflowLimits {
     /// - Parameter last: up to when they reach.
     static func integrate(from last: Timestamp, at block: BlockContext, in state: inout State) {
         let elapsed = UInt128(block.now.value - min(last.value, block.now.value))
-        let balances = StateKeyRange(
-            from: .balance(ModuleAccounts.treasury, .native),
-            to: .balance(ModuleAccounts.treasury, AssetID(.max)))
-        for entry in state.entries(in: balances, limit: assetsMax) {
-            let asset = AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
-            let balance: Amount = State.decode(entry.value)
+        for (asset, balance) in holdings(in: state) {
             let key = StateKey.treasury(.treasuryIntegral(asset))
             let before: TreasuryIntegral? = state.read(key)
             guard before != nil || hasRoom(in: state) else { continue }
@@ -163,6 +158,30 @@ enum OutflowLimits {
             state.write(key, TreasuryIntegral(sum: sum.partialValue, at: block.now))
         }
         remember(at: block, in: &state)
+    }
+
+    /// The treasury's first balances. Anybody may send it any number of tokens, so from a token
+    /// the search goes on at the next asset that holders made.
+    private static func holdings(in state: State) -> [(AssetID, Amount)] {
+        func asset(_ entry: StateEntry) -> AssetID {
+            AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        }
+        var holdings: [(AssetID, Amount)] = []
+        var next: AssetID? = .native
+        while let first = next, holdings.count < assetsMax {
+            let balances = StateKeyRange(
+                from: .balance(ModuleAccounts.treasury, first),
+                to: .balance(ModuleAccounts.treasury, AssetID(.max)))
+            guard let entry = state.firstEntry(in: balances) else { break }
+            let id = asset(entry)
+            if Tokens.isToken(id, in: state) {
+                next = state.firstEntry(in: .assetRecords.after(.assets(.asset(id)))).map(asset)
+            } else {
+                holdings.append((id, State.decode(entry.value)))
+                next = id.advanced(by: 1)
+            }
+        }
+        return holdings
     }
 
     private static let integrals = StateKeyRange(

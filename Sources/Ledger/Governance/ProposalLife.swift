@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import StateTree
 
@@ -40,6 +41,11 @@ extension Governance {
         let content = ProposalContent(
             id: last.advanced(by: 1), proposer: context.sender, title: draft.title,
             body: draft.body, decisions: decisions, conditions: draft.conditions)
+        // Guards make a content longer than the transaction that brought it.
+        let size = content.encoded().count
+        guard size <= Limits.stateValueBytesMax else {
+            throw .oversized(bytes: UInt64(size), limit: UInt64(Limits.stateValueBytesMax))
+        }
         let trial = DryRuns.run(
             content, spendTrack: kind.spendTrack, at: context.block, in: &state)
         if let failure = trial.failure { throw failure }

@@ -51,7 +51,9 @@ public enum Upgrades {
         var history: RevisionHistory = state.read(.revisions) ?? RevisionHistory()
         history.append(revision, since: block.epoch)
         state.write(.revisions, history)
-        guard revision == .two, let parameters: Parameters = state.read(.parameters) else { return }
+        guard revision == .two, var parameters: Parameters = state.read(.parameters) else { return }
+        parameters.revision = revision
+        state.write(.parameters, parameters)
         Staking.beginRevisionTwo(at: block, parameters, in: &state)
     }
 

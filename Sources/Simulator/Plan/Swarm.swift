@@ -56,6 +56,7 @@ public enum Swarm {
             perSecondThousandths: random.pick([200, 1_000, 4_000, 10_000]),
             invalidPermille: random.chance(600) ? random.within(0...300) : 0,
             accounts: random.within(2...16))
+        plan.load.poolPermille = 300
     }
 
     private static func drawEpochs(of plan: inout WorldPlan, _ random: inout SeededRandom) {

@@ -42,6 +42,8 @@ public struct WorldPlan: Sendable {
         public var accounts: Int
         /// What each transaction asks for; a block is full when the next one might not fit.
         public var gasLimit: UInt64 = 200_000
+        /// How many of them deal with a pool, where the rules have contracts.
+        public var poolPermille: UInt64 = 0
 
         public init(
             perSecondThousandths: UInt64, invalidPermille: UInt64 = 0, accounts: Int = 12

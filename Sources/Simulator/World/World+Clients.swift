@@ -65,6 +65,8 @@ extension World {
                     to: recipient.address, asset: .native,
                     amount: Amount(chances.clients.within(1...1_000)))
             ])
+        let permille = plan.revision >= .two ? plan.load.poolPermille : 0
+        if permille > 0, chances.clients.chance(permille) { usePool(by: &content, at: node) }
         guard isInvalid else { return sign(content, client) }
         switch chances.clients.below(7) {
         case 0: content.sequence = next + chances.clients.within(1...80)

@@ -1,5 +1,6 @@
 import API
 import Chain
+import Cryptography
 import Terminal
 import Texts
 
@@ -8,6 +9,8 @@ struct ActionText {
     let chain: ChainInfo
     var names: NameBook?
     var book: AssetBook?
+    /// By which the arguments of calls are told in words.
+    var interfaces: [Digest: ContractInterface] = [:]
 
     func action(_ action: ActionJSON) -> String {
         switch action {
@@ -37,6 +40,10 @@ struct ActionText {
             "pause \(printable(module)) for \(DurationText.print(duration.value))"
         case .resume(let module): "end the pause of \(printable(module))"
         case .cancelQueued(let proposal): "drop proposal \(proposal) while it is queued"
+        case .setAuthority, .storeCode, .createContract, .callContract, .migrateContract,
+            .setKeeper, .createToken, .mintToken, .burnToken, .setMinter, .pauseContract,
+            .resumeContract:
+            sentence(action)
         // What only accounts ask for.
         case .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
             .executeProposal, .signPetition, .setRepresentatives, .claimStream, .createValidator,
@@ -44,6 +51,18 @@ struct ActionText {
             .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn, .unknown:
             fields(of: action)
         }
+    }
+
+    /// What a node would tell a signer, in the form of the other lines.
+    func sentence(_ action: ActionJSON) -> String {
+        var sentences = ActionSentences(amount: amount, account: account)
+        sentences.arguments = { code, method, bytes in
+            interfaces[code]?[method].flatMap {
+                ContractText.words(bytes, as: $0.arguments, prefix: chain.prefix)
+            }
+        }
+        let text = printable(sentences.lines(action).joined(separator: " "))
+        return text.prefix(1).lowercased() + text.dropFirst().dropLast()
     }
 
     private func spend(_ payments: [PaymentJSON]) -> String {

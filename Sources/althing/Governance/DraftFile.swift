@@ -107,7 +107,12 @@ struct DraftReader {
         "returnStake": "returnStake", "return-stake": "returnStake", "upgrade": "upgrade",
         "cancelUpgrade": "cancelUpgrade", "cancel-upgrade": "cancelUpgrade",
         "pause": "pause", "resume": "resume", "cancelQueued": "cancelQueued",
-        "cancel": "cancelQueued",
+        "cancel": "cancelQueued", "createContract": "createContract", "deploy": "createContract",
+        "callContract": "callContract", "call": "callContract",
+        "migrateContract": "migrateContract", "migrate": "migrateContract",
+        "setKeeper": "setKeeper", "set-keeper": "setKeeper",
+        "pauseContract": "pauseContract", "pause-contract": "pauseContract",
+        "resumeContract": "resumeContract", "resume-contract": "resumeContract",
     ]
 
     /// The type that an object names; it is reported if there is none like it.
@@ -172,8 +177,65 @@ struct DraftReader {
         case "cancelQueued":
             return [number(fields(json, path, ["proposal"]), "proposal", path)]
                 .compactMap { $0.map { .cancelQueued(ProposalID($0)) } }
-        default: return []
+        case let type: return [contract(type, json, path)].compactMap(\.self)
         }
+    }
+
+    private mutating func contract(_ type: String?, _ json: JSON, _ path: String) -> Decision? {
+        let given = ["arguments", "payments"]
+        let names: [String?: (required: [String], optional: [String])] = [
+            "createContract": (["code", "depositMax"], ["keeper"] + given),
+            "callContract": (["contract", "method", "depositMax"], given),
+            "migrateContract": (["contract", "code", "depositMax"], ["arguments"]),
+            "setKeeper": (["contract"], ["keeper"]),
+            "pauseContract": (["contract", "duration"], []), "resumeContract": (["contract"], []),
+        ]
+        guard let (required, optional) = names[type] else { return nil }
+        let fields = fields(json, path, required, optional: optional)
+        let keeper = account(fields, "keeper", path)
+        let terms = terms(fields, path)
+        let code = value(fields, "code", path) { text in
+            if let code = Digest(hex: text) { return code }
+            throw CommandError("contract.code", "a digest has 64 hexadecimal digits")
+        }
+        switch (type, account(fields, "contract", path), code) {
+        case ("createContract", _, let code?):
+            return .contract(.create(code: code, keeper: keeper, terms))
+        case ("callContract", let contract?, _):
+            return value(fields, "method", path) {
+                .contract(.call(contract, code: nil, method: $0, terms))
+            }
+        case ("migrateContract", let contract?, let code?):
+            return .contract(
+                .migrate(
+                    contract, code: code, arguments: terms.arguments, depositMax: terms.depositMax))
+        case ("setKeeper", let contract?, _): return .contract(.setKeeper(contract, keeper))
+        case ("pauseContract", let contract?, _):
+            return duration(fields, "duration", path).map { .pauseContract(contract, duration: $0) }
+        case ("resumeContract", let contract?, _): return .resumeContract(contract)
+        default: return nil
+        }
+    }
+
+    private mutating func terms(_ fields: [String: JSON], _ path: String) -> CallTerms {
+        let arguments = value(fields, "arguments", path) { text in
+            if let bytes = [UInt8](hex: text) { return bytes }
+            throw CommandError("contract.arguments", "expected bytes in hexadecimal digits")
+        }
+        let payments = reader.items(
+            of: fields["payments"], at: StrictReader.path(path, "payments"),
+            limit: Limits.Contract.paymentsMax
+        ).compactMap { item in
+            let fields = reader.fields(of: item.value, at: item.path, required: ["amount"])
+            return amount(fields, "amount", item.path)
+        }
+        let deposit = amount(fields, "depositMax", path)
+        if let deposit, deposit.asset != .native {
+            reader.report(StrictReader.path(path, "depositMax"), "it is of the native asset")
+        }
+        return CallTerms(
+            arguments: arguments ?? [], payments: payments.sorted { $0.asset < $1.asset },
+            depositMax: deposit?.amount ?? .zero)
     }
 
     private mutating func parameter(_ json: JSON, _ path: String) -> Decision? {

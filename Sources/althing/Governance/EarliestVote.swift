@@ -72,14 +72,16 @@ struct EarliestVote {
 
     private static func isAboutTreasury(_ action: ActionJSON) -> Bool {
         switch action {
-        case .spend, .stream, .mint: true
+        case .spend, .stream, .mint, .createContract, .callContract, .migrateContract, .setKeeper:
+            true
         case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
         case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
             .cancelQueued, .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal,
             .claimDeposit, .executeProposal, .signPetition, .setRepresentatives, .claimStream,
             .createValidator, .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate,
             .undelegate, .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn,
-            .unknown:
+            .setAuthority, .createToken, .mintToken, .burnToken, .setMinter, .storeCode,
+            .pauseContract, .resumeContract, .unknown:
             false
         }
     }

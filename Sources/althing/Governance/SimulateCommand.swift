@@ -84,8 +84,9 @@ extension GovernanceCommand {
             func run() async throws {
                 let client = try options.client()
                 let chain = try await ChainInfo(client)
-                let view = try await ProposalView(client, chain, home: options.home)
                 var proposal = try await client.get(Routes.proposal, id).value
+                let view = try await ProposalView(
+                    client, chain, home: options.home, actions: proposal.actions)
                 let run = try await client.get(Routes.dryRun, id, query: [("now", "1")])
                 proposal.dryRun = run.value
                 options.output.show(run, id: run.ok ? "ok" : "failing") {

@@ -368,7 +368,9 @@ struct StakeReport {
             .parameterChanged, .stakeReturned, .modulePaused, .moduleResumed, .pauseEnded,
             .streamCreated, .streamClaimed, .streamRecalled, .assetCreated, .minted,
             .upgradeScheduled, .upgradeActivated, .upgradePostponed, .upgradeDropped,
-            .upgradeCancelled, .unknown:
+            .upgradeCancelled, .authorityChanged, .codeStored, .contractCreated, .contractCalled,
+            .contractEmitted, .contractMigrated, .keeperChanged, .contractPaused, .contractResumed,
+            .tokenCreated, .tokenMinted, .tokenBurned, .minterChanged, .tokenClosed, .unknown:
             nil
         }
     }

@@ -42,7 +42,7 @@ extension ValidatorCommand {
             let bond = try chain.amount(selfBond, "--self-bond")
             let rate = try PercentText.basisPoints(commission, "--commission")
             guard let name = desk.builder.senders.first else { return }
-            let account = try desk.builder.keystore.address(named: name)
+            let account = try desk.builder.account(of: name)
             let proof = try proof(account, chain)
             let draft = ValidatorDraft(
                 consensusKey: proof.key, profile: proof.profile, commission: rate, selfBond: bond)

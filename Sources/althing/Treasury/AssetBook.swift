@@ -11,6 +11,8 @@ struct AssetBook {
         let decimals: UInt8
     }
 
+    private static let entriesMax = 1_000
+
     let chain: ChainInfo
     let entries: [Entry]
 
@@ -20,7 +22,7 @@ struct AssetBook {
     }
 
     init(_ client: Client, _ chain: ChainInfo) async throws {
-        let assets = try await client.list(Routes.assets, limit: 1_000)
+        let assets = try await client.list(Routes.assets, limit: AssetBook.entriesMax)
         self.init(
             chain,
             assets.map { Entry(id: $0.asset, symbol: $0.symbol, decimals: $0.decimals) })
@@ -29,7 +31,22 @@ struct AssetBook {
     /// Asks for the assets only if an amount is not one of the native asset.
     init(_ client: Client, _ chain: ChainInfo, for amount: String) async throws {
         self.init(chain, [])
-        if (try? parse(amount, "")) == nil { self = try await AssetBook(client, chain) }
+        guard (try? parse(amount, "")) == nil else { return }
+        // Anybody can make more tokens than a list holds, so the node is asked for this one first.
+        let symbol = AssetBook.unit(of: amount.trimmingInvisible)
+        guard AssetBook.isSymbol(symbol), let found = try? await client.get(Routes.asset, symbol)
+        else {
+            self = try await AssetBook(client, chain)
+            return
+        }
+        self = AssetBook(
+            chain, [Entry(id: found.asset, symbol: found.symbol, decimals: found.decimals)])
+    }
+
+    static func isSymbol(_ text: String) -> Bool { text.wholeMatch(of: /[A-Za-z0-9-]+/) != nil }
+
+    private static func unit(of amount: String) -> String {
+        amount.drop { $0.isNumber || $0 == "." || $0 == " " }.lowercased()
     }
 
     /// With the assets that a proposal would create: the chain numbers them in the order of the
@@ -54,29 +71,36 @@ struct AssetBook {
     /// An amount and the asset that its unit names; without a unit the native one.
     func parse(_ text: String, _ name: String) throws -> AssetBalance {
         let text = text.trimmingInvisible
-        let symbol = String(text.drop { $0.isNumber || $0 == "." || $0 == " " }).lowercased()
+        let symbol = AssetBook.unit(of: text)
         let isNative = symbol.isEmpty || symbol == chain.symbol.lowercased()
         // What has more marks, or no letter where the unit begins, names no asset.
         if isNative || AmountHint.of(text, chain.symbol) != nil || symbol.first?.isLetter == false {
             return AssetBalance(amount: try chain.amount(text, name))
         }
-        guard let entry = entries.first(where: { $0.symbol == symbol }) else {
-            guard symbol != "all" else {
-                throw CommandError(
-                    "amount.invalid", "\(name): `all` has no meaning here",
-                    hint: "write an amount like 12.5\(chain.symbol)", exit: .usage)
-            }
-            let near = nearest(to: symbol, in: entries.map(\.symbol))
+        guard symbol != "all" || entries.contains(where: { $0.symbol == symbol }) else {
             throw CommandError(
-                "asset.unknown", "\(name) `\(text)`: there is no asset `\(symbol)`",
-                hint: near.map { "did you mean `\($0)`?" }
-                    ?? "`\(NextCommand.text(["asset", "list"]))` shows all",
-                exit: .usage)
+                "amount.invalid", "\(name): `all` has no meaning here",
+                hint: "write an amount like 12.5\(chain.symbol)", exit: .usage)
         }
+        let entry = try entry(symbol, "\(name) `\(text)`")
         return AssetBalance(
             asset: entry.id,
             amount: try AmountHint.parse(
                 text, name, symbol: entry.symbol, decimals: entry.decimals))
+    }
+
+    /// - Parameter place: where the symbol was typed, for the error.
+    func entry(_ symbol: String, _ place: String) throws -> Entry {
+        if let entry = entries.first(where: { $0.symbol == symbol }) { return entry }
+        // The program never suggests a token: the nearest may be an imitation.
+        let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
+        let list = "`\(NextCommand.text(["asset", "list"]))` shows all"
+        throw CommandError(
+            "asset.unknown", "\(place): there is no asset `\(symbol)`",
+            hint: entries.contains { $0.symbol.hasPrefix(symbol + "-") }
+                ? "a token is typed with its number, \(symbol)-NUMBER; \(list)"
+                : near.map { "did you mean `\($0)`?" } ?? list,
+            exit: .usage)
     }
 
     func text(_ amount: Amount, of asset: AssetID) -> String {

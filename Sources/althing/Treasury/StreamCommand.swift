@@ -185,9 +185,7 @@ struct AssetCommand: ParsableCommand {
         func run() async throws {
             let (client, chain) = try await options.connect()
             let book = try await AssetBook(client, chain)
-            guard asset.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber) }),
-                !asset.isEmpty
-            else {
+            guard AssetBook.isSymbol(asset) else {
                 throw CommandError(
                     "asset.unknown", "`\(asset)` is neither a symbol nor a number", exit: .usage)
             }
@@ -198,8 +196,9 @@ struct AssetCommand: ParsableCommand {
                     "name       \(found.name.map(printable) ?? "-")",
                     "decimals   \(found.decimals)",
                     "supply     \(book.text(found.supply, of: found.asset))",
-                    "minted by  \(printable(found.mintAuthority))",
-                    "proposal   \(found.proposal?.description ?? "-")",
+                    "minted by  \(printable(found.minter?.text ?? found.mintAuthority))",
+                    found.creator.map { "creator    \(printable($0))" }
+                        ?? "proposal   \(found.proposal?.description ?? "-")",
                 ]
             }
         }

@@ -9,10 +9,26 @@ import LightClient
 extension FuzzTarget {
     static let rowsAndParts: [Decoder] =
         accountRecords + validatorRecords + stakeRecords + decisionRecords + treasuryRecords
-        + voiceRecords
+        + voiceRecords + contractRecords
+
+    private static let contractRecords: [Decoder] = [
+        Decoder(CallTerms.self),
+        Decoder(ContractAction.self),
+        Decoder(ContractEvent.self),
+        Decoder(ContractRecord.self),
+        Decoder(ContractUsage.self),
+        Decoder(StorageEntry.self),
+        Decoder(TokenAction.self),
+        Decoder(TokenEvent.self),
+        Decoder(TokenRecord.self),
+    ]
 
     private static let accountRecords: [Decoder] = [
         Decoder(Signature.self),
+        Decoder(AccountAction.self),
+        Decoder(AccountEvent.self),
+        Decoder(Rights.self),
+        Decoder(SignerSet.self),
         Decoder(SignerBitmap.self),
         Decoder(StoredValidatorSet.self),
         Decoder(BlockProof.self),

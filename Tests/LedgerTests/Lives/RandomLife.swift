@@ -168,7 +168,8 @@ struct RandomLife {
 
     private mutating func action() -> ModelAction {
         let treasury = model.treasury
-        let module = random.pick(PausableModule.allCases)
+        let module = random.pick(
+            PausableModule.allCases.filter { $0.revision <= world.rules.revision })
         let kinds: [Int] =
             switch theme {
             case .mixed: [0]

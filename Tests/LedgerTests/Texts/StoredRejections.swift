@@ -15,7 +15,9 @@ enum StoredRejections {
         let enacted = list(from: EnactedRejection.trancheCount(17), next)
         let governance = list(from: GovernanceRejection.titleEmpty, next)
         let staking = list(from: StakingRejection.unknownValidator(account), next)
-        return list(from: Rejection.oversized(bytes: 2, limit: 1), next)
+        let contracts = list(from: ContractRejection.tooDeep, next).map(Rejection.contract)
+        let first = list(from: Rejection.oversized(bytes: 2, limit: 1), next) + contracts
+        return first
             + staking.map { Rejection.staking($0) } + governance.map { Rejection.governance($0) }
             + decisions.map { Rejection.governance(.decision($0)) }
             + enacted.map { Rejection.governance(.enacted($0)) }
@@ -59,7 +61,32 @@ enum StoredRejections {
         case .balanceOverflow: .recipientIsModule(account)
         case .recipientIsModule:
             .balanceTooSmall(account: account, found: Amount(1), minimum: Amount(2))
-        case .balanceTooSmall, .staking, .governance: nil
+        case .balanceTooSmall: .needsRevision(.two)
+        case .needsRevision: .malformedSigners
+        case .malformedSigners, .staking, .governance, .contract: nil
+        }
+    }
+
+    private static func next(_ reason: ContractRejection) -> ContractRejection? {
+        switch reason {
+        case .tooDeep: .image(problem: "size", offset: 8)
+        case .image: .unknownCode(digest)
+        case .unknownCode: .unknown(account)
+        case .unknown: .exists(account)
+        case .exists: .codeChanged(account)
+        case .codeChanged: .paused(account, until: Timestamp(5))
+        case .paused: .notPaused(account)
+        case .notPaused: .notKeeper(account)
+        case .notKeeper: .atWork(account)
+        case .atWork: .payments
+        case .payments: .input
+        case .input: .refused(account, text: String(repeating: "n", count: 256))
+        case .refused: .stopped(account, cause: "jump", place: 0x1_0524)
+        case .stopped: .deposit(needed: 2, limit: Amount(1))
+        case .deposit: .events
+        case .events: .notMinter(AssetID(3))
+        case .notMinter: .burnsNative
+        case .burnsNative: nil
         }
     }
 

@@ -42,6 +42,7 @@ import Testing
     private static func isNew(_ rejection: Rejection) -> Bool {
         switch rejection {
         case .balanceTooSmall, .staking(.monikerTaken), .staking(.stakeAboveBacking): true
+        case .needsRevision, .malformedSigners, .contract: true
         default: false
         }
     }
@@ -194,9 +195,10 @@ import Testing
             .cancelled,
         ]
         return [
-            statuses.map(\.name), PausableModule.allCases.map(\.name),
+            statuses.map(\.name),
+            PausableModule.allCases.filter { $0.revision == .one }.map(\.name),
             PetitionKind.allCases.map(\.name), [StakeMode.compounding, .paying].map(\.name),
-            StateModule.allCases.map(\.name),
+            StateModule.allCases.filter { $0 != .contracts }.map(\.name),
         ].map { $0.joined(separator: " ") } + [
             Self.text("parameters", Parameters.standard.all.map(\.id.name).joined(separator: " "))
         ]

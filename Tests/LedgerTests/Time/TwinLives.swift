@@ -81,7 +81,7 @@ struct TwinLives {
             case .governance(.pause(_, .pauseEnded)): seen.insert("pauseEnded")
             case .governance(.executionFailed): seen.insert("executionFailed")
             case .governance(.stakeReturned): seen.insert("stakeReturned")
-            case .governance, .transferred, .validators: break
+            case .governance, .transferred, .validators, .contract, .token, .account: break
             }
         }
     }

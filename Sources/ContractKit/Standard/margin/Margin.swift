@@ -83,7 +83,7 @@
     static func settle(id: UInt64) throws(Failure) -> Bool {
         let terms = terms.value
         var trade = try tradeOf(id)
-        // Nobody can tell what happened in a forgotten hour, so the last known price ends the trade.
+        // Nobody knows what happened in a forgotten hour, so the last known price ends the trade.
         var isOver = thisHour >= trade.nextHour + hoursKept
         for hour in trade.nextHour..<thisHour + 1 {
             if isOver { break }

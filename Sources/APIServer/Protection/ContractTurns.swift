@@ -1,0 +1,61 @@
+import API
+import Chain
+import Ledger
+
+/// Lets one request at a time run contracts, so that clients who pay nothing take one core at most.
+/// The limit of connections bounds the line.
+actor ContractTurns {
+    /// All handlers of a process share its cores, also those for an earlier state.
+    static let shared = ContractTurns()
+
+    private var isTaken = false
+    private var line: [CheckedContinuation<Void, Never>] = []
+
+    func begin() async {
+        if isTaken { await withCheckedContinuation { line.append($0) } }
+        isTaken = true
+    }
+
+    func end() {
+        if line.isEmpty { isTaken = false } else { line.removeFirst().resume() }
+    }
+}
+
+extension Handlers {
+    /// So much gas counts as one more request of the client.
+    private static let requestGas: UInt64 = 1_000_000
+
+    /// Runs what may call contracts in its turn, and charges its gas to the client's rate.
+    func inTurn<Value>(
+        of context: APIContext, _ body: () async -> (Value, gas: UInt64)
+    ) async -> (Value, gas: UInt64) {
+        await ContractTurns.shared.begin()
+        let (value, gas) = await body()
+        await ContractTurns.shared.end()
+        gate.charge(Int64(gas / Handlers.requestGas), to: context.client)
+        return (value, gas)
+    }
+
+    /// Simulates a transaction; one that runs no contract waits for no other.
+    func trial(of signed: SignedTransaction, _ context: APIContext) async -> SimulationAnswer {
+        guard signed.transaction.actions.contains(where: \.mayRunContracts) else {
+            return await node.simulate(signed)
+        }
+        return await inTurn(of: context) {
+            let answer = await node.simulate(signed)
+            guard case .executed(let done) = answer else { return (answer, 0) }
+            return (answer, done.receipt.gasUsed)
+        }.0
+    }
+}
+
+extension Action {
+    fileprivate var mayRunContracts: Bool {
+        switch self {
+        case .contract, .submitProposal, .executeProposal: true
+        case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
+            .claimStream, .representation, .signPetition, .token, .account, .misplaced:
+            false
+        }
+    }
+}

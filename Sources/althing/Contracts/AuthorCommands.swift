@@ -1,0 +1,135 @@
+import ArgumentParser
+import ContractKit
+import Cryptography
+import Foundation
+import Machine
+import Terminal
+
+// What the author of a contract does in its folder.
+extension ContractCommand {
+    struct New: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Make the folder of a contract, with an example and its scenario.",
+            discussion: """
+                Example:
+                  althing contract new vault
+                """)
+
+        @Argument(help: "The new folder.") var folder: String
+        @OptionGroup var output: OutputOptions
+
+        func run() throws {
+            let path = try CommandError.ofKit { try ContractFolder.create(at: folder) }.path
+            output.show(JSON.object(["folder": .string(path)]), id: path) { ["folder  \(path)"] }
+            guard !output.quiet else { return }
+            Console.note("to try it: " + Shell.command(["contract", "test", folder]))
+        }
+    }
+
+    struct Build: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Compile a contract; show its size, digest and methods.",
+            discussion: """
+                Example:
+                  althing contract build vault
+                """)
+
+        @Argument(help: "The contract's folder.") var folder = "."
+        @OptionGroup var build: BuildOptions
+        @OptionGroup var output: OutputOptions
+
+        func run() throws {
+            ContractCode(try build.build(ContractFolder(path: folder)).bytes).show(output)
+        }
+    }
+
+    struct Test: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Build a contract and run its scenarios on a ledger in memory.",
+            discussion: """
+                Example:
+                  althing contract test vault
+                """)
+
+        @Argument(help: "The contract's folder.") var folder = "."
+        @Flag(help: "Write what came of each call into the scenarios.") var update = false
+        @OptionGroup var build: BuildOptions
+        @OptionGroup var output: OutputOptions
+
+        func run() throws {
+            let folder = ContractFolder(path: folder)
+            let image = try build.build(folder)
+            guard !folder.scenarioPaths.isEmpty else {
+                throw CommandError(
+                    "contract.no_scenario", "\(folder.path) has no .scenario file", exit: .notFound)
+            }
+            var failed: [ContractScenario.Mismatch] = []
+            for path in folder.scenarioPaths {
+                let report = ContractScenario(text: try GivenText.read(fileOrInput: path))
+                    .run(own: (folder, image))
+                if update, !report.mismatches.isEmpty {
+                    try report.updatedText.write(toFile: path, atomically: true, encoding: .utf8)
+                }
+                show(report, of: path)
+                failed += report.mismatches.filter { !update || $0.isUnreadable }
+            }
+            guard !failed.isEmpty else { return }
+            throw CommandError(
+                "contract.scenario", "\(failed.count) of the lines failed",
+                hint: failed.contains(where: \.isUnreadable)
+                    ? "correct the line that cannot be read"
+                    : "if what was found is right, --update writes it down")
+        }
+
+        private func show(_ report: ContractScenario.Report, of path: String) {
+            let json = JSON.object([
+                "scenario": .string(path), "calls": .number(report.callCount),
+                "mismatches": .array(
+                    report.mismatches.map {
+                        .object([
+                            "line": .number($0.line), "call": .string($0.call),
+                            "expected": .string($0.expected), "found": .string($0.found),
+                        ])
+                    }),
+            ])
+            let count = report.mismatches.count
+            let result = count == 0 ? "ok" : "\(count) \(update ? "changed" : "failed")"
+            let lines = report.mismatches.flatMap {
+                [
+                    "\(path):\($0.line): \($0.call)", "  expected  \($0.expected)",
+                    "  found     \($0.found)",
+                ]
+            }
+            output.show(json, id: path) {
+                (lines + ["\(path): \(report.callCount) calls, \(result)"]).map(printable)
+            }
+        }
+    }
+
+    struct Verify: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Check that a contract on the chain is what a folder compiles to.",
+            discussion: """
+                Example:
+                  althing contract verify $vault vault
+                """)
+
+        @Argument(help: "The contract's address.") var contract: String
+        @Argument(help: ContractCode.help) var code: String
+        @OptionGroup var build: BuildOptions
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let found = try await CallDesk(options).contract(contract).code.digest
+            let built = try await ContractCode(named: code, build, options).digest
+            guard built == found else {
+                throw CommandError(
+                    "contract.differs", "the contract has the code \(found); \(code) is \(built)",
+                    hint: "sources, SDK and toolchain must all be the author's")
+            }
+            options.output.show(JSON.object(["code": .string(found.hex)]), id: found.hex) {
+                ["the contract has the code of \(code)", "code  \(found)"]
+            }
+        }
+    }
+}

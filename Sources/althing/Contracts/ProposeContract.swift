@@ -1,0 +1,128 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+// What holders decide about contracts.
+extension ProposeCommand {
+    struct Deploy: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Let the treasury create a contract of stored code.",
+            discussion: """
+                Example:
+                  althing gov propose deploy vesting --keeper treasury --from alice
+                """)
+
+        @OptionGroup var words: ContractRequest.Deploy
+        @OptionGroup var deposit: DepositOptions
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let proposer = try await Proposer(options)
+            let request = try await words.request(proposer.builder)
+            try await request.propose(
+                proposer, deposit, title: "Create a contract of the code \(request.code.digest)")
+        }
+    }
+
+    struct Call: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Let the treasury call a contract, and pay it.",
+            discussion: """
+                Example:
+                  althing gov propose call $pool swap 1gold-1 --pay 5alt --from alice
+                """)
+
+        @OptionGroup var words: ContractRequest.Call
+        @OptionGroup var deposit: DepositOptions
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let proposer = try await Proposer(options)
+            let request = try await words.request(proposer.builder)
+            try await request.propose(
+                proposer, deposit, title: "Call \(words.method) of \(words.contract)")
+        }
+    }
+
+    struct Migrate: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Give stored code to a contract that the treasury keeps.",
+            discussion: """
+                Example:
+                  althing gov propose migrate $vault vault --from alice
+                """)
+
+        @OptionGroup var words: ContractRequest.Migrate
+        @OptionGroup var deposit: DepositOptions
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let proposer = try await Proposer(options)
+            let request = try await words.request(proposer.builder)
+            try await request.propose(
+                proposer, deposit, title: "Change the code of \(words.contract)")
+        }
+    }
+
+    struct SetKeeper: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Give up a contract that the treasury keeps.",
+            discussion: """
+                Example:
+                  althing gov propose set-keeper $vault none --from alice
+                """)
+
+        @OptionGroup var words: KeeperChange
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let proposer = try await Proposer(options)
+            try await proposer.submit(
+                [.contract(words.action(proposer.builder))],
+                title: "Give up keeping \(words.contract)", effects: [])
+        }
+    }
+
+    struct PauseContract: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Stop a contract for at most 7 days.",
+            discussion: """
+                Example:
+                  althing gov propose pause-contract $pool 7d --from alice
+                """)
+
+        @Argument(help: "The contract's address.") var contract: String
+        @Argument(help: "For how long, like 2d.") var duration: String
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let time = try MomentText.duration(duration, "the duration")
+            let proposer = try await Proposer(options)
+            let address = try await CallDesk(proposer.builder).contract(contract).address
+            try await proposer.submit(
+                [.pauseContract(address, duration: time)],
+                title: "Pause \(contract) for \(DurationText.print(time))", effects: [])
+        }
+    }
+
+    struct ResumeContract: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "End a contract's pause before its time.",
+            discussion: """
+                Example:
+                  althing gov propose resume-contract $pool --from alice
+                """)
+
+        @Argument(help: "The contract's address.") var contract: String
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let proposer = try await Proposer(options)
+            let address = try await CallDesk(proposer.builder).contract(contract).address
+            try await proposer.submit(
+                [.resumeContract(address)], title: "Resume \(contract)", effects: [])
+        }
+    }
+}

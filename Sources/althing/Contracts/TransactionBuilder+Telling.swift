@@ -1,0 +1,69 @@
+import API
+import Chain
+import Cryptography
+import KeyTool
+import Terminal
+
+extension TransactionBuilder {
+    /// Sends actions whose effects only a dry run knows: the signer reads what they ask for, and
+    /// every token that they would move.
+    @discardableResult
+    func send(
+        telling actions: [Action], interfaces: [Digest: ContractInterface] = [:]
+    ) async throws -> [TransactionJSON] {
+        let book = try await AssetBook(client, chain)
+        let names = names
+        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
+        let lines = actions.map { text.action(ActionJSON($0, chain.description)) }
+        return try await send(
+            actions, summary: lines.first ?? "", effects: Array(lines.dropFirst()),
+            details: { Self.movements($0.events, book, names) })
+    }
+
+    private static func movements(
+        _ events: [EventJSON], _ known: AssetBook, _ names: NameBook
+    ) -> [String] {
+        var entries = known.entries
+        for case .tokenCreated(let id, let symbol, let decimals, _) in events {
+            entries.append(AssetBook.Entry(id: id, symbol: symbol, decimals: decimals))
+        }
+        let book = AssetBook(known.chain, entries)
+        func name(_ account: AddressJSON) -> String {
+            for case .contractCalled(account, _, _, _) in events { return "the contract" }
+            return names.short(account.text)
+        }
+        return events.compactMap { event in
+            if case .transferred(let from, let to, let asset, let sum) = event {
+                "  moves        \(book.text(sum, of: asset)) from \(name(from)) to \(name(to))"
+            } else if case .tokenMinted(let asset, let sum, let owner) = event {
+                "  mints        \(book.text(sum, of: asset)) for \(name(owner))"
+            } else if case .tokenBurned(let asset, let sum, let owner) = event {
+                "  burns        \(book.text(sum, of: asset)) of \(name(owner))"
+            } else {
+                nil
+            }
+        }
+    }
+
+    /// Prints what came of a transaction; JSON has it among the events.
+    ///
+    /// - Parameter isID: whether it is what `-q` prints.
+    func report(_ name: String, _ value: String, isID: Bool = false) {
+        let line = name + String(repeating: " ", count: 13 - name.count) + value
+        if options.client.quiet {
+            if isID { Console.write(value) }
+        } else if options.client.format == .table {
+            Console.write(line)
+        } else {
+            Console.note(line)
+        }
+    }
+
+    /// An account; the one that signs for `me`, and nil for `none`.
+    func account(orMe text: String) throws -> Address? {
+        guard text == "me", senders.count == 1, let sender = senders.first else {
+            return try CallDesk(self).account(orNone: text)
+        }
+        return try account(of: sender)
+    }
+}
