@@ -25,6 +25,7 @@ struct Calls {
         try deposits.settle(with: origin.sender, limit: terms.depositMax, in: &state)
         state.emit(
             .contract(.called(contract, caller: origin.sender, method: method, result: result)))
+        try checkEvents(in: state)
     }
 
     /// - Precondition: the state has a budget, which is all that ends a program's loop.
@@ -34,9 +35,7 @@ struct Calls {
             let number = try frame.runToHost(in: &state)
             let step = try answer(number, of: &frame, in: &state)
             try state.checkBudget()
-            guard state.events.count - origin.eventsBefore < Limits.Contract.eventsMax else {
-                throw .contract(.events)
-            }
+            try checkEvents(in: state)
             switch step {
             case .resume(let value): frame.processor.answer(value)
             case .call(let inner):
@@ -83,6 +82,12 @@ struct Calls {
             payment.amount, of: payment.asset, from: sender, to: recipient, in: &state)
         deposits.endBalance(of: sender, payment.asset, in: &state)
         if isNew { try deposits.beginBalance(payment, of: recipient, in: &state) }
+    }
+
+    private func checkEvents(in state: State) throws(Rejection) {
+        guard state.events.count - origin.eventsBefore < Limits.Contract.eventsMax else {
+            throw .contract(.events)
+        }
     }
 
     func checkPause(of module: PausableModule) throws(Rejection) {
