@@ -72,6 +72,11 @@ public enum Invariants {
             if amount == .zero { violations.append(.zeroBalance(account, asset)) }
             sums[asset, default: 0] += UInt128(amount.value)
         }
+        // Holders can burn every balance of an asset, and then its supply must be gone too.
+        let supplies = StateKeyRange(from: .supply(.native), to: .supply(AssetID(.max)))
+        forEachAmount(in: supplies, of: state) { key, _ in
+            if case .supply(let asset) = BankKey(key), sums[asset] == nil { sums[asset] = 0 }
+        }
         for asset in sums.keys.sorted() {
             let recorded = (state.read(.supply(asset), as: Amount.self) ?? .zero).value
             let sum = sums[asset] ?? 0
