@@ -153,7 +153,8 @@ let package = Package(
             name: "benchmark",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", argumentParser,
+                "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
+                argumentParser,
             ],
             path: "Tools/benchmark"),
 

@@ -24,7 +24,7 @@ struct Benchmark: AsyncParsableCommand {
             """)
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
-        case core, state, stake, governance, latency, throughput, restart
+        case core, state, stake, governance, contracts, latency, throughput, restart
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -45,7 +45,7 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "Transfers in one request.")
     var batch = 250
 
-    @Option(help: "Only these parts: core, state, stake, governance, latency, throughput, restart.")
+    @Option(help: "Only these parts.")
     var only: [Part] = []
 
     func validate() throws {
@@ -90,7 +90,10 @@ struct Benchmark: AsyncParsableCommand {
         if parts.contains(.governance) {
             GovernanceFigures.measure(isQuick: quick, into: &report)
         }
-        let own: [Part] = [.core, .state, .stake, .governance]
+        if parts.contains(.contracts) {
+            ContractFigures.measure(isQuick: quick, into: &report)
+        }
+        let own: [Part] = [.core, .state, .stake, .governance, .contracts]
         guard parts.contains(where: { !own.contains($0) }) else { return }
         let program = try program()
         if parts.contains(.latency) {
