@@ -72,8 +72,10 @@ public enum Limits {
         public static let paymentsMax = 4
         /// Contracts that are at work at once.
         public static let framesMax = 8
-        /// A transaction or a proposal fails with so many: half of what a receipt can hold.
+        /// A transaction fails with so many: half of what a receipt can hold.
         public static let eventsMax = 2_048
+        /// Two proposals share the receipt of their block with all that the block does itself.
+        public static let proposalEventsMax = eventsMax / 2
     }
 
     /// The relations between the limits, with the reason beside each; called once at start.

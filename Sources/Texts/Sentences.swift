@@ -73,7 +73,7 @@ public enum Sentences {
             - Put funds into the account first.
         fee.out_of_gas
             The gas limit of {limit} is used up.
-            - Raise the gas limit.
+            - Raise the gas limit, or do less at once; a contract may also be in an endless loop.
         block.full
             The block has no room for the transaction.
             - Wait for the next block.
@@ -456,8 +456,8 @@ public enum Sentences {
             The native asset is not minted by proposals.
             - Its supply follows from inflation alone.
         gov.mint_forbidden
-            Nobody may mint the asset {asset}.
-            - It was created with a fixed supply.
+            Holders may not mint the asset {asset}.
+            - Its supply is fixed, or it is a token that its minter mints without a vote.
         gov.upgrade_name
             The name must have 1 to 64 bytes and no control characters.
             - Correct the name.
@@ -519,7 +519,7 @@ public enum Sentences {
             - These are the contract's own words.
         contract.stopped
             The contract {contract} stopped at {place}: {cause}.
-            - An overflow or a broken precondition stops a contract; its author can find the line.
+            - This is often an overflow; `contract inspect FOLDER PLACE` names the line.
         contract.deposit
             The call needs a deposit of {needed}; its limit is {limit}.
             - Allow a greater deposit.

@@ -199,7 +199,16 @@ struct ProposalView {
 
     func actionLines(_ proposal: ProposalJSON) -> [String] {
         let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
-        return proposal.actions.map { "action    \(text.action($0))" }
+        var lines: [String] = []
+        for (index, action) in proposal.actions.enumerated() {
+            lines.append("action    \(text.action(action))")
+            guard case .createContract = action, proposal.status == .executed else { continue }
+            let contract = Address(
+                creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
+                actionIndex: UInt16(clamping: index))
+            lines.append("contract  \(chain.text(contract))")
+        }
+        return lines
             + proposal.conditions.map { "only if   \(text.condition($0))" }
     }
 
@@ -235,7 +244,11 @@ struct ProposalView {
     /// `key: old → new`, records that mean nothing to people left out.
     private func changes(of proposal: ProposalJSON) -> [String] {
         let book = book.adding(of: proposal)
-        return (proposal.dryRun?.changes ?? []).filter { $0.type != "other" }.map { change in
+        return (proposal.dryRun?.changes ?? []).compactMap { change in
+            guard change.type != "other" else {
+                return change.key.contains("contracts")
+                    ? "contracts: \(printable(change.new))" : nil
+            }
             let key = names.relabel(printable(change.key))
             guard let asset = change.asset, let old = change.oldAmount, let new = change.newAmount
             else { return "\(key): \(printable(change.old)) → \(printable(change.new))" }

@@ -133,6 +133,9 @@ struct TransactionBuilder {
         _ plans: [TransactionPlan], summary: String, effects: [String],
         details: (SimulationJSON) -> [String]
     ) {
+        for warning in plans.first?.simulation.warnings ?? [] {
+            Console.note("warning: " + printable(warning))
+        }
         guard !options.client.quiet else { return }
         Console.note(summary)
         for effect in effects {

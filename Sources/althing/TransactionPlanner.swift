@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import Ledger
 import Terminal
+import Texts
 
 /// A transaction that was built and tried, before anybody signs it.
 struct TransactionPlan {
@@ -117,7 +118,7 @@ struct TransactionPlanner {
             throw NameBook(chain, home: options.client.home).relabel(
                 CommandError(
                     simulation.code,
-                    simulation.error.map(printable) ?? "the transaction would fail",
+                    await message(of: simulation.value),
                     hint: (simulation.hint.map { $0 + " " } ?? "") + "Nothing was sent.",
                     exit: .failed))
         }
@@ -131,6 +132,19 @@ struct TransactionPlanner {
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
+    }
+
+    /// Why a dry run failed. A node tells amounts of other assets in base units.
+    private func message(of simulation: SimulationJSON) async -> String {
+        let text = simulation.error.map(printable) ?? "the transaction would fail"
+        let amounts = (simulation.facts ?? [:]).values.filter { $0.asset ?? .native != .native }
+        guard let id = amounts.first?.asset, let asset = try? await client.get(Routes.asset, id)
+        else { return text }
+        return text.replacing(/\b(\d+)( of asset \d+)?\b/) { match in
+            guard amounts.contains(where: { $0.value == match.1 }), let units = UInt64(match.1)
+            else { return String(match.0) }
+            return AmountText.print(Amount(units), unit: asset.symbol, decimals: asset.decimals)
+        }
     }
 
     /// Asks whether the node's pool would take a transaction as it would be sent.

@@ -143,6 +143,9 @@ struct ProposalProgressTests {
 struct KindRoutesTests {
     private static let to = FakeChain.alice.address
 
+    private static let kinds = GovernanceKinds.all + GovernanceKinds.contracts
+    private static let terms = CallTerms(
+        payments: [AssetBalance(amount: Amount(1))], depositMax: .zero)
     private static let samples: [Decision] = [
         .setParameter(ParameterChange(name: "gov.textPlaces", value: .integer(3))),
         .spend(
@@ -166,6 +169,10 @@ struct KindRoutesTests {
             UpgradePlan(name: "2", version: .zero, firstEpoch: Epoch(1), lastEpoch: Epoch(2))),
         .pause(ModulePause(module: .assets, duration: 1)),
         .cancelUpgrade(.zero), .resume(.assets), .cancelQueued(ProposalID(1)),
+        .contract(.create(code: .zero, keeper: to, terms)),
+        .contract(.call(to, code: nil, method: "go", terms)), .contract(.setKeeper(to, to)),
+        .contract(.migrate(to, code: .zero, arguments: [], depositMax: .zero)),
+        .pauseContract(to, duration: 1), .resumeContract(to),
     ]
 
     @Test func `the kinds have fields, bounds, groups and tracks`() async throws {
@@ -174,7 +181,7 @@ struct KindRoutesTests {
             #expect(answer.status == 200)
             #expect(answer.keys == ["items", "conditions", "draft", "tracks"])
             #expect(
-                answer.items.compactMap { $0["kind"] as? String } == GovernanceKinds.all.map(\.kind)
+                answer.items.compactMap { $0["kind"] as? String } == Self.kinds.map(\.kind)
             )
             let pause = try #require(answer.items.first { $0["kind"] as? String == "pause" })
             #expect(
@@ -196,7 +203,7 @@ struct KindRoutesTests {
     @Test(arguments: samples)
     func `an action has the fields of its kind`(_ action: Decision) throws {
         let name = try #require(GovernanceKinds.kind(of: action))
-        let kind = try #require(GovernanceKinds.all.first { $0.kind == name })
+        let kind = try #require(Self.kinds.first { $0.kind == name })
         let bytes = jsonBytes(ActionJSON(action, FakeChain().access().chain))
         let parsed = try JSONSerialization.jsonObject(with: Data(bytes.readableBytesView))
         let object = try #require(parsed as? [String: Any])
@@ -212,8 +219,8 @@ struct KindRoutesTests {
 
     @Test func `every kind has a sample, and no other action is of a kind`() {
         let kinds = KindRoutesTests.samples.compactMap { GovernanceKinds.kind(of: $0) }
-        #expect(Set(kinds) == Set(GovernanceKinds.all.map(\.kind)))
-        #expect(kinds.count == GovernanceKinds.all.count)
+        #expect(Set(kinds) == Set(Self.kinds.map(\.kind)))
+        #expect(kinds.count == Self.kinds.count)
         #expect(GovernanceKinds.kind(of: .misplaced(.claimDeposit(ProposalID(1)))) == nil)
     }
 }

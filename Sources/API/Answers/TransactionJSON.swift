@@ -141,6 +141,8 @@ public struct SimulationJSON: Codable, Sendable {
     public let proposals: [ProposalJSON]
     /// null if it would be taken.
     @Nullable public var pool: Pool?
+    /// What would work, but is hardly meant; absent for nothing.
+    public var warnings: [String]?
 
     public init(
         _ answer: SimulationAnswer, isSigned: Bool, objection: PoolObjection?,

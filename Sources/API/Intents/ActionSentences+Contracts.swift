@@ -18,7 +18,7 @@ extension ActionSentences {
             "Give \(account(contract)) the code \(code) by "
                 + call(ContractInterface.migrateName, code, bytes) + costs([], depositMax)
         case .setKeeper(let contract, let keeper):
-            "Give up keeping \(account(contract)). " + keeping(keeper)
+            "Change the keeper of \(account(contract)). " + keeping(keeper)
         case .pauseContract(let contract, let duration):
             "Pause the contract \(account(contract)) for \(DurationText.print(duration.value))."
         case .resumeContract(let contract): "End the pause of the contract \(account(contract))."

@@ -47,9 +47,10 @@ extension Handlers {
             ?? leastFee(forGas: transaction.gasLimit, parameters, status.offerToExceed)
         let signed = SignedTransaction(transaction: transaction, signatures: [])
         let answer = await trial(of: signed, context)
-        let simulation = SimulationJSON(
+        var simulation = SimulationJSON(
             answer, isSigned: false, objection: await objection(to: signed, answer), node.chain,
             DeadlineDates(after: status))
+        simulation.warnings = await warnings(about: transaction)
         let sentences = ActionSentences(amount: { amount, asset in
             Queries.asset(asset, over: state).map {
                 AmountText.print(

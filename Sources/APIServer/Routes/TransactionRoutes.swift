@@ -17,9 +17,11 @@ extension Handlers {
         table.answer(Routes.simulate) { request, context in
             let transaction = try await readTransaction(request, context)
             let answer = await simulate(transaction, context)
-            return SimulationJSON(
+            var json = SimulationJSON(
                 answer, isSigned: !transaction.signatures.isEmpty,
                 objection: await objection(to: transaction, answer), node.chain, await dates())
+            json.warnings = await warnings(about: transaction.transaction)
+            return json
         }
         table.respond(Routes.transaction) { request, context in
             try await transaction(request, context)

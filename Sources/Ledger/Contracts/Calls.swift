@@ -85,7 +85,7 @@ struct Calls {
     }
 
     private func checkEvents(in state: State) throws(Rejection) {
-        guard state.events.count - origin.eventsBefore < Limits.Contract.eventsMax else {
+        guard state.events.count < origin.eventsEnd else {
             throw .contract(.events)
         }
     }

@@ -10,8 +10,8 @@ struct CallOrigin {
     /// Nil for a proposal and a query, which no pause stops.
     var pauses: PauseTable?
     var place = ActionPlace()
-    /// How many of the state's events belong to others.
-    var eventsBefore = 0
+    /// The call fails once the state has so many events.
+    var eventsEnd = Limits.Contract.eventsMax
 }
 
 extension CallOrigin {

@@ -52,7 +52,9 @@ enum Assets {
         guard mint.asset != .native else { throw .governance(.enacted(.mintNative)) }
         guard state.contains(.asset(mint.asset)) else { throw .unknownAsset(mint.asset) }
         let record: AssetRecord? = state.read(.assets(.asset(mint.asset)))
-        guard record?.mintAuthority == .governance else {
+        let token: TokenRecord? = state.read(.contracts(.token(mint.asset)))
+        guard record?.mintAuthority == .governance || token?.minter == ModuleAccounts.treasury
+        else {
             throw .governance(.enacted(.mintForbidden(mint.asset)))
         }
         guard mint.amount > .zero else { throw .governance(.paymentZero) }

@@ -50,7 +50,7 @@ extension ContractAction: DecisionRules {
         let origin = CallOrigin(
             sender: ModuleAccounts.treasury, block: context.block, parameters: context.parameters,
             place: ActionPlace(sequence: context.proposal.value, index: context.earlier.count),
-            eventsBefore: context.eventsBefore)
+            eventsEnd: context.eventsEnd)
         try state.spending(atMost: context.gasLeft, limit: GasSchedule.proposalLimit) {
             state throws(Rejection) in
             try Contracts.perform(self, origin, in: &state)

@@ -49,10 +49,10 @@ struct DecisionContext {
     let parameters: Parameters
     /// Of a draft and of an execution: the decisions before this one.
     var earlier: ArraySlice<Decision> = []
-    /// Of an execution: what is left of the proposal's gas, and how many of the state's events
-    /// count against the limits of others.
+    /// Of an execution: what is left of the proposal's gas, and with how many events in the state
+    /// its contracts fail.
     var gasLeft: UInt64 = 0
-    var eventsBefore = 0
+    var eventsEnd = 0
 }
 
 /// The topic of a decision, and its row.

@@ -98,7 +98,9 @@ enum Decisions {
         let parameters = parameters(in: state)
         var context = DecisionContext(proposal: id, block: block, parameters: parameters)
         // All proposals that one transaction executes share its receipt.
-        context.eventsBefore = state.hasBudget ? 0 : state.events.count
+        context.eventsEnd = min(
+            state.events.count + Limits.Contract.proposalEventsMax,
+            state.hasBudget ? Limits.Contract.eventsMax : .max)
         for (index, decision) in decisions.enumerated() {
             let spent = state.spentGas
             gas += decision.rules.gas

@@ -34,7 +34,7 @@ enum DryRuns {
             falseGuard: falseGuard.map { StoredReason($0, block.revision) },
             unknownRecipients: unknown,
             digest: digest(of: failure == nil ? run.changes : []),
-            changes: failure == nil ? readable(run.changes, in: state) : [])
+            changes: failure == nil ? readable(run.changes, block.revision) : [])
         return (report, failure)
     }
 
@@ -45,7 +45,7 @@ enum DryRuns {
         DryRun(
             height: block.height, timestamp: block.headerTime, gas: run.gas, failure: nil,
             falseGuard: nil, unknownRecipients: [], digest: digest(of: run.changes),
-            changes: readable(run.changes, in: state))
+            changes: readable(run.changes, block.revision))
     }
 
     /// Makes a proposal's dry run anew and tells if it warns of something else than before.
@@ -102,7 +102,9 @@ enum DryRuns {
 
     /// Parameters first, then balances by account, then what decides over other decisions, and at
     /// the end how many other records changed.
-    private static func readable(_ changes: [RecordedChange], in state: State) -> [DryRunChange] {
+    private static func readable(_ changes: [RecordedChange], _ revision: Revision)
+        -> [DryRunChange]
+    {
         var parameters: [DryRunChange] = []
         var balances: [DryRunChange] = []
         var decisions: [DryRunChange] = []
@@ -126,7 +128,21 @@ enum DryRuns {
         let rest = zip(StateModule.allCases, others).filter { $0.1 > 0 }.map { module, count in
             DryRunChange.other(part: module.name, records: count)
         }
+        if revision >= .two, balances.count > DryRun.changesMax {
+            balances = balances.enumerated()
+                .sorted { rank($0.element, $0.offset) < rank($1.element, $1.offset) }.map(\.element)
+        }
         return parameters + balances + decisions + rest
+    }
+
+    /// A report keeps only its first changes, and a contract must not hide a large payment from
+    /// voters behind small ones. Assets that it makes itself have the highest numbers.
+    private static func rank(_ change: DryRunChange, _ place: Int) -> (Int, AssetID, UInt64, Int) {
+        guard case .balance(let owner, let asset, let old, let new) = change else {
+            return (2, .native, 0, place)
+        }
+        let size = max(old, new).value - min(old, new).value
+        return (owner == ModuleAccounts.treasury ? 0 : 1, asset, ~size, place)
     }
 
     private static func parameterChanges(_ change: RecordedChange) -> [DryRunChange] {

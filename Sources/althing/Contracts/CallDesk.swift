@@ -59,7 +59,15 @@ struct CallDesk {
         } catch {
             throw CommandError("contract.arguments", error.message, exit: .usage)
         }
-        for text in options.pay { terms.payments.append(try await amount(text, "--pay")) }
+        for text in options.pay {
+            // Digits alone are base units in the arguments beside it.
+            guard text.contains(where: \.isLetter) else {
+                throw CommandError(
+                    "amount.unit", "--pay `\(text)` has no unit",
+                    hint: "write it like 10\(chain.symbol)", exit: .usage)
+            }
+            terms.payments.append(try await amount(text, "--pay"))
+        }
         terms.payments.sort { $0.asset < $1.asset }
         guard terms.payments.count <= Limits.Contract.paymentsMax else {
             throw ValidationError("--pay at most \(Limits.Contract.paymentsMax) times")
@@ -73,7 +81,7 @@ struct CallDesk {
 
     func asset(_ text: String, _ name: String) async throws -> AssetID {
         if text == "native" { return .native }
-        if let number = UInt64(text) { return AssetID(number) }
+        if let number = UInt64(text) { return try await client.get(Routes.asset, number).asset }
         return try await AssetBook(client, chain, for: text).entry(text.lowercased(), name).id
     }
 

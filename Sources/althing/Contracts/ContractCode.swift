@@ -60,9 +60,11 @@ struct ContractCode {
             self.init(try options.build(ContractFolder(path: name)).bytes)
         } else if exists {
             let bytes = try GivenText.bytes(file: name, atMost: Image.bytesMax)
-            guard (try? Image(checking: bytes)) != nil else {
+            do {
+                _ = try Image(checking: bytes)
+            } catch {
                 throw CommandError(
-                    "contract.image", "\(name) is not the image of a contract",
+                    "contract.image", "\(name) is no contract: \(KitError.image(error).message)",
                     hint: "name the contract's folder, or the .image file in it", exit: .usage)
             }
             self.init(bytes)

@@ -81,7 +81,9 @@ extension ProposeCommand {
             let proposer = try await Proposer(options)
             try await proposer.submit(
                 [.contract(words.action(proposer.builder))],
-                title: "Give up keeping \(words.contract)", effects: [])
+                title: words.keeper == "none"
+                    ? "Fix the code of \(words.contract) for ever"
+                    : "Let another account change the code of \(words.contract)", effects: [])
         }
     }
 

@@ -20,7 +20,7 @@ extension TransactionBuilder {
             details: { Self.movements($0.events, book, names) })
     }
 
-    private static func movements(
+    static func movements(
         _ events: [EventJSON], _ known: AssetBook, _ names: NameBook
     ) -> [String] {
         var entries = known.entries

@@ -62,6 +62,10 @@ struct ActionText {
             }
         }
         let text = printable(sentences.lines(action).joined(separator: " "))
+            .replacing(/the code ([0-9a-f]{64})/) { match in
+                Digest(hex: String(match.1)).flatMap(ContractCode.standardName)
+                    .map { "the standard code \($0)" } ?? String(match.0)
+            }
         return text.prefix(1).lowercased() + text.dropFirst().dropLast()
     }
 

@@ -30,6 +30,10 @@ extension AccountCommand {
                 guard let name = parts.first, parts.count <= 2,
                     let weight = UInt32(parts.dropFirst().first ?? "1")
                 else { throw ValidationError("--keys: `\(text)` is not KEY or KEY=WEIGHT") }
+                guard !name.hasPrefix(builder.chain.prefix + "1") else {
+                    throw ValidationError(
+                        "--keys takes no address; `keys show` prints a public key")
+                }
                 let key = try PublicKey(hex: name) ?? builder.keystore.entry(name).publicKey
                 return WeightedKey(key: key, weight: weight)
             }
@@ -91,11 +95,19 @@ extension TransactionCommand {
         {
             let names = NameBook(chain, home: options.home)
             let actions = transaction.actions.map { ActionJSON($0, chain.description) }
+            let book = try await AssetBook(client, chain)
             let text = ActionText(
-                chain: chain, names: names, book: try await AssetBook(client, chain),
+                chain: chain, names: names, book: book,
                 interfaces: await client.interfaces(for: actions))
             for action in actions { Console.note(text.sentence(action)) }
             let trial = try await client.simulate(transaction)
+            guard !["tx.sequence_too_low", "tx.expired"].contains(trial.code) else {
+                throw CommandError(
+                    trial.code, "the file has expired, or the account has sent something since",
+                    hint: "unless that was this transaction, write a new file")
+            }
+            TransactionBuilder.movements(trial.events, book, names).forEach(Console.note)
+            for warning in trial.warnings ?? [] { Console.note("warning: " + printable(warning)) }
             Console.note("  from         \(names.long(chain.text(transaction.sender)))")
             Console.note("  highest fee  \(chain.text(transaction.maxFee))")
             Console.note("  valid until  height \(transaction.validUntil)")

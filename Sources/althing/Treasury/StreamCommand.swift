@@ -159,6 +159,7 @@ struct AssetCommand: ParsableCommand {
         func run() async throws {
             let (client, chain) = try await options.connect()
             let book = try await AssetBook(client, chain)
+            let names = NameBook(chain, home: options.home)
             let list = try await client.list(Routes.assets, limit: limit)
             options.output.show(
                 list: list, id: { "\($0.asset)" },
@@ -166,7 +167,8 @@ struct AssetCommand: ParsableCommand {
             ) { asset in
                 [
                     "\(asset.asset)", printable(asset.symbol),
-                    book.text(asset.supply, of: asset.asset), printable(asset.mintAuthority),
+                    book.text(asset.supply, of: asset.asset),
+                    asset.minter.map { names.short($0.text) } ?? printable(asset.mintAuthority),
                     asset.name.map(printable) ?? "-",
                 ]
             }

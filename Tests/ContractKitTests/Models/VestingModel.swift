@@ -50,7 +50,7 @@ struct VestingModel: Model {
         try trial.call(
             "grant", .account(grant.to), .number(start), .number(cliff), .number(end),
             .flag(grant.isRevocable), paying: [(1, grant.total)])
-        try need(start < end && (start...end).contains(cliff))
+        try need(start < end && (start...end).contains(cliff) && end > trial.bench.date)
         try need(grant.total > 0 && grant.to != Tokens.contract)
         last += 1
         grants[last] = grant

@@ -93,7 +93,7 @@ import Testing
     @Test mutating func `the calls of a proposal share its gas and its events`() throws {
         let emit = Assembler.Step.host(.emit, [0, 0, 0, 0])
         let contract = try deploy([
-            "go": [.repeating(500_000, [])], "emit": [.repeating(1_024, [emit])],
+            "go": [.repeating(500_000, [])], "emit": [.repeating(512, [emit])],
         ])
         let (slow, loud) = (Self.call(contract), Self.call(contract, "emit"))
         let before = world.state.spentGas
@@ -103,6 +103,36 @@ import Testing
         let ids = [try world.submit([slow, loud]), try world.submit([loud])]
         #expect(try pass(ids[0], ids[1]) == .executed)
         #expect(world.status(ids[1]) == .executed)
+    }
+
+    @Test mutating func `holders mint a token whose minter is the treasury, and no other`() throws {
+        for minter in [treasury, world.outsider] {
+            let gold = Asset(symbol: "gold", decimals: 0)
+            let action = TokenAction.create(name: "Gold", gold, minter: minter, supply: .zero)
+            try world.perform(.token(action), by: world.outsider)
+        }
+        let mints = [AssetID(1), AssetID(2)].map {
+            Decision.mint(AssetMint(asset: $0, amount: Amount(5), recipient: world.outsider))
+        }
+        #expect(refusal(of: [mints[1]]) == "gov.mint_forbidden")
+        #expect(try pass(world.submit([mints[0]])) == .executed)
+        #expect(world.state.balance(of: world.outsider, asset: AssetID(1)) == Amount(5))
+    }
+
+    @Test mutating func `many small payments hide no large one from voters`() throws {
+        let spends = (0..<5).map { (part: UInt8) in
+            let payments = (0..<16).map { (index: UInt8) in
+                TreasuryPayment(
+                    recipient: GovernanceWorld.address(100 + 16 * part + index), asset: .native,
+                    amount: Amount(part == 4 && index == 15 ? 9_000 : 1))
+            }
+            return Decision.spend(TreasurySpend(payments: payments))
+        }
+        let id = try world.submit(spends)
+        let run = try #require(world.state.read(.proposals(.dryRun(id)), as: DryRun.self))
+        var first: [Address] = []
+        for case .balance(let owner, _, _, _) in run.changes.prefix(2) { first.append(owner) }
+        #expect(first == [treasury, GovernanceWorld.address(179)])
     }
 
     @Test func `the account that submits a proposal pays for its dry run`() throws {

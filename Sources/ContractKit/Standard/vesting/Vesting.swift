@@ -27,6 +27,8 @@
     {
         let payment = try onlyPayment()
         try require(start <= cliff && cliff <= end && start < end, "the dates are out of order")
+        // A span that the giver mistook for a date would make all of it due at once.
+        try require(end > date, "the end is not in the future")
         try require(to != ownAddress, "the contract cannot pay itself")
         let id = last.value + 1
         last.value = id
