@@ -11,16 +11,7 @@ import Storage
 /// Runs the ledger beside the loop, on a thread of its own, and keeps what blocks do to the state
 /// until they are final.
 actor Executor {
-    enum Job: Sendable {
-        case execute(ExecutionRequest, Block)
-        case build(BlockDraft)
-        case commit([Header], Verified<Certificate>)
-        case replay([Block], head: FinalizedHead)
-        /// The disk has committed a block; the state after it is here to read.
-        case committed(BlockSummary, Snapshot)
-        /// The next epoch begins; the block that it builds on is committed.
-        case begin(Instance)
-    }
+    typealias Job = LedgerJob<Snapshot>
 
     private let thread = DedicatedThread(name: "althing.executor")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
@@ -55,70 +46,24 @@ actor Executor {
         }
     }
 
-    private func perform(_ job: Job) {
-        switch job {
-        case .execute(let request, let block):
-            let result = result(of: block)
-            loop.send(
-                .replica(
-                    .executed(instance: request.instance, hash: request.hash, result)))
-        case .build(let job):
-            build(job)
-        case .commit(let headers, let certificate):
-            for job in blocks.commit(headers, certificate) { disk.send(job) }
-        case .replay(let blocks, let head):
-            replay(blocks, head: head)
-        case .committed(let summary, let snapshot):
-            blocks.committed(summary, base: snapshot)
-        case .begin(let instance):
-            blocks.begin(instance)
-        }
-    }
-
-    private func result(of block: Block) -> ExecutionResult {
-        switch blocks.execute(block, verified: verifier.verifiedTransaction) {
-        case .valid: .valid
-        case .invalid: .invalid
-        case .unavailable: .unavailable
-        }
-    }
-
     /// How long a leader fills its block at most.
     private static let buildMilliseconds: UInt64 = 200
 
-    private func build(_ job: BlockDraft) {
+    private func perform(_ job: Job) {
         let deadline = MonotonicClock.now().advanced(byMilliseconds: Executor.buildMilliseconds)
-        guard
-            let built = blocks.build(job, shouldStop: { MonotonicClock.now() > deadline })
-        else {
-            loop.send(.replica(.buildFailed(instance: job.instance, view: job.view)))
-            return
-        }
-        if built.isSubstitute {
-            loop.send(.substituted(job.view))
-        }
-        loop.send(
-            .replica(
-                .built(
-                    instance: job.instance, view: job.view, built.block,
-                    dropped: built.dropped + built.refusedEvidence)))
+        blocks.perform(
+            job, execute: { $0.execute($1, verified: verifier.verifiedTransaction) },
+            shouldStop: { MonotonicClock.now() > deadline }, send: send)
     }
 
-    /// Executes final blocks and hands them to the disk.
-    private func replay(_ final: [Block], head: FinalizedHead) {
-        let (verifier, disk) = (verifier, disk)
-        let replay = blocks.replay(
-            final, head: head,
-            execute: { $0.execute($1, verified: verifier.verifiedTransaction) },
-            send: { disk.send($0) })
-        switch replay {
-        case .done: return
-        case .stopped(let height): loop.send(.replica(.replayFailed(height)))
+    private func send(_ output: LedgerOutput) {
+        switch output {
+        case .replica(let input): loop.send(.replica(input))
+        case .disk(let job): disk.send(job)
+        case .substituted(let view): loop.send(.substituted(view))
         case .divergent(let header):
-            loop.send(
-                .fatal(
-                    .divergence(
-                        Divergence(epoch: header.epoch, view: header.view, block: header.hash))))
+            let divergence = Divergence(epoch: header.epoch, view: header.view, block: header.hash)
+            loop.send(.fatal(.divergence(divergence)))
         }
     }
 }

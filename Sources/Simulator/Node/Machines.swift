@@ -11,13 +11,3 @@ struct Machine<Job: Sendable, Work: Sendable>: Sendable {
     /// What takes time now.
     var current: Work?
 }
-
-/// What the thread of the ledger does.
-enum LedgerJob: Sendable {
-    case execute(ExecutionRequest, Block)
-    case build(BlockDraft)
-    case commit([Header], Verified<Certificate>)
-    case replay([Block], head: FinalizedHead)
-    case committed(BlockSummary, DiskState)
-    case begin(Instance)
-}

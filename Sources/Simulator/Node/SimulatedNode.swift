@@ -50,7 +50,7 @@ final class SimulatedNode {
     var votes = Machine<VoteJob, VoteKeeper<NodeDisk, NodeDisk>.Pending>()
     var blockKeeper: BlockKeeper<NodeDisk>
     var blocks = Machine<BlockJob, BlockJob>()
-    var ledger = Machine<LedgerJob, LedgerJob>()
+    var ledger = Machine<LedgerJob<DiskState>, LedgerJob<DiskState>>()
     var timers: [ReplicaTimer: Instant] = [:]
     /// The state that everybody who only reads sees.
     var published: DiskState

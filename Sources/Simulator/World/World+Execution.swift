@@ -8,7 +8,7 @@ import Replica
 extension World {
     // MARK: The executor
 
-    func enqueue(_ job: LedgerJob, at node: SimulatedNode) {
+    func enqueue(_ job: LedgerJob<DiskState>, at node: SimulatedNode) {
         node.ledger.waiting.append(job)
         if node.ledger.current == nil { workOnLedger(of: node) }
     }
@@ -38,15 +38,16 @@ extension World {
         guard let job = node.ledger.current else { return }
         node.ledger.current = nil
         let incarnation = node.incarnation
-        switch job {
-        case .execute(let request, let block): execute(request, block, by: node)
-        case .build(let job): build(job, by: node)
-        case .commit(let headers, let certificate):
-            for job in node.executor.commit(headers, certificate) { enqueue(job, at: node) }
-        case .replay(let blocks, let head): replay(blocks, head: head, by: node)
-        case .committed(let summary, let state): node.executor.committed(summary, base: state)
-        case .begin(let instance): node.executor.begin(instance)
+        var outputs: [LedgerOutput] = []
+        node.executor.perform(
+            job, execute: { verdict(on: $1, by: node, with: &$0) }, shouldStop: { false },
+            send: { outputs.append($0) })
+        if case .execute(_, let block) = job,
+            reach(.blockExecuted, by: node, with: block.header.height)
+        {
+            outputs = []
         }
+        for output in outputs { take(output, at: node) }
         guard node.incarnation == incarnation, node.ledger.current == nil else { return }
         workOnLedger(of: node)
     }
@@ -59,47 +60,18 @@ extension World {
         return verdict == .valid && isDivergent(node, at: block.header.height) ? .invalid : verdict
     }
 
-    private func execute(
-        _ request: ExecutionRequest, _ block: Block, by node: SimulatedNode
-    ) {
-        let result: ExecutionResult =
-            switch verdict(on: block, by: node, with: &node.executor) {
-            case .valid: .valid
-            case .invalid: .invalid
-            case .unavailable: .unavailable
-            }
-        guard !reach(.blockExecuted, by: node, with: block.header.height) else { return }
-        give(
-            .executed(instance: request.instance, hash: request.hash, result), to: node)
-    }
-
-    private func build(_ job: BlockDraft, by node: SimulatedNode) {
-        guard let built = node.executor.build(job, shouldStop: { false }) else {
-            give(.buildFailed(instance: job.instance, view: job.view), to: node)
-            return
-        }
-        guard !reach(.blockBuilt, by: node, with: built.block.header.height) else { return }
-        let isWrong = isDivergent(node, at: built.block.header.height)
-        let block = isWrong ? diverted(built.block) : built.block
-        measurements.built(block, at: now)
-        noteBuilt(block)
-        give(
-            .built(
-                instance: job.instance, view: job.view, block, dropped: built.dropped),
-            to: node)
-    }
-
-    /// Executes final blocks and hands them to the disk. A final block that this node finds invalid
-    /// means that this node is wrong.
-    private func replay(_ blocks: [Block], head: FinalizedHead, by node: SimulatedNode) {
-        var jobs: [BlockJob] = []
-        let replay = node.executor.replay(
-            blocks, head: head, execute: { verdict(on: $1, by: node, with: &$0) },
-            send: { jobs.append($0) })
-        for job in jobs { enqueue(job, at: node) }
-        switch replay {
-        case .done: return
-        case .stopped(let height): give(.replayFailed(height), to: node)
+    private func take(_ output: LedgerOutput, at node: SimulatedNode) {
+        switch output {
+        case .replica(.built(let instance, let view, let own, let dropped)):
+            guard !reach(.blockBuilt, by: node, with: own.header.height) else { return }
+            let block = isDivergent(node, at: own.header.height) ? diverted(own) : own
+            measurements.built(block, at: now)
+            noteBuilt(block)
+            give(.built(instance: instance, view: view, block, dropped: dropped), to: node)
+        case .replica(let input): give(input, to: node)
+        case .disk(let job): enqueue(job, at: node)
+        // A real node only logs it.
+        case .substituted: break
         case .divergent(let header):
             if !node.isByzantine, !isDivergent(node, at: header.height) {
                 checker.fail(

@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import Host
 import Replica
 
 /// The faults of a script, as the world looks them up; they end with the healing.
@@ -271,7 +272,7 @@ extension World {
     // MARK: Machines
 
     /// How much longer a block takes to execute or to build.
-    func extraWork(on job: LedgerJob) -> UInt64 {
+    func extraWork(on job: LedgerJob<DiskState>) -> UInt64 {
         guard let heavy = script.heavy else { return 0 }
         switch job {
         case .execute(_, let block):
