@@ -46,6 +46,9 @@ public enum Rejection: Error, Hashable, Sendable {
 
     // Proposals, ballots and what they decide.
     case governance(GovernanceRejection)
+    case stream(StreamRejection)
+    case asset(AssetRejection)
+    case upgrade(UpgradeRejection)
 
     // Contracts, and the tokens of users.
     case contract(ContractRejection)
@@ -128,6 +131,9 @@ extension Rejection {
                 ])
         case .staking(let rejection): rejection.reason
         case .governance(let rejection): rejection.reason
+        case .stream(let rejection): rejection.reason
+        case .asset(let rejection): rejection.reason
+        case .upgrade(let rejection): rejection.reason
         case .contract(let rejection): rejection.reason
         }
     }
@@ -146,6 +152,9 @@ extension Rejection {
             false
         case .staking(let reason): reason.mayBeCuredByWaiting
         case .governance(let reason): reason.mayBeCuredByWaiting
+        case .stream(let reason): reason.mayBeCuredByWaiting
+        case .asset(let reason): reason.mayBeCuredByWaiting
+        case .upgrade(let reason): reason.mayBeCuredByWaiting
         }
     }
 }

@@ -44,8 +44,7 @@ import Testing
                 "The parameter gov.textPeriod is 2h by now, and the change expects 1m."
             ),
             (
-                .governance(
-                    .enacted(.nothingDue(StreamID(1), next: Timestamp(1_700_000_000_000)))),
+                .stream(.nothingDue(StreamID(1), next: Timestamp(1_700_000_000_000))),
                 "Nothing of stream 1 is due; the next is due after 2023-11-14T22:13:20.000Z."
             ),
             (
@@ -53,7 +52,7 @@ import Testing
                 "Nobody can vote on proposal 7 now: its vote has not opened yet."
             ),
             (
-                .governance(.enacted(.upgradeScheduled(version: Revision.two.version))),
+                .upgrade(.upgradeScheduled(version: Revision.two.version)),
                 "The upgrade to version \(Revision.two.name) is scheduled already."
             ),
         ]

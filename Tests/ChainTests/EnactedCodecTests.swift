@@ -115,19 +115,25 @@ import Testing
     }
 
     @Test func `each reason has a code of its own`() {
-        let reasons: [EnactedRejection] = [
+        let streams: [StreamRejection] = [
             .trancheCount(0), .trancheOrder, .streamTimes, .streamTooLong, .streamEnded,
             .streamOverflow, .unknownStream(StreamID(1)), .duplicateRecall(StreamID(1)),
             .notStreamRecipient(StreamID(1)), .nothingDue(StreamID(1), next: Timestamp(5)),
+        ]
+        let assets: [AssetRejection] = [
             .assetName, .assetSymbol("x"), .assetDecimals(10), .assetExists("x"), .assetEmpty,
             .supplyOverflow(symbol: "x"), .mintNative, .mintForbidden(AssetID(1)),
+        ]
+        let upgrades: [UpgradeRejection] = [
             .upgradeName, .upgradeWithoutVersion,
             .upgradeWindow(firstEpoch: Epoch(1), lastEpoch: Epoch(2), current: Epoch(3)),
             .upgradeActive, .upgradeScheduled(version: Self.version),
             .upgradeNotScheduled(version: Self.version),
         ]
-        let rejections = reasons.map { Rejection.governance(.enacted($0)) }
-        #expect(Set(rejections.map(\.code)).count == reasons.count)
+        let rejections =
+            streams.map(Rejection.stream) + assets.map(Rejection.asset)
+            + upgrades.map(Rejection.upgrade)
+        #expect(Set(rejections.map(\.code)).count == rejections.count)
         for rejection in rejections {
             #expect(rejection.code.hasPrefix("gov."))
             #expect(rejection.code.utf8.count <= Reason.codeBytesMax)

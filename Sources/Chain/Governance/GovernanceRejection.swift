@@ -50,8 +50,6 @@ public enum GovernanceRejection: Error, Hashable, Sendable {
     case escrowShort(balance: Amount, needed: Amount)
     case supplyChanged
 
-    // Streams, assets, upgrades.
-    case enacted(EnactedRejection)
     // What becomes of decisions.
     case decision(DecisionRejection)
 }
@@ -124,7 +122,6 @@ extension GovernanceRejection {
         case .escrowShort(let balance, let needed):
             Reason("gov.escrow_short", ["balance": .amount(balance), "needed": .amount(needed)])
         case .supplyChanged: Reason("gov.supply_changed")
-        case .enacted(let rejection): rejection.reason
         case .decision(let rejection): rejection.reason
         }
     }
@@ -152,7 +149,6 @@ extension GovernanceRejection {
             .representativeWithoutWeight, .representativeWeights, .escrowShort, .supplyChanged,
             .duplicateEscrow, .escrowNotHeld:
             false
-        case .enacted(let reason): reason.mayBeCuredByWaiting
         case .decision(let reason): reason.mayBeCuredByWaiting
         }
     }

@@ -10,7 +10,7 @@ enum Tokens {
         let sender = context.sender
         switch action {
         case .create(let name, let asset, let minter, let supply):
-            guard supply > .zero || minter != nil else { throw .governance(.enacted(.assetEmpty)) }
+            guard supply > .zero || minter != nil else { throw .asset(.assetEmpty) }
             let id = try create(asset, name, by: sender, &deposits, in: &state)
             if supply > .zero {
                 let first = AssetBalance(asset: id, amount: supply)

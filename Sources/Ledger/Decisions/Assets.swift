@@ -18,7 +18,7 @@ enum Assets {
         try checkForm(of: creation.asset, name: creation.name)
         let native: Asset? = state.read(.asset(.native))
         guard native?.symbol != symbol, !state.contains(.assets(.assetOfSymbol(symbol))) else {
-            throw .governance(.enacted(.assetExists(symbol)))
+            throw .asset(.assetExists(symbol))
         }
         guard creation.allotments.count <= AssetCreation.allotmentsMax else {
             throw .governance(.paymentCount(UInt64(creation.allotments.count)))
@@ -30,32 +30,32 @@ enum Assets {
             supply = try added(allotment.amount, to: supply, symbol)
         }
         guard supply > .zero || creation.mintAuthority == .governance else {
-            throw .governance(.enacted(.assetEmpty))
+            throw .asset(.assetEmpty)
         }
         return supply
     }
 
     static func checkForm(of asset: Asset, name: String) throws(Rejection) {
         guard isPlainText(name, bytesMax: AssetCreation.nameBytesMax) else {
-            throw .governance(.enacted(.assetName))
+            throw .asset(.assetName)
         }
         guard asset.decimals <= Asset.decimalsMax else {
-            throw .governance(.enacted(.assetDecimals(asset.decimals)))
+            throw .asset(.assetDecimals(asset.decimals))
         }
         guard asset.problem == nil else {
-            throw .governance(.enacted(.assetSymbol(asset.symbol)))
+            throw .asset(.assetSymbol(asset.symbol))
         }
     }
 
     /// Whether governance may mint this, as far as one action says.
     static func check(_ mint: AssetMint, in state: State) throws(Rejection) {
-        guard mint.asset != .native else { throw .governance(.enacted(.mintNative)) }
+        guard mint.asset != .native else { throw .asset(.mintNative) }
         guard state.contains(.asset(mint.asset)) else { throw .unknownAsset(mint.asset) }
         let record: AssetRecord? = state.read(.assets(.asset(mint.asset)))
         let token: TokenRecord? = state.read(.contracts(.token(mint.asset)))
         guard record?.mintAuthority == .governance || token?.minter == ModuleAccounts.treasury
         else {
-            throw .governance(.enacted(.mintForbidden(mint.asset)))
+            throw .asset(.mintForbidden(mint.asset))
         }
         guard mint.amount > .zero else { throw .governance(.paymentZero) }
         try checkRecipient(mint.recipient, in: state)
@@ -68,7 +68,7 @@ enum Assets {
             let before: Amount = state.read(.supply(id)) ?? .zero
             guard UInt128(before.value) + sum <= UInt128(Limits.supplyMax) else {
                 let asset: Asset? = state.read(.asset(id))
-                throw .governance(.enacted(.supplyOverflow(symbol: asset?.symbol ?? "")))
+                throw .asset(.supplyOverflow(symbol: asset?.symbol ?? ""))
             }
         }
     }
@@ -83,7 +83,7 @@ enum Assets {
         _ amount: Amount, to supply: Amount, _ symbol: String
     ) throws(Rejection) -> Amount {
         guard let sum = supply.adding(amount), sum.value <= Limits.supplyMax else {
-            throw .governance(.enacted(.supplyOverflow(symbol: symbol)))
+            throw .asset(.supplyOverflow(symbol: symbol))
         }
         return sum
     }
@@ -160,7 +160,7 @@ extension AssetCreation: DecisionRules {
         try Assets.check(self, in: state)
         for case .createAsset(let other) in context.earlier where other.asset.symbol == asset.symbol
         {
-            throw .governance(.enacted(.assetExists(asset.symbol)))
+            throw .asset(.assetExists(asset.symbol))
         }
     }
 

@@ -21,17 +21,17 @@ public enum Streams {
         switch plan.schedule {
         case .linear(_, let start, let cliff, let end):
             guard start <= cliff, cliff <= end, start < end else {
-                throw .governance(.enacted(.streamTimes))
+                throw .stream(.streamTimes)
             }
         case .tranches(let tranches):
             guard (1...StreamSchedule.tranchesMax).contains(tranches.count) else {
-                throw .governance(.enacted(.trancheCount(UInt64(tranches.count))))
+                throw .stream(.trancheCount(UInt64(tranches.count)))
             }
             for (a, b) in zip(tranches, tranches.dropFirst()) where a.time >= b.time {
-                throw .governance(.enacted(.trancheOrder))
+                throw .stream(.trancheOrder)
             }
         }
-        guard plan.schedule.total != nil else { throw .governance(.enacted(.streamOverflow)) }
+        guard plan.schedule.total != nil else { throw .stream(.streamOverflow) }
     }
 
     /// The times of a stream that is proposed: within ten years, and not all of it over.
@@ -43,8 +43,8 @@ public enum Streams {
             }
         guard schedule.end <= now.advanced(by: StreamSchedule.spanMax),
             first >= now.lowered(by: StreamSchedule.spanMax)
-        else { throw .governance(.enacted(.streamTooLong)) }
-        guard schedule.end > now else { throw .governance(.enacted(.streamEnded)) }
+        else { throw .stream(.streamTooLong) }
+        guard schedule.end > now else { throw .stream(.streamEnded) }
     }
 
     /// A stream pays an account that somebody signs for: nothing could be claimed by another.
@@ -59,7 +59,7 @@ public enum Streams {
 
     static func record(_ id: StreamID, in state: State) throws(Rejection) -> StreamRecord {
         guard let record: StreamRecord = state.read(.streams(.stream(id))) else {
-            throw .governance(.enacted(.unknownStream(id)))
+            throw .stream(.unknownStream(id))
         }
         return record
     }
@@ -72,7 +72,7 @@ public enum Streams {
     ) throws(Rejection) {
         try checkForm(plan, in: state)
         guard let total = plan.schedule.total else {
-            throw .governance(.enacted(.streamOverflow))
+            throw .stream(.streamOverflow)
         }
         let last: StreamID = state.read(.streams(.lastStream)) ?? StreamID(0)
         let id = last.advanced(by: 1)
@@ -100,7 +100,7 @@ public enum Streams {
     ) throws(Rejection) {
         var record = try record(id, in: state)
         guard record.plan.recipient == context.sender else {
-            throw .governance(.enacted(.notStreamRecipient(id)))
+            throw .stream(.notStreamRecipient(id))
         }
         let now = context.block.headerTime
         let due = record.plan.schedule.due(at: now)
@@ -112,7 +112,7 @@ public enum Streams {
             : record.claimable(at: now)
         guard amount > .zero else {
             let next = record.plan.schedule.nextDue(after: now)
-            throw .governance(.enacted(.nothingDue(id, next: next)))
+            throw .stream(.nothingDue(id, next: next))
         }
         try pay(amount, of: id, record.plan.asset, to: record.plan.recipient, in: &state)
         record.claimed = due
@@ -194,7 +194,7 @@ struct StreamRecall: DecisionRules {
     func check(_ context: DecisionContext, in state: State) throws(Rejection) {
         _ = try Streams.record(id, in: state)
         guard !context.earlier.contains(.recallStream(id)) else {
-            throw .governance(.enacted(.duplicateRecall(id)))
+            throw .stream(.duplicateRecall(id))
         }
     }
 

@@ -6,10 +6,10 @@ import StateTree
 extension Upgrades {
     static func check(_ plan: UpgradePlan, in state: State) throws(Rejection) {
         guard isPlainText(plan.name, bytesMax: UpgradePlan.nameBytesMax) else {
-            throw .governance(.enacted(.upgradeName))
+            throw .upgrade(.upgradeName)
         }
         guard plan.version != .zero else {
-            throw .governance(.enacted(.upgradeWithoutVersion))
+            throw .upgrade(.upgradeWithoutVersion)
         }
         let current = Epochs.current(in: state)
         let (first, last) = (plan.firstEpoch, plan.lastEpoch)
@@ -17,14 +17,13 @@ extension Upgrades {
             first <= current.advanced(by: UpgradePlan.aheadMax),
             last.value - first.value < UpgradePlan.windowMax
         else {
-            throw .governance(
-                .enacted(.upgradeWindow(firstEpoch: first, lastEpoch: last, current: current)))
+            throw .upgrade(.upgradeWindow(firstEpoch: first, lastEpoch: last, current: current))
         }
         guard version(in: state).hash != plan.version, !isPassed(plan.version, in: state) else {
-            throw .governance(.enacted(.upgradeActive))
+            throw .upgrade(.upgradeActive)
         }
         if let scheduled: ScheduledUpgrade = state.read(.upgrades(.upgrade)) {
-            throw .governance(.enacted(.upgradeScheduled(version: scheduled.plan.version)))
+            throw .upgrade(.upgradeScheduled(version: scheduled.plan.version))
         }
     }
 
@@ -54,7 +53,7 @@ extension Upgrades {
         _ version: Digest, by proposal: ProposalID, in state: inout State
     ) throws(Rejection) {
         guard isScheduled(version, in: state) else {
-            throw .governance(.enacted(.upgradeNotScheduled(version: version)))
+            throw .upgrade(.upgradeNotScheduled(version: version))
         }
         state.remove(.upgrades(.upgrade))
         state.emit(.governance(.upgrade(proposal, .upgradeCancelled(version: version))))
@@ -70,7 +69,7 @@ extension UpgradePlan: DecisionRules {
     func check(_ context: DecisionContext, in state: State) throws(Rejection) {
         try Upgrades.check(self, in: state)
         for case .upgrade(let other) in context.earlier {
-            throw .governance(.enacted(.upgradeScheduled(version: other.version)))
+            throw .upgrade(.upgradeScheduled(version: other.version))
         }
     }
 
@@ -93,7 +92,7 @@ struct UpgradeCancellation: DecisionRules {
 
     func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
         Upgrades.isScheduled(version, in: state)
-            ? nil : .governance(.enacted(.upgradeNotScheduled(version: version)))
+            ? nil : .upgrade(.upgradeNotScheduled(version: version))
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {

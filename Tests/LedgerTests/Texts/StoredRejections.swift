@@ -12,7 +12,9 @@ enum StoredRejections {
 
     static var all: [Rejection] {
         let decisions = list(from: DecisionRejection.tooManyConditions(count: 9), next)
-        let enacted = list(from: EnactedRejection.trancheCount(17), next)
+        var enacted = list(from: StreamRejection.trancheCount(17), next).map(Rejection.stream)
+        enacted += list(from: AssetRejection.assetName, next).map(Rejection.asset)
+        enacted += list(from: UpgradeRejection.upgradeName, next).map(Rejection.upgrade)
         let governance = list(from: GovernanceRejection.titleEmpty, next)
         let staking = list(from: StakingRejection.unknownValidator(account), next)
         let contracts = list(from: ContractRejection.tooDeep, next).map(Rejection.contract)
@@ -20,7 +22,7 @@ enum StoredRejections {
         return first
             + staking.map { Rejection.staking($0) } + governance.map { Rejection.governance($0) }
             + decisions.map { Rejection.governance(.decision($0)) }
-            + enacted.map { Rejection.governance(.enacted($0)) }
+            + enacted
     }
 
     private static func list<Reason>(from first: Reason, _ next: (Reason) -> Reason?) -> [Reason] {
@@ -63,7 +65,7 @@ enum StoredRejections {
             .balanceTooSmall(account: account, found: Amount(1), minimum: Amount(2))
         case .balanceTooSmall: .needsRevision(.two)
         case .needsRevision: .malformedSigners
-        case .malformedSigners, .staking, .governance, .contract: nil
+        case .malformedSigners, .staking, .governance, .stream, .asset, .upgrade, .contract: nil
         }
     }
 
@@ -172,7 +174,7 @@ enum StoredRejections {
         case .representativeWithoutWeight: .representativeWeights(sum: 10_001)
         case .representativeWeights: .escrowShort(balance: Amount(1), needed: Amount(2))
         case .escrowShort: .supplyChanged
-        case .supplyChanged, .enacted, .decision: nil
+        case .supplyChanged, .decision: nil
         }
     }
 
@@ -194,7 +196,7 @@ enum StoredRejections {
         }
     }
 
-    private static func next(_ reason: EnactedRejection) -> EnactedRejection? {
+    private static func next(_ reason: StreamRejection) -> StreamRejection? {
         switch reason {
         case .trancheCount: .trancheOrder
         case .trancheOrder: .streamTimes
@@ -205,7 +207,12 @@ enum StoredRejections {
         case .unknownStream: .duplicateRecall(StreamID(1))
         case .duplicateRecall: .notStreamRecipient(StreamID(1))
         case .notStreamRecipient: .nothingDue(StreamID(1), next: Timestamp(5))
-        case .nothingDue: .assetName
+        case .nothingDue: nil
+        }
+    }
+
+    private static func next(_ reason: AssetRejection) -> AssetRejection? {
+        switch reason {
         case .assetName: .assetSymbol("A")
         case .assetSymbol: .assetDecimals(19)
         case .assetDecimals: .assetExists("gold")
@@ -213,7 +220,12 @@ enum StoredRejections {
         case .assetEmpty: .supplyOverflow(symbol: "gold")
         case .supplyOverflow: .mintNative
         case .mintNative: .mintForbidden(AssetID(1))
-        case .mintForbidden: .upgradeName
+        case .mintForbidden: nil
+        }
+    }
+
+    private static func next(_ reason: UpgradeRejection) -> UpgradeRejection? {
+        switch reason {
         case .upgradeName: .upgradeWithoutVersion
         case .upgradeWithoutVersion:
             .upgradeWindow(firstEpoch: Epoch(1), lastEpoch: Epoch(2), current: Epoch(3))
