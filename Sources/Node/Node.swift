@@ -313,7 +313,7 @@ public final class Node: Service {
                 await AccountLister.run(AccountIndex(parts.blocks), logger)
             }
             group.addTask { [parts] in
-                await parts.keepEpochProofs()
+                await cancelWhenGracefulShutdown { await parts.keepEpochProofs() }
                 try? await gracefulShutdown()
             }
             group.addTask { [surroundings, network] in

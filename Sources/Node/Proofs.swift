@@ -2,6 +2,7 @@ import APIServer
 import Chain
 import Host
 import Ledger
+import Logging
 import Storage
 
 // What others can check without a node of their own (<doc:Proofs>).
@@ -37,17 +38,27 @@ extension AccessParts {
         throw .forgotten(oldest: blocks.oldestEpochProof ?? present)
     }
 
-    /// Makes the proofs of the epochs that ended before the program kept any, the newest first, as
-    /// far as the state still knows their validators.
+    /// Makes the proofs of the epochs that ended before the program kept any, the newest first as
+    /// far as the state still knows their validators, and the rest by executing their blocks again.
     func keepEpochProofs() async {
         var epoch = Queries.epoch(over: view.current.snapshot)
         while epoch > .zero, !Task.isCancelled {
             epoch = epoch.lowered(by: 1)
             guard blocks.keepProof(of: epoch, over: view.current.snapshot.forOthers()) else {
-                return
+                return await replayEpochs(through: epoch)
             }
             // The node has better things to do.
             await Task.yield()
+        }
+    }
+
+    private func replayEpochs(through last: Epoch) async {
+        var replay = EpochReplay(genesis, blocks, through: last)
+        guard await Chore.run(step: { replay.step() }) else { return }
+        if blocks.epochProof(last) == nil {
+            machinery.logger.warning("The stored blocks do not give the proofs of all old epochs.")
+        } else {
+            machinery.logger.notice("All epochs have their proofs.")
         }
     }
 }

@@ -9,8 +9,6 @@ import Storage
 /// has ended.
 enum AccountLister {
     private static let blocksPerStep = 16
-    /// How many times longer than a step the pause after it is.
-    private static let pauseFactor = 4
 
     /// Returns when the node stops.
     static func run(_ index: AccountIndex<NodeTables>, _ logger: Logger) async {
@@ -24,12 +22,7 @@ enum AccountLister {
     }
 
     private static func list(_ index: AccountIndex<NodeTables>, _ logger: Logger) async {
-        let clock = ContinuousClock()
-        var isMissing = true
-        while isMissing {
-            let time = clock.measure { isMissing = index.extend(by: blocksPerStep) }
-            guard (try? await Task.sleep(for: time * pauseFactor)) != nil else { return }
-        }
+        guard await Chore.run(step: { index.extend(by: blocksPerStep) }) else { return }
         logger.notice("All blocks are listed by account.")
     }
 }
