@@ -23,6 +23,12 @@ enum Suggestion {
             let here = ([root._commandName] + path).joined(separator: " ")
             let names = children.filter { $0.configuration.shouldDisplay }.map { $0._commandName }
             let meant = meant(by: word, at: path, of: root, siblings: names)
+            if path.isEmpty, word.hasPrefix("completion") {
+                return CommandError(
+                    "command.unknown", "`\(here)` has no command `\(word)`",
+                    hint: "the flag --generate-completion-script takes bash, zsh or fish",
+                    exit: .usage)
+            }
             return CommandError(
                 "command.unknown", "`\(here)` has no command `\(word)`",
                 hint: meant.isEmpty

@@ -74,7 +74,8 @@ import Testing
     }
 
     @Test func `every flag that a text names exists`() throws {
-        let all = CommandTree.allFlags
+        // The parser adds this one to every program.
+        let all = CommandTree.allFlags.union(["--generate-completion-script"])
         #expect(all.count > 50)
         for (place, text) in try Self.texts.get() where text.contains(" ") {
             for found in text.matches(of: /(?:^|[\s`(])(--[a-z][a-zA-Z-]+)/) {

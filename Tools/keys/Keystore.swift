@@ -215,7 +215,9 @@ public struct Keystore: Sendable {
                 "keys.version", "the key file \(path(name)) has the unknown version \(version)",
                 hint: "a newer program wrote it")
         case .wrongPassword:
-            CommandError("keys.password_wrong", "the password of \(name) is wrong")
+            CommandError(
+                "keys.password_wrong", "the password of \(name) is wrong",
+                hint: "a password in a file must be saved as UTF-8")
         case .outOfMemory:
             CommandError("keys.memory", "there is not enough memory to open \(name)")
         }

@@ -104,8 +104,8 @@ extension DevnetCommand {
             output.show(json, id: devnet.path) {
                 let count = devnet.nodes.count
                 return [
-                    "# \(count) validator\(count == 1 ? " makes" : "s make") blocks after \(time): "
-                        + first
+                    "# \(count) validator\(count == 1 ? " makes" : "s make") blocks after \(time); "
+                        + "page and API: " + first
                 ]
                     + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
                     + [
@@ -138,11 +138,11 @@ extension DevnetCommand {
                 try await devnet.alone { try devnet.stop() }
                 DevnetLinks().remove(devnet.path)
             }
-            let end = erase ? "gone, and \(devnet.path) with them" : "stopped"
+            let end = erase ? "gone, and \(devnet.path) too" : "stopped"
             Console.note(
                 count == 0
                     ? "nothing of \(devnet.path) ran" + (erase ? "; it is deleted" : "")
-                    : "\(count) validators are \(end)")
+                    : "\(count) \(count == 1 ? "validator is" : "validators are") \(end)")
         }
     }
 }

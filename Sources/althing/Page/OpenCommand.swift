@@ -35,7 +35,8 @@ struct OpenCommand: AsyncParsableCommand {
         let node = try options.client().trusting
         let chain = try await node.get(Routes.chain).chainID
         let forwarder = NodeForwarder(node)
-        let address = "http://localhost:\(port)/"
+        let address =
+            "http://localhost:\(port)/" + (options.checkpoint.map { "?checkpoint=\($0)" } ?? "")
         let server = PageServer(port: port, ask: forwarder.ask) { [noBrowser] in
             Console.write(address)
             Console.note("the page of \(printable(chain)), until you press Ctrl-C")
