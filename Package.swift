@@ -5,7 +5,6 @@ import PackageDescription
 // Tests/TidyTests holds the imports that each may use.
 let package = Package(
     name: "Althing",
-    platforms: [.macOS(.v26)],
     products: [
         .executable(name: "althing", targets: ["althing"])
     ],

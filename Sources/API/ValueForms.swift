@@ -3,8 +3,8 @@ import Cryptography
 import Foundation
 import Texts
 
-// The forms that values have in JSON, each written once. Whoever adds a quantity to the chain says
-// here whether it is a number or a text.
+// The forms that values have in JSON, each written once. A programmer who adds a quantity to the
+// chain says here whether it is a number or a text.
 
 /// A whole number.
 ///

@@ -1,6 +1,6 @@
 /// Why bytes from outside are not a value.
 ///
-/// Every case is the fault of whoever made the bytes; waiting cures none.
+/// Every case is the fault of the sender that made the bytes; waiting cures none.
 public enum DecodeError: Error, Equatable, Sendable {
     /// The bytes end before the value does.
     case truncated(needed: Int, available: Int)

@@ -36,9 +36,9 @@ extension Engine {
     }
 
     /// A leader that shows two blocks to two halves is found out only by who sees its votes for
-    /// both, and where neither half is a quorum no certificate ever has them. So whoever votes for
-    /// another block than the one that this node has the leader's vote for is shown that vote (as a
-    /// partial certificate, S27): once, since only the first vote of a signer counts.
+    /// both, and where neither half is a quorum no certificate ever has them. So a validator that
+    /// votes for another block than the one that this node has the leader's vote for is shown that
+    /// vote (as a partial certificate, S27): once, since only the first vote of a signer counts.
     private mutating func show(_ vote: Verified<Vote>, from sender: UInt16?) {
         let view = vote.value.view
         let leader = leaders.leader(of: view)

@@ -201,7 +201,7 @@ extension Engine {
                 if let signed = vote.signed { perform(.send(.vote(signed), to: .all)) }
             }
         }
-        // Older ones are on the disk, and given to those who ask: whoever is told of this view
+        // Older ones are on the disk, and given to those who ask: a node that is told of this view
         // needs no certificate of theirs but for the parent of a proposal
         // (<doc:LatePeers#Requests>).
         let first = max(finality.lastView, views.compactedBelow.lowered(by: 1))

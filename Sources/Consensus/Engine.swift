@@ -5,13 +5,13 @@ import Mutants
 /// Weighted Simplex: the agreement of one epoch, as a value (<doc:WeightedSimplex#Rules>).
 ///
 /// A view has one leader, who proposes one block. A validator that executed the block and agrees
-/// casts *notarize*; a quorum of these is a notarization, and whoever holds it, executed the block
-/// and agrees (*certifies*) enters the next view and casts *finalize*, unless it has given the view
-/// up. Giving up is casting *nullify*; a quorum of these is a nullification, and ends the view as
-/// well. A quorum of finalize is a finalization: the block and its ancestors are final. A proposal
-/// in view v on a parent of view p is acceptable only with nullifications of all views between: so
-/// a finalized block cannot be passed by, since no validator casts both finalize and nullify. This
-/// holds for any behaviour of the network while the faulty power b satisfies 3b < W.
+/// casts *notarize*; a quorum of these is a notarization, and a node that holds it, executed the
+/// block and agrees (*certifies*) enters the next view and casts *finalize*, unless it has given
+/// the view up. Giving up is casting *nullify*; a quorum of these is a nullification, and ends the
+/// view as well. A quorum of finalize is a finalization: the block and its ancestors are final. A
+/// proposal in view v on a parent of view p is acceptable only with nullifications of all views
+/// between: so a finalized block cannot be passed by, since no validator casts both finalize and
+/// nullify. This holds for any behaviour of the network while the faulty power b satisfies 3b < W.
 ///
 /// Deviations from Simplex (Chan and Pass, 2023): votes are weighted by stake; views are not
 /// chained to heights; finalize may be cast for views that were left (rule R6); certificates list

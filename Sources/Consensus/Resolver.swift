@@ -29,7 +29,7 @@ struct Need: Hashable, Sendable {
 /// fault, and what is not needed any more is forgotten.
 ///
 /// What is most urgent goes first, whenever it came up: leaders can name blocks that nobody has,
-/// and whoever asks for these for ever must still come to ask for what exists.
+/// and a node that asks for these for ever must still come to ask for what exists.
 struct Resolver: Sendable {
     /// Half of it for blocks and half for certificates, so that neither keeps the other out.
     static let pendingMax = 64

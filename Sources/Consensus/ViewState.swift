@@ -147,8 +147,8 @@ struct ViewState: Sendable {
     }
 
     /// Lets go of everything that only a view near the current one needs. What is left is what the
-    /// own votes and the parents of blocks depend on; whoever asks for a certificate gets it from
-    /// the disk. A notarization that is not certified yet stays: it says who has the block.
+    /// own votes and the parents of blocks depend on; a node that asks for a certificate gets it
+    /// from the disk. A notarization that is not certified yet stays: it says who has the block.
     mutating func compact() {
         votes = VoteCollector()
         source = nil

@@ -120,8 +120,8 @@ struct VoteCollector: Sendable {
     }
 
     /// The certificate of a statement once its votes are a quorum: of the fewest signers, the most
-    /// powerful first, so that its bytes are small and the same whoever holds these votes. The set
-    /// is ordered by power, so these are the lowest indices.
+    /// powerful first, so that its bytes are small and the same on each node that holds these
+    /// votes. The set is ordered by power, so these are the lowest indices.
     func certificate(for statement: Statement, in validators: ValidatorSet)
         -> Verified<Certificate>?
     {

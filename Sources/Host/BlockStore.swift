@@ -5,8 +5,8 @@ import Cryptography
 /// again.
 ///
 /// A block is stored when it arrives, before any vote for it. Which one a height has is written
-/// with the commit of its state, so that what writes adds to a list, and whoever has the list
-/// writes it.
+/// with the commit of its state, so that what writes adds to a list, and the caller that has the
+/// list writes it.
 public struct BlockStore<Disk: Tables> {
     public let tables: Disk
 

@@ -32,7 +32,7 @@ public struct BuiltBlock: Sendable {
 /// Executes the blocks of one instance over the committed state and keeps what they do until they
 /// are final. Siblings of one height do not disturb each other.
 ///
-/// A pure value that the node and the simulator share. Whoever commits a block tells it with
+/// A pure value that the node and the simulator share. The shell that commits a block tells it with
 /// `committed`, and the switch to the next epoch with `begin`.
 public struct BlockExecutor<Base: StateReader> {
     public private(set) var instance: Instance

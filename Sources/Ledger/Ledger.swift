@@ -14,7 +14,7 @@ public struct BlockExecution: Sendable {
     public let blockEvents: [Event]
 }
 
-/// Why a block is invalid, whoever proposed it.
+/// Why a block is invalid, whichever validator proposed it.
 public enum BlockRejection: Error, Hashable, Sendable {
     case genesisHeight
     case wrongEpoch(expected: Epoch, found: Epoch)
@@ -133,7 +133,7 @@ public enum Ledger {
         var included: [Verified<SignedTransaction>] = []
         var dropped: [BuiltBody.Dropped] = []
         var bytes = 0
-        // Whoever waits holds up nobody but what follows on it in its own lane.
+        // A transaction that waits holds up nobody but what follows on it in its own lane.
         var waiting: Set<Lane> = []
         var passedOver = 0
         for candidate in candidates {

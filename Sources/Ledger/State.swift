@@ -212,7 +212,7 @@ public struct State {
         setBalance(of: account, asset: asset, to: rest)
     }
 
-    /// Moves an amount from one account to another, whoever they are; both or nothing.
+    /// Moves an amount from one account to another, of any kind; both or nothing.
     ///
     /// - Throws: `insufficientFunds` or `balanceOverflow`, with nothing changed.
     public mutating func move(

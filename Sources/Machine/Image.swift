@@ -66,7 +66,7 @@ public struct Image: Sendable {
     }
 }
 
-/// Why bytes are no image. Whoever sent them is at fault, and waiting cures nothing.
+/// Why bytes are no image. The account that sent them is at fault, and waiting cures nothing.
 public enum ImageError: Error, Hashable {
     /// The image has more than `Image.bytesMax` bytes.
     case size(found: Int)

@@ -9,7 +9,7 @@ public enum NetworkEvent: Sendable {
     /// The peer has proven its key; messages can be sent from now on.
     case connected(PeerID, outbound: Bool)
     case disconnected(PeerID)
-    /// A whole message. Whoever keeps `credit` keeps room in the peer's inbox taken.
+    /// A whole message. A caller that keeps `credit` keeps room in the peer's inbox taken.
     case received(from: PeerID, channel: Channel, message: [UInt8], credit: InboxCredit)
 }
 

@@ -14,8 +14,8 @@ public struct EpochStart: Sendable {
     /// What the disk holds of this instance: nothing when the epoch really begins, but a node whose
     /// database was set back comes to it once more.
     public var recovery: Recovery
-    /// The block that the epoch builds on, with what made it final: the answer to whoever is still
-    /// in the epoch before. nil for epoch 0.
+    /// The block that the epoch builds on, with what made it final: the answer to a peer that is
+    /// still in the epoch before. nil for epoch 0.
     public let previous: FinalizedHead?
     /// The instance before, about whose votes evidence can still come. The replica knows it by
     /// itself unless the node has just started.

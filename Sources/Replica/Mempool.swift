@@ -266,8 +266,8 @@ public struct Mempool: Sendable {
             transactions: entries.count + (newcomer.replaced == nil ? 1 : 0) - limits.transactions)
         guard !eviction.isDone else { return [] }
         // What cannot be in the next block goes first. A newcomer that is behind a gap itself takes
-        // only the place of what has waited longer for its own: whoever sends nothing else cannot
-        // go on for ever, and what comes in another order than it was sent in gets in.
+        // only the place of what has waited longer for its own: an account that sends nothing else
+        // cannot go on for ever, and what comes in another order than it was sent in gets in.
         let queue = LaneQueue(next: newcomer.next, waiting: lanes[newcomer.lane]?.waiting ?? [])
         let isBehindGap = newcomer.sequence > queue.end
         let due = gaps.due(of: newcomer.lane) ?? height.advanced(by: limits.gapHeights)

@@ -36,7 +36,7 @@ struct Peers: Sendable {
     }
 
     /// What is known of a peer is known of it by its new name, and what it sent early counts for
-    /// the seat that it has by either. Whoever keeps the old name as well keeps that too.
+    /// the seat that it has by either. A node that keeps the old name as well keeps that too.
     mutating func rename(_ old: Peer, to new: Peer, remains: Bool) {
         var state = states[old.key] ?? State(peer: new)
         if !remains { states.removeValue(forKey: old.key) }
@@ -66,7 +66,7 @@ struct Peers: Sendable {
     }
 
     /// Whether a peer may be told of an epoch's end now: at most once a second, and at once of each
-    /// later epoch, so that whoever was away for many need not wait a second for each.
+    /// later epoch, so that a node that was away for many need not wait a second for each.
     mutating func mayHint(_ key: PublicKey, of epoch: Epoch, at now: Instant) -> Bool {
         guard let state = states[key] else { return false }
         if let hinted = state.hinted, epoch <= hinted.epoch, !Peers.isDue(hinted.at, at: now) {

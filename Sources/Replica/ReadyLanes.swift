@@ -3,8 +3,8 @@ import Cryptography
 
 /// The lanes whose next transaction waits, by the view in which that transaction came.
 ///
-/// What waits behind a gap is not in here, so that it costs nothing to whoever asks whether there
-/// is something for a block, however much of it there is.
+/// What waits behind a gap is not in here, so that it costs nothing to a caller that asks whether
+/// there is something for a block, however much of it there is.
 struct ReadyLanes: Sendable {
     /// A transaction that is the next of its lane.
     struct Head: Sendable {

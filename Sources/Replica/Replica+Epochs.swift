@@ -40,7 +40,7 @@ extension Replica {
         }
     }
 
-    /// Tells the engine who is here, and asks everybody where the others are: whoever starts an
+    /// Tells the engine who is here, and asks everybody where the others are: a node that starts an
     /// epoch because of a hint is behind in it as well.
     private mutating func greetPeers(at now: Moment, into effects: inout [ReplicaEffect]) {
         for key in peers.keys {
@@ -95,8 +95,8 @@ extension Replica {
                 .catchUp, now.monotonic.advanced(byMilliseconds: Timing.replyInterval)))
     }
 
-    /// A second has passed: whoever is ahead is asked again, as long as somebody is. A question or
-    /// its answer may have been lost or held back.
+    /// A second has passed: a node that is ahead is asked again, as long as somebody is. A question
+    /// or its answer may have been lost or held back.
     mutating func catchUp(at now: Moment, into effects: inout [ReplicaEffect]) {
         isCatchingUp = false
         peers.forgetEarly(at: now.monotonic)

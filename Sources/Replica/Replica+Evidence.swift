@@ -4,7 +4,7 @@ import Consensus
 import Cryptography
 
 // Two votes that no honest validator casts together: found by the engine or told by a peer, told
-// on once, put into a block by whoever leads, and forgotten when a final block has them.
+// on once, put into a block by the validator that leads, and forgotten when a final block has them.
 extension Replica {
     /// The engine found a pair, and it is durable.
     mutating func take(_ evidence: Evidence, into effects: inout [ReplicaEffect]) {
@@ -62,8 +62,8 @@ extension Replica {
         (tree[parent]?.block.header.height ?? finalized.height).advanced(by: 1)
     }
 
-    /// A block is final: what it contains waits no more, and whoever its evidence convicts leads no
-    /// more (<doc:Leaders#Passing-over-leaders>).
+    /// A block is final: what it contains waits no more, and a validator that its evidence convicts
+    /// leads no more (<doc:Leaders#Passing-over-leaders>).
     ///
     /// - Parameter isWritten: whether the disk has the block already.
     mutating func settle(_ body: BlockBody, height: Height, isWritten: Bool = false) {

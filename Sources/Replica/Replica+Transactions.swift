@@ -52,8 +52,8 @@ extension Replica {
             to: tenure.engine.highestCertified, above: finalized.height)
     }
 
-    /// Whoever got a transaction from a client tells all peers; whoever got it from a peer passes
-    /// it on only where not every validator is connected to every other.
+    /// A node that got a transaction from a client tells all peers; a node that got it from a peer
+    /// passes it on only where not every validator is connected to every other.
     private mutating func tell(
         _ transaction: SignedTransaction, source: PublicKey?, at now: Moment,
         into effects: inout [ReplicaEffect]

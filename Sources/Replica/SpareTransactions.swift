@@ -2,9 +2,9 @@ import Chain
 import Cryptography
 import OrderedCollections
 
-/// Transactions that were verified and found no place in the pool, or lost it. Whoever signs two
-/// for one sequence and sends each to one half of the nodes would make every compact proposal
-/// incomplete somewhere, were the losers forgotten at once.
+/// Transactions that were verified and found no place in the pool, or lost it. An account that
+/// signs two for one sequence and sends each to one half of the nodes would make every compact
+/// proposal incomplete somewhere, were the losers forgotten at once.
 struct SpareTransactions: Sendable {
     static let bytesMax = 4 * 1024 * 1024
 

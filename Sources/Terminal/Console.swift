@@ -2,7 +2,7 @@ import Foundation
 
 /// Standard output for results, standard error for everything else.
 ///
-/// No line can steer a terminal, whoever wrote the words in it.
+/// No line can steer a terminal, even if a stranger wrote the words in it.
 public enum Console {
     public static var isOutputTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
     public static var isInputTerminal: Bool { isatty(STDIN_FILENO) == 1 }

@@ -96,8 +96,8 @@ extension String {
 }
 
 extension Console {
-    /// How wide standard output is; nil if it is no terminal: whoever searches lines finds them
-    /// whole.
+    /// How wide standard output is; nil if it is no terminal: a script that searches lines finds
+    /// them whole.
     public static var outputWidth: Int? { isOutputTerminal ? width(of: STDOUT_FILENO) : nil }
     public static var errorWidth: Int? { isErrorTerminal ? width(of: STDERR_FILENO) : nil }
 

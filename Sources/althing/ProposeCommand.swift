@@ -140,7 +140,7 @@ struct ProposeCommand: ParsableCommand {
 
     struct ReturnStake: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Give slashed stake back to whoever held it.",
+            abstract: "Give slashed stake back to the holders who held it.",
             discussion: """
                 What a slash cut is held for some days; `althing stake losses NAME` shows the \
                 numbers. If it passes, each account claims its own part.
@@ -161,7 +161,7 @@ struct ProposeCommand: ParsableCommand {
             for id in escrows {
                 let escrow = try await proposer.builder.client.get(Routes.escrow, id)
                 lines.append(
-                    "whoever had the stake can claim \(chain.text(escrow.left)) that was cut with "
+                    "its holders can claim \(chain.text(escrow.left)) that was cut with "
                         + "\(printable(escrow.validator)) at height \(escrow.height)")
             }
             try await proposer.submit(

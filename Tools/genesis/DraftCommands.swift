@@ -327,8 +327,8 @@ extension Genesis {
         }
     }
 
-    /// The draft with entries of operators, in the one order of a genesis; whoever adds the same
-    /// entries gets the same bytes.
+    /// The draft with entries of operators, in the one order of a genesis; a founder who adds the
+    /// same entries gets the same bytes.
     ///
     /// - Parameter isReplacing: whether they take the places of entries of the same operators.
     /// - Throws: every problem of every entry, each with its file; nothing is added then.

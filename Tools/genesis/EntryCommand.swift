@@ -12,7 +12,7 @@ extension GenesisCommand {
             abstract: "Sign the file with which a validator joins a genesis.",
             discussion: """
                 The operator's key signs the entry, and the home's consensus key proves that it is \
-                there. Send the file to whoever collects the genesis; nothing in it is secret.
+                there. Send the file to the founder who collects entries; it holds no secret.
 
                 Example:
                   althing genesis entry --home node --operator olga --self-bond 1000alt \\

@@ -44,7 +44,7 @@ struct GenesisAdvice {
 
     /// Said of an account that begins with less than a balance may begin with later.
     static func tooLittle(_ genesis: Genesis) -> String {
-        "a balance has at least \(genesis.print(genesis.leastBalance)): whoever has less can"
+        "a balance has at least \(genesis.print(genesis.leastBalance)): an owner of less can"
             + " only send all of it away, or receive more"
     }
 
@@ -97,7 +97,7 @@ struct GenesisAdvice {
         let price = staked / 2
         if UInt128(price) * 10 < UInt128(supply) {
             lines.append(
-                "little is staked: whoever bonds another \(genesis.print(Amount(price))), "
+                "little is staked: an account that bonds another \(genesis.print(Amount(price))), "
                     + "\(percent(price, of: supply)) of the supply, can stop the chain "
                     + "within a week"
             )

@@ -57,7 +57,7 @@ struct ExportKey: ParsableCommand {
         let key = try store.signingKey(named: name, password: password)
         let seed = key.withSeed(\.hex)
         view.seed = seed
-        Console.note("warning: whoever sees the seed has the key \(name)")
+        Console.note("warning: anybody who sees the seed has the key \(name)")
         try output.deliver(view, id: seed, fields: view.fields)
     }
 }

@@ -13,7 +13,8 @@ struct ProtectionOptions: ParsableArguments {
     func newPassword(for name: String, quietly isQuiet: Bool) throws -> [UInt8]? {
         guard !unencrypted else {
             if !isQuiet {
-                Console.note("warning: the key \(name) is kept in clear; whoever reads it has it")
+                Console.note(
+                    "warning: the key \(name) is kept in clear; anybody who reads it has it")
             }
             return nil
         }

@@ -207,7 +207,7 @@ enum GovernanceKinds {
             ]),
         KindJSON(
             "return-stake", "returnStake",
-            "Let whoever held slashed stake claim what was cut from it.", .people, .people,
+            "Let the holders who held slashed stake claim what was cut from it.", .people, .people,
             "always", [.integer("escrow", "the escrow's number")]),
         KindJSON(
             "upgrade", "upgrade",
@@ -342,8 +342,8 @@ enum GovernanceKinds {
             [.account("recipient", "who gets it"), .amount("amount", "how much")]),
     ]
 
-    /// The kind of a decision; nil for what no proposal can decide. Whoever adds one decides here
-    /// what it is called in the table.
+    /// The kind of a decision; nil for what no proposal can decide. A programmer who adds one
+    /// decides here what it is called in the table.
     static func kind(of decision: Decision) -> String? {
         switch decision {
         case .setParameter: "param"

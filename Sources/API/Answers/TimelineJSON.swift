@@ -161,7 +161,8 @@ public struct TimelineJSON: Codable, Sendable {
                 Next(
                     "execution", at: nil,
                     "its last try failed; tried again at the "
-                        + "next three starts of an epoch, and by whoever sends executeProposal"),
+                        + "next three starts of an epoch, and by any sender of executeProposal"
+                ),
                 Next(
                     "fails", at: dates.date(of: failure.until),
                     "if no try has succeeded until then"),

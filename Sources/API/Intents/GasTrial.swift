@@ -5,8 +5,8 @@ import Ledger
 ///
 /// Its highest fee is set aside before the actions, so that with a great limit an account that has
 /// little could do nothing, and with a small one the gas may not suffice. Between the two a limit
-/// is found that is at most a quarter above what is used: whoever can pay for the transaction can
-/// pay for its trial.
+/// is found that is at most a quarter above what is used: an account that can pay for the
+/// transaction can pay for its trial.
 public struct GasTrial: Sendable {
     private static let limitMin: UInt64 = 20_000
     private static let firstLimit: UInt64 = 10_000_000

@@ -51,7 +51,8 @@ extension Handlers {
         }
         throw Problem(
             .transactionNotFound, "This node knows no transaction of this hash.",
-            hint: "It may not have arrived here. Whoever sent it can send the same one again: it "
+            hint:
+                "It may not have arrived here. Its sender can send the same one again: it "
                 + "happens once, while a new one would happen besides.")
     }
 

@@ -62,8 +62,8 @@ public struct BlockBody: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// A header with its body. Whoever decodes one has checked nothing but its form: `hasMatchingRoots`
-/// and the ledger check the rest.
+/// A header with its body. A node that decodes one has checked nothing but its form:
+/// `hasMatchingRoots` and the ledger check the rest.
 public struct Block: CanonicalCodable, Hashable, Sendable {
     public let header: Header
     public let body: BlockBody

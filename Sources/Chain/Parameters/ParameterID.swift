@@ -305,8 +305,8 @@ extension ParameterDefinition {
             effect: .nextBlock)
     }
 
-    /// A column of the table of tracks with the hard bounds of <doc:Governance#Parameters>. Whoever
-    /// changes the rules of decisions needs the highest row.
+    /// A column of the table of tracks with the hard bounds of <doc:Governance#Parameters>. A
+    /// proposal that changes the rules of decisions needs the highest row.
     fileprivate static func column(
         _ component: TrackComponent, of track: Track
     ) -> ParameterDefinition {

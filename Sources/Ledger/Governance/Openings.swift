@@ -6,10 +6,10 @@ import StateTree
 extension Governance {
     /// Opens what has a place, greatest deposit first, a few per block.
     ///
-    /// Whoever needs more free places than there are (its strictest row has fewer than its track)
-    /// lets a few that wait behind it go first, but not for ever: once it has waited for a quarter
-    /// of the time that it may wait, nobody behind it opens, so that it has its place when enough
-    /// of the votes of its track have ended. Greater deposits go before it, as ever.
+    /// A proposal that needs more free places than there are (its strictest row has fewer than its
+    /// track) lets a few that wait behind it go first, but not for ever: once it has waited for a
+    /// quarter of the time that it may wait, nobody behind it opens, so that it has its place when
+    /// enough of the votes of its track have ended. Greater deposits go before it, as ever.
     static func open(at block: BlockContext, rules: Rules, in state: inout State) {
         let line = StateKeyRange(
             from: .waiting(.text, deposit: Amount(.max), ProposalID(0)),
@@ -134,7 +134,7 @@ extension Governance {
     ///
     /// - A spend, or a change of what guards the treasury, until the stake that votes is itself as
     ///   old as the warm-up: before that hardly more than the stake of the genesis votes, and
-    ///   whoever has most of it would have the treasury.
+    ///   a holder who has most of it would have the treasury.
     /// - A return of slashed stake, while the snapshot is from before the slash: what was slashed
     ///   would vote on itself.
     private static func isEarly(

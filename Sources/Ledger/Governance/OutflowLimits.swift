@@ -11,9 +11,9 @@ import StateTree
 ///
 /// Spends on the row of the constitution are counted apart, so that large decisions and small
 /// grants do not block each other. Under revision one they have no limit. From revision two on they
-/// take at most max(floor of spend-L, a third of the average), so that whoever wins the highest row
-/// by surprise does not have the treasury at once. The third is rounded up, and of an asset whose
-/// average is not kept the balance counts: no limiter blocks an asset for ever.
+/// take at most max(floor of spend-L, a third of the average), so that a holder who wins the
+/// highest row by surprise does not have the treasury at once. The third is rounded up, and of an
+/// asset whose average is not kept the balance counts: no limiter blocks an asset for ever.
 ///
 /// Outflows are kept by the day, so that a sum reads at most 31 records; one counts until 30 whole
 /// days have passed. The average is that of 90 days, from I = Σ balance·Δt as epoch starts leave it

@@ -50,8 +50,9 @@ public enum Tally {
 
     /// Whether deposits are destroyed if a vote ends with this tally and does not pass.
     ///
-    /// From revision two on only if 3·(N + V) ≥ total besides: whoever has a sixth of the stake
-    /// makes the quorum alone, and could destroy the deposits of any vote that others overlook.
+    /// From revision two on only if 3·(N + V) ≥ total besides: a holder who has a sixth of the
+    /// stake makes the quorum alone, and could destroy the deposits of any vote that others
+    /// overlook.
     public static func destroysDeposits(
         _ tally: BallotAmounts, total: UInt64, row: TrackRow, revision: Revision
     ) -> Bool {

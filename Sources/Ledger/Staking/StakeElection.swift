@@ -140,7 +140,8 @@ enum StakeElection {
     }
 
     /// The powers of revision one, where no validator has more than its share. Water-filling:
-    /// whoever is above the level is lowered to it, and the level falls with what was cut off.
+    /// a validator that is above the level is lowered to it, and the level falls with what was cut
+    /// off.
     ///
     /// - Parameter weights: descending; their sum is below 2^60.
     static func cappedPowers(_ weights: [UInt64]) -> [UInt64] {

@@ -46,8 +46,8 @@ extension Staking {
         }
     }
 
-    /// What is in a bucket has no vote, but whoever had a part of it gets back what a slash cut and
-    /// holders return.
+    /// What is in a bucket has no vote, but an account that had a part of it gets back what a slash
+    /// cut and holders return.
     static func writeTrace(
         _ position: StakePosition, of account: Address, in bucket: BucketID,
         at height: Height, _ state: inout State

@@ -3,7 +3,7 @@ import NIOCore
 /// The handshakes that others began and have not finished, and which hosts began one just before.
 ///
 /// Nothing here is ever full for good: where a bound is reached, the oldest goes. Of the handshakes
-/// under way it is the oldest of the subnet that has most of them, so that whoever holds many
+/// under way it is the oldest of the subnet that has most of them, so that a peer that holds many
 /// places from few networks pushes out itself.
 struct Handshakes: Sendable {
     private struct Pending {

@@ -2,10 +2,10 @@ import Synchronization
 
 /// Room in a peer's inbox that a message takes for as long as this exists.
 ///
-/// Whoever queues a message keeps its credit with it, and lets it go with the message. So a slow
-/// consumer fills the inbox of one channel of one peer, what comes on that channel is dropped and
-/// counted, and everything else comes in as before. Reading never stops: votes come in on the same
-/// connection behind the block that nobody has room for.
+/// A caller that queues a message keeps its credit with it, and lets it go with the message. So a
+/// slow consumer fills the inbox of one channel of one peer, what comes on that channel is dropped
+/// and counted, and everything else comes in as before. Reading never stops: votes come in on the
+/// same connection behind the block that nobody has room for.
 public final class InboxCredit: Sendable {
     private let inbox: Inbox
     private let channel: Channel

@@ -72,8 +72,8 @@ extension Network {
     /// configuration says that its links change heeds it.
     public func setLinks(_ links: [PeerID: Link]) {
         state.withLock { state in
-            // Whoever is to be heard again is called at once, and not after the pause that a peer
-            // gets who could not be reached for long.
+            // A peer that is to be heard again is called at once, and not after the pause that a
+            // peer gets who could not be reached for long.
             for (peer, link) in state.links where link.isCut && links[peer]?.isCut != true {
                 state.dialing.hurry(peer, at: .now())
             }

@@ -5,8 +5,8 @@ import Glibc
 
 /// Inputs on their way to the one thread that handles them.
 ///
-/// Whoever sends never waits: each kind of input has a bound of its own at its source (peers have
-/// credits, the API counts what it has in flight), and `capacity` is the backstop behind them,
+/// A thread that sends never waits: each kind of input has a bound of its own at its source (peers
+/// have credits, the API counts what it has in flight), and `capacity` is the backstop behind them,
 /// above which inputs that may be lost are refused.
 final class Mailbox<Element: Sendable>: @unchecked Sendable {
     // Safe because every access to the fields below holds the mutex.

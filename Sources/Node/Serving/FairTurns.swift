@@ -1,7 +1,7 @@
 import Cryptography
 
-/// Jobs of many peers, whoever has had least before the others: whoever asks much waits for its own
-/// questions, and nobody else does.
+/// Jobs of many peers, a peer that has had least before the others: a peer that asks much waits for
+/// its own questions, and nobody else does.
 struct FairTurns<Job: Sendable>: Sendable {
     /// What waits of one peer at most; above it the newest is dropped.
     let perPeerMax: Int

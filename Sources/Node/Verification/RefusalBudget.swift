@@ -6,7 +6,7 @@ import Cryptography
 /// A transaction that the state refuses (its sequence, its balance) or that the pool has no use for
 /// is no offence: what an honest peer passes on may be late. But it costs work and its sender pays
 /// nothing, so each costs the peer that sent it a token, and what it sends while it has none is
-/// dropped unread. One that is taken gives a token back: whoever sends mostly what is of use is
+/// dropped unread. One that is taken gives a token back: a peer that sends mostly what is of use is
 /// never held up, and one that was comes back quickly.
 struct RefusalBudget: Sendable {
     static let perSecond: UInt64 = 512

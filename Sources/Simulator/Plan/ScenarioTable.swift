@@ -22,8 +22,8 @@ public enum ScenarioTable {
         Swarm.plan(seed: setting.seed, validators: setting.validators)
     }
 
-    /// Nodes keep what they need only, so that whoever watches the process sees whether anything
-    /// grows that should not.
+    /// Nodes keep what they need only, so that a programmer who watches the process sees whether
+    /// anything grows that should not.
     private static let soak = Scenario(
         "soak", "A day with restarts: the process does not grow."
     ) { random, setting in

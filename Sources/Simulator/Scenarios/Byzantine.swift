@@ -161,8 +161,8 @@ public enum ByzantineScenarios {
         outcome.require(
             outcome.expected.contains { $0.rule == "X1" }, name, "there is no fork",
             in: &violations)
-        // Whoever sees the fork stops, and may do so before the other half has heard of it: that
-        // half goes on, but never both do.
+        // A node that sees the fork stops, and may do so before the other half has heard of it:
+        // that half goes on, but never both do.
         let halted = outcome.timeline.halts.map(\.node)
         let side =
             plan.faults.compactMap { fault in

@@ -54,7 +54,7 @@ enum CrashScenarios {
     ) { random, setting in
         var plan = setting.plan(validators: random.within(4...7), milliseconds: 9_500)
         let all = Array(0..<plan.validators)
-        // Nobody hears anybody; whoever had a proposal waits for the longer timeout.
+        // Nobody hears anybody; a node that had a proposal waits for the longer timeout.
         for node in all {
             plan.faults.append(
                 .scripted(

@@ -6,7 +6,7 @@ import Cryptography
 /// validators run twice with one key, and each phase has a partition of all endpoints.
 ///
 /// A phase is the life of one view: its leader may build, messages travel inside the groups, then
-/// time passes for whoever is still in it, so that timeouts and retries fire. Messages across
+/// time passes for a node that is still in it, so that timeouts and retries fire. Messages across
 /// groups are lost, or come late. After the last phase everything is connected, and every honest
 /// endpoint must finalize.
 public struct TwinScenario: Sendable {

@@ -5,10 +5,10 @@ import Texts
 
 /// The earliest time at which a vote can begin, however much is deposited.
 ///
-/// In the beginning hardly more than the stake of the genesis can vote, and whoever has most of it
-/// would have the treasury. So votes about the treasury begin two warm-ups after the first epoch
-/// has ended. And so that no slashed stake votes on its own return, that vote begins when the slash
-/// is as old as the warm-up. Version 1 of the rules waits for neither.
+/// In the beginning hardly more than the stake of the genesis can vote, and a holder who has most
+/// of it would have the treasury. So votes about the treasury begin two warm-ups after the first
+/// epoch has ended. And so that no slashed stake votes on its own return, that vote begins when the
+/// slash is as old as the warm-up. Version 1 of the rules waits for neither.
 struct EarliestVote {
     /// For votes about the treasury; nil if there is no such time.
     private let treasury: Timestamp?

@@ -65,7 +65,7 @@ struct NextText {
                 ? ["it closes in the first block in which it passes"] : [])
             + [
                 voters == []
-                    ? "whoever had stake when it opened can vote; none of the keys here had"
+                    ? "a holder who had stake when it opened can vote; none of the keys here had"
                     : "to vote yes, or else no, abstain or veto: "
                         + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
             ] + moved(proposal)

@@ -215,7 +215,7 @@ struct RepresentDesk {
         return group.name + gap + parts.joined(separator: ", ") + rest
     }
 
-    /// What follows whoever is named.
+    /// What follows for any representative.
     static let effects = [
         "counts       in votes whose snapshot comes after this; those that are open keep what they"
             + " have",

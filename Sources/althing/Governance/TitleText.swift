@@ -3,8 +3,8 @@ import Terminal
 
 /// Titles of proposals: those that the program makes out of facts, and the limit for all.
 ///
-/// A title stays on the chain for ever, and whoever votes reads it first. So a fact is in it whole
-/// or not at all: half an amount is another amount.
+/// A title stays on the chain for ever, and a holder who votes reads it first. So a fact is in it
+/// whole or not at all: half an amount is another amount.
 enum TitleText {
     /// As the ledger counts them, in Unicode scalars.
     static let charactersMax = 140
