@@ -62,6 +62,9 @@ static const struct PageFile files[] = {
     {"js/keys.js", (const unsigned char[]){
 #embed "www/js/keys.js" suffix(, 0)
     }},
+    {"js/kit.js", (const unsigned char[]){
+#embed "www/js/kit.js" suffix(, 0)
+    }},
     {"js/light/answers.js", (const unsigned char[]){
 #embed "www/js/light/answers.js" suffix(, 0)
     }},

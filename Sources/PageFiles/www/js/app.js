@@ -1,12 +1,8 @@
 // The frame around all pages: which one is shown, when it asks the node again, and what the page
 // says about itself.
 
-import { draw, html } from './dom.js';
-import { date, duration } from './format.js';
-import { beginSeal, lie, seal, warning } from './light/seal.js';
-import { Problem, contact, follow, get } from './node.js';
-import { note, trouble } from './parts.js';
-import { begin, chain } from './session.js';
+import { Problem, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
+  heading, html, lie, seal, sleep, trouble, warning } from './kit.js';
 
 /** The first part of the path behind `#/`, with the modules of its page and of the page of one. */
 const pages = {
@@ -40,8 +36,6 @@ let visit;
 let status;
 /** Topics of which something happened since the page last asked. */
 let news = new Set();
-
-const sleep = (milliseconds) => new Promise((resolve) => { setTimeout(resolve, milliseconds); });
 
 // MARK: Pages
 
@@ -94,7 +88,7 @@ async function open() {
   try {
     if (!chain) await begin();
     own.module = await import(`./pages/${own.id ? single : overview}.js`);
-    own.data = await own.module.load(own);
+    own.data = await own.module.load?.(own) ?? null;
   } catch (error) {
     own.problem = error;
   }
@@ -114,18 +108,18 @@ function show(own) {
   if (own.problem) {
     if (!(own.problem instanceof Problem)) console.error(own.problem);
     document.title = 'Althing';
-    draw(places.main, html`<section class="head"><h1>This cannot be shown</h1></section>
-      ${trouble(own.problem)}`);
+    draw(places.main, [heading('This cannot be shown'), trouble(own.problem)]);
   } else if (own.data !== undefined) {
-    document.title = `${own.module.title(own)} · Althing`;
     draw(places.main, own.module.view(own));
+    const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
+    document.title = `${title} · Althing`;
   }
   showFrame();
 }
 
 /** Asks again for what the page shows; what is there stays if the node does not answer. */
 async function refresh(own) {
-  if (!own.isOpen() || own.isAsking || !own.module) return;
+  if (!own.isOpen() || own.isAsking || !own.module?.load) return;
   own.isAsking = true;
   [own.news, news] = [news, new Set()];
   try {
@@ -156,14 +150,12 @@ function showFrame() {
 function notice(isOld, age) {
   if (lie) return warning();
   if (isOld) {
-    return note('care', 'alert', html`<p><b>This page is ${duration(age)} old.</b></p>
-      <p>The node does not answer. What you see was true on ${date(contact.at)} and may have
-        changed.</p>`);
+    return caution('care', `This page is ${duration(age)} old.`, `The node does not answer. What you
+      see was true on ${date(contact.at)} and may have changed.`);
   }
   if (status?.standstill) {
-    return note('bad', 'alert', html`<p><b>No new block for
-      ${duration(status.standstill.milliseconds)}.</b></p>
-      <p>${status.standstill.message}. Nothing is lost; votes end later by as much.</p>`);
+    return caution('bad', `No new block for ${duration(status.standstill.milliseconds)}.`,
+      `${status.standstill.message}. Nothing is lost; votes end later by as much.`);
   }
   return '';
 }

@@ -1,9 +1,6 @@
 // What a dry run of the chain would change: old → new, value by value.
 
-import { html } from './dom.js';
-import { who } from './parts.js';
-import { amountOf } from './say.js';
-import { chain } from './session.js';
+import { amountOf, chain, html, small, who } from './kit.js';
 
 const bare = (amount) => chain.exact(amount).replace(` ${chain.symbol}`, '');
 
@@ -28,6 +25,5 @@ function row({ type, account, asset, old, new: now, key, oldAmount, newAmount })
 export function changes(dryRun) {
   const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
   return html`${shown.length ? html`<dl class="changes">${shown.map(row)}</dl>` : ''}
-    ${dryRun?.changesOmitted ? html`<p class="small soft">And ${dryRun.changesOmitted} changes
-      more.</p>` : ''}`;
+    ${dryRun?.changesOmitted ? small(`And ${dryRun.changesOmitted} changes more.`) : ''}`;
 }

@@ -76,7 +76,13 @@ class Shown {
 class Attribute {
   constructor(element, name, parts) {
     Object.assign(this, { element, name, parts });
-    if (name[0] === '@') element.addEventListener(name.slice(1), (event) => this.value?.(event));
+    if (name[0] !== '@') return;
+    element.addEventListener(name.slice(1), (event) => {
+      if (name !== '@submit') return this.value?.(event);
+      // No form leaves the page: its handler gets what was typed.
+      event.preventDefault();
+      return this.value(new FormData(element, event.submitter), element);
+    });
   }
 
   show(values) {

@@ -1,6 +1,7 @@
 // Numbers and dates as people read them. What one has is rounded down, what is missing is rounded
 // up, and what one signs is not rounded.
 
+export const capital = (text) => text[0].toUpperCase() + text.slice(1);
 export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, ',');
 
 export function exact(amount, decimals) {
@@ -38,10 +39,8 @@ export function percent(part, whole) {
   return `${exact((BigInt(part) * 1000n) / BigInt(whole), 1)}%`;
 }
 
-export const ratioPercent = ({ numerator, denominator }) => {
-  const value = (100 * numerator) / denominator;
-  return `${Math.round(value * 10) / 10}%`;
-};
+export const ratioPercent = ({ numerator, denominator }) =>
+  `${Math.round((1000 * numerator) / denominator) / 10}%`;
 
 export const part = (value, whole) => (Number(whole) ? Number(value) / Number(whole) : 0);
 

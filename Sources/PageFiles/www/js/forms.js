@@ -3,10 +3,8 @@
 
 import { addressBytes } from './address.js';
 import { utf8 } from './bytes.js';
-import { html } from './dom.js';
-import { parseAmount } from './format.js';
-import { field as line } from './parts.js';
-import { addressNamed, chain } from './session.js';
+import { addressNamed, button, capital, chain, field as line, html, parseAmount, select }
+  from './kit.js';
 
 export class Mistake extends Error {
   constructor(name, message) {
@@ -105,7 +103,7 @@ export function read(fields, typed, path, assets, ofParent) {
 
 // MARK: Showing
 
-const label = ({ name, description = name }) => description[0].toUpperCase() + description.slice(1);
+const label = ({ name, description = name }) => capital(description);
 
 /** What can be chosen, with its texts; nothing where people write. */
 function choices({ type, choices: names, min = 0 }, { assets }) {
@@ -127,9 +125,7 @@ function input(field, path, form) {
       type: field.type === 'time' ? 'datetime-local' : 'text', isProse: field.type === 'text',
       mode: { amount: 'decimal', integer: 'numeric' }[field.type] });
   }
-  return html`<div class="field"><label for="${path}">${label(field)}</label><select id="${path}"
-    name="${path}">${options.map(([name, text]) => html`<option value="${name}"
-      ?selected="${name === value}">${text}</option>`)}</select></div>`;
+  return select(path, label(field), options, value);
 }
 
 /** The parts of a schedule that belong to its other kind stay away. */
@@ -153,8 +149,7 @@ export function inputs(fields, path, form) {
       const count = form.count(own);
       return group(html`${Array.from({ length: count }, (_, index) =>
         html`<div class="thirds">${inputs(field.fields, `${own}.${index}`, form)}</div>`)}
-        ${count < Number(field.max) ? html`<p><button class="button plain slim" type="button"
-          @click="${() => form.add(own)}">One more</button></p>` : ''}`);
+        ${count < Number(field.max) && button('One more', () => form.add(own), 'plain slim')}`);
     }
     // Where there is one asset alone nobody has to choose it.
     return field.type === 'asset' && form.assets.length < 2 ? '' : input(field, own, form);

@@ -11,6 +11,11 @@ export class Problem extends Error {
   }
 }
 
+export const pageProblem = (code, detail, hint) =>
+  new Problem({ code: `page.${code}`, detail, hint });
+
+export const sleep = (milliseconds) => new Promise((done) => { setTimeout(done, milliseconds); });
+
 /** When the node last answered; the page tells how old it is from that. */
 export const contact = { at: Date.now(), isLost: false };
 

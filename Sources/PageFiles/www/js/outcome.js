@@ -1,12 +1,8 @@
 // Will it pass? The four lines of an open vote, or what became of one.
 
-import { html } from './dom.js';
-import { date, duration } from './format.js';
-import { sure } from './light/seal.js';
-import { bar, icon } from './parts.js';
+import { answers, bar, capital, chain, date, duration, html, icon, linesOf, sure, tallyWith,
+  verdict } from './kit.js';
 import { phases } from './proposals.js';
-import { chain } from './session.js';
-import { answers, linesOf, tallyWith, verdict } from './tally.js';
 
 const gauges = (proposal, lines, votes) => html`<ol class="gauges">
     <li class="needed" aria-hidden="true"><span>needed</span></li>
@@ -15,7 +11,7 @@ const gauges = (proposal, lines, votes) => html`<ol class="gauges">
       ${bar(parts, needed)}<p class="state">${icon(isMet ? 'check' : 'ring')}
       <span>${isMet ? metState : state}</span></p></li>`)}</ol>
   <dl class="shares">${answers.map((answer) => html`<div class="${answer}">
-    <dt>${answer[0].toUpperCase() + answer.slice(1)}</dt>
+    <dt>${capital(answer)}</dt>
     <dd>${sure(proposal, chain.has(votes[answer]))}</dd></div>`)}</dl>`;
 
 function waits({ deposit, depositUntilMs }) {

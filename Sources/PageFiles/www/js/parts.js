@@ -2,10 +2,11 @@
 
 import { html, svg } from './dom.js';
 import { date, moment } from './format.js';
+import { sleep } from './node.js';
 import { isMine, nameOf } from './session.js';
 
 export const icon = (name, tone = '') =>
-  html`<svg class="${`icon ${tone}`}" aria-hidden="true"><use href="${`#i-${name}`}"/></svg>`;
+  html`<svg class="icon ${tone}" aria-hidden="true"><use href="#i-${name}"/></svg>`;
 
 export const time = (milliseconds, write = date) =>
   html`<time datetime="${new Date(milliseconds).toISOString()}">${write(milliseconds)}</time>`;
@@ -13,8 +14,10 @@ export const instant = (milliseconds) => time(milliseconds, moment);
 
 /** A link to another page, by what stands behind `#/`. */
 export const link = (path, text, tone = null) =>
-  html`<a class="${tone}" href="${`#/${path}`}">${text}</a>`;
+  html`<a class="${tone}" href="#/${path}">${text}</a>`;
 export const quiet = (path, text) => link(path, text, 'quiet');
+export const numbered = (kind, id) => link(`${kind}s/${id}`, `${kind} ${id}`);
+export const goTo = (path, query) => { location.hash = `#/${path}?${new URLSearchParams(query)}`; };
 
 // MARK: Accounts
 
@@ -23,7 +26,7 @@ export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)
 /** An account by its name, or else by the beginning and the end of its address. */
 export function who(address) {
   const name = nameOf(address);
-  return html`<a class="${name ? 'quiet' : 'quiet code'}" href="${`#/accounts/${address}`}"
+  return html`<a class="${name ? 'quiet' : 'quiet code'}" href="#/accounts/${address}"
     title="${address}"><bdi>${name ?? short(address)}</bdi></a>`;
 }
 
@@ -36,33 +39,45 @@ export const inFull = (address) => html`<b><bdi>${nameOf(address) ?? ''}</bdi></
 
 // MARK: Texts
 
-export const terminal = (...commands) => html`<details class="terminal">
-  <summary>The same in a terminal</summary>${commands.map((command) =>
-    html`<code>${`althing ${command}`}</code>`)}</details>`;
+export const bdi = (text) => html`<bdi>${text}</bdi>`;
+export const mono = (text) => html`<span class="code">${text}</span>`;
+export const small = (text) => text && html`<p class="small soft">${text}</p>`;
+export const paragraphs = (lines) => lines.map((line) => line && html`<p>${line}</p>`);
+
+export const folded = (summary, ...content) =>
+  html`<details class="terminal"><summary>${summary}</summary>${content}</details>`;
+
+export const terminal = (...commands) => folded('The same in a terminal',
+  commands.map((command) => html`<code>althing ${command}</code>`));
 
 export const quoted = (text) => (/^[\w@%+=:,./-]+$/.test(text) ? text
   : `'${text.replace(/'/g, "'\\''")}'`);
 
 export const note = (tone, name, content) =>
-  html`<div class="${`note ${tone}`}">${icon(name)}<div>${content}</div></div>`;
+  html`<div class="note ${tone}">${icon(name)}<div>${content}</div></div>`;
+
+export const caution = (tone, head, text, rest) =>
+  note(tone, 'alert', [paragraphs([html`<b>${head}</b>`, text]), rest]);
 
 /** What went wrong, whether anything happened, and what can be done; the code last. */
-export const trouble = (problem, consequence = '') => note('bad', 'alert', html`
-  <p><b>${problem.message}</b></p>
-  ${consequence || problem.hint ? html`<p>${consequence} ${problem.hint}</p>` : ''}
-  <p class="small soft">${problem.code}</p>`);
+export const trouble = ({ message, hint, code }, consequence = '') =>
+  caution('bad', message, `${consequence} ${hint ?? ''}`.trim(), small(code));
 
 /** What people write: as text, in its own direction, never as markup. */
 export const written = (text) => text.split(/\n{2,}/).map((paragraph) =>
   html`<p dir="auto">${paragraph}</p>`);
 
-export const copy = (text, name = 'Copy') => html`<button class="button plain slim" type="button"
-  @click="${async ({ currentTarget: button }) => {
-    await navigator.clipboard.writeText(text);
-    const [usual, done] = button.children;
+export const button = (text, act, tone = 'plain') =>
+  html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
+
+export const copy = (address) => button(
+  html`<span>Copy address</span><span role="status" hidden>Copied</span>`,
+  async ({ currentTarget: { children: [usual, done] } }) => {
+    await navigator.clipboard.writeText(address);
     [usual.hidden, done.hidden] = [true, false];
-    setTimeout(() => { [usual.hidden, done.hidden] = [false, true]; }, 2_000);
-  }}"><span>${name}</span><span role="status" hidden>Copied</span></button>`;
+    await sleep(2_000);
+    [usual.hidden, done.hidden] = [false, true];
+  }, 'plain slim');
 
 // MARK: Chapters
 
@@ -77,19 +92,20 @@ export const section = (id, title, content, lead = '') => html`<section aria-lab
  * A table that becomes a list of cards where the window is narrow.
  *
  * @param columns `[name, cell]` each, and `n` where numbers are compared. The first one names a
- *   row; one without a name has what can be done.
+ *   row; one without a name has what can be done. Then may come what sorts by it, and its order.
  */
-export const table = (columns, items) => html`<table class="cards" role="table">
-  <thead role="rowgroup"><tr role="row">${columns.map(([name, , tone = null]) =>
-    html`<th role="columnheader" scope="col" class="${tone}">${name
+export const table = (columns, items, caption) => html`<table class="cards" role="table">${caption}
+  <thead role="rowgroup"><tr role="row">${columns.map(([name, , tone, head = name, order]) =>
+    html`<th role="columnheader" scope="col" class="${tone}" aria-sort="${order}">${head
       || html`<span class="hear">Actions</span>`}</th>`)}</tr></thead>
   <tbody role="rowgroup">${items.map((item) =>
     html`<tr role="row">${columns.map(([name, cell, tone = null], index) => (index
     ? html`<td role="cell" data-name="${name || null}" class="${tone}">${cell(item)}</td>`
     : html`<th role="rowheader" scope="row">${cell(item)}</th>`))}</tr>`)}</tbody></table>`;
 
-export const terms = (rows) => html`<dl class="terms">${rows.filter(Boolean).map(([name, value]) =>
-  html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
+export const terms = (rows) => html`<dl class="terms">${rows.filter(Boolean).map(
+  ([name, value, remark]) => html`<div><dt>${name}</dt>
+    <dd>${value}${small(remark)}</dd></div>`)}</dl>`;
 
 export const figures = (items) => html`<dl class="figures">${items.map(([name, value, remark]) =>
   html`<div><dt>${name}</dt><dd>${value}</dd><dd>${remark}</dd></div>`)}</dl>`;
@@ -110,8 +126,22 @@ export const field = ({ name, label, value = '', hint = '', wrong, unit = '', is
       inputmode="${rest.mode}" maxlength="${rest.max}" pattern="${rest.pattern}"
       ?required="${rest.required}" ?disabled="${rest.disabled}" autocomplete="off"
       autocapitalize="${isProse ? null : 'none'}" spellcheck="${String(Boolean(isProse))}"
-      aria-invalid="${String(Boolean(wrong))}" aria-describedby="${`${name}-more`}">${unit}</span>
-    <span id="${`${name}-more`}" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;
+      aria-invalid="${String(Boolean(wrong))}" aria-describedby="${name}-more">${unit}</span>
+    <span id="${name}-more" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;
+
+/** @param options `[value, text]` each. */
+export const select = (name, label, options, chosen, change) => html`<div class="field">
+  <label for="${name}">${label}</label><select id="${name}" name="${name}" @change="${change}">
+  ${options.map(([value, text]) => html`<option value="${value}"
+    .selected="${String(value) === chosen}">${text}</option>`)}</select></div>`;
+
+export const form = (act, text, content, tone) => html`<form class="narrow stack"
+  @submit="${act}">${content}<button class="button ${tone}">${text}</button></form>`;
+
+/** A page of the wallet that asks what is to be signed. */
+export const asking = (title, lead, review, content) => html`<div class="narrow stack">
+  ${heading(title, lead, link('wallet', 'Back to the wallet'))}
+  ${form(review, 'Review it', content)}</div>`;
 
 // MARK: The line
 
@@ -125,7 +155,7 @@ export function bar(parts, needed) {
   const rects = parts.map(([tone, value]) => {
     const [x, end] = [place(from, needed), place(Math.min(1, from + value), needed)];
     from += value;
-    return svg`<rect class="${tone}" x="${`${x}%`}" width="${`${Math.max(0, end - x)}%`}"/>`;
+    return svg`<rect class="${tone}" x="${x}%" width="${Math.max(0, end - x)}%"/>`;
   });
   return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${rects}<rect
     class="gap"/><rect class="mark"/></svg>`;

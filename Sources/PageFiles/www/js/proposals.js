@@ -1,11 +1,7 @@
 // Proposals in a list: what they do, where they stand, and what is one's own part in them.
 
-import { html, svg } from './dom.js';
-import { left } from './format.js';
-import { icon, link, place, whoText } from './parts.js';
-import { effects } from './say.js';
-import { chain, me } from './session.js';
-import { answerText, linesOf, tallyWith, verdict } from './tally.js';
+import { answerText, bdi, chain, effects, html, icon, left, linesOf, link, me, place, quiet, svg,
+  tallyWith, verdict, whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -22,14 +18,16 @@ export const phases = {
   expired: { name: 'Ended without effect', icon: 'clock' },
 };
 
-export const titleOf = ({ title, id }) => title.trim() || `Proposal ${id}`;
+export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
+
+export const titled = (proposal) => quiet(`proposals/${proposal.id}`, bdi(titleOf(proposal)));
 
 const glyph = (lines) => html`<svg class="glyph" aria-hidden="true">${lines.map(
   ({ parts, needed, isMet }, index) => {
     const sum = parts.reduce((total, [, value]) => total + value, 0);
     return svg`<rect class="bed" y="${1 + 9 * index}" height="6"/>
       <rect class="${isMet ? '' : 'short'}" y="${1 + 9 * index}" height="6"
-        width="${`${place(Math.min(1, sum), needed)}%`}"/>`;
+        width="${place(Math.min(1, sum), needed)}%"/>`;
   })}<rect class="gap"/><rect class="mark"/></svg>`;
 
 /** What the reader's own stake does in a vote. */
@@ -55,7 +53,7 @@ function standing(proposal) {
   const { status, endsAtMs } = proposal;
   if (status !== 'voting') {
     const { name, icon: symbol, tone = '' } = phases[status];
-    return html`<span></span><div class="${`verdict small ${tone}`}">${icon(symbol)} ${name}</div>
+    return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }
   const votes = tallyWith(proposal);
@@ -67,5 +65,5 @@ function standing(proposal) {
 }
 
 export const proposalList = (proposals) => html`<ul class="list">${proposals.map((proposal) =>
-  html`<li><div><h3>${link(`proposals/${proposal.id}`, html`<bdi>${titleOf(proposal)}</bdi>`)}</h3>
+  html`<li><div><h3>${link(`proposals/${proposal.id}`, bdi(titleOf(proposal)))}</h3>
     <p class="soft">${effects(proposal)[0]}</p></div>${standing(proposal)}</li>`)}</ul>`;

@@ -1,9 +1,10 @@
 // What actions do, as sentences that name the actor. Only what the chain itself does is stated as a
 // fact; what people write stands elsewhere.
 
+import { addressBytes } from './address.js';
 import { html } from './dom.js';
 import { date, duration, exact } from './format.js';
-import { link, who } from './parts.js';
+import { bdi, numbered, who } from './parts.js';
 import { chain } from './session.js';
 
 export const topics = {
@@ -19,7 +20,7 @@ const modules = {
 /** An amount of any asset; whole units are known of the native one alone. */
 export const amountOf = (amount, asset = 0) =>
   (Number(asset) === 0 ? chain.exact(amount) : html`${exact(amount, 0)} units of
-    ${link(`assets/${asset}`, `asset ${asset}`)}`);
+    ${numbered('asset', asset)}`);
 
 /** `a, b and c`, with at most three of them. */
 export function series(items) {
@@ -29,6 +30,25 @@ export function series(items) {
     return html`${before}${item}`;
   });
 }
+
+export const plain = (value) => (typeof value === 'object' && value ? JSON.stringify(value)
+  : addressBytes(String(value), chain.prefix) ? who(value) : String(value));
+
+/** How fields of events and actions are written, by their names. */
+const writers = {
+  amount: (amount, { asset }) => amountOf(amount, asset),
+  taken: (amount) => amountOf(amount),
+  proposal: (id) => numbered('proposal', id),
+  stream: (id) => numbered('stream', id),
+  kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'stop'),
+  module: (name) => modules[name] ?? name,
+  symbol: (symbol) => symbol.toUpperCase(),
+  name: bdi,
+  duration,
+};
+
+export const fill = (sentence, fields) => sentence.split(/[{}]/).map((part, index) =>
+  (index % 2 ? (writers[part] ?? plain)(fields[part], fields) : part));
 
 const end = ({ kind, endMs, tranches }) => (kind === 'linear' ? endMs : tranches.at(-1).timeMs);
 
@@ -44,33 +64,28 @@ const decisions = {
       <span class="arrow" aria-hidden="true">→</span><span class="hear">becomes</span> `
         : ''}${text}`,
   spend: ({ payments }) => html`The treasury pays
-    ${series(payments.map(({ recipient, asset, amount }) =>
-    html`${who(recipient)} ${amountOf(amount, asset)}`))}.`,
+    ${series(payments.map((payment) => fill('{recipient} {amount}', payment)))}.`,
   stream: ({ recipient, asset, schedule }) => html`The treasury sets
     ${amountOf(schedule.amount, asset)} aside;
     ${who(recipient)} gets them until ${date(end(schedule))}.`,
-  recallStream: ({ stream }) => html`${link(`streams/${stream}`, `Stream ${stream}`)} ends.
-    What is due is paid, the
-    rest goes back to the treasury.`,
-  createAsset: ({ name, symbol }) => html`There is a new asset, <bdi>${name}</bdi>, in short
-    ${symbol.toUpperCase()}.`,
-  mint: ({ asset, amount, recipient }) => html`${who(recipient)} gets ${amountOf(amount, asset)},
-    newly made.`,
-  returnStake: ({ escrow }) => html`Whoever lost stake in case ${escrow} can take it back.`,
-  upgrade: ({ name, firstEpoch, lastEpoch }) =>
-    html`The chain takes the new rules “<bdi>${name}</bdi>” between the epochs
-    ${firstEpoch} and ${lastEpoch}, as soon as validators with four fifths of the power are ready.`,
-  cancelUpgrade: () => 'The new rules that wait for the validators are dropped.',
-  pause: ({ module, duration: length }) =>
-    `${modules[module] ?? module} stop for ${duration(length)}.`,
-  resume: ({ module }) => `${modules[module] ?? module} go on again.`,
-  cancelQueued: ({ proposal }) =>
-    html`${link(`proposals/${proposal}`, `Proposal ${proposal}`)} is dropped.`,
+  recallStream: 'The {stream} ends. What is due is paid, the rest goes back to the treasury.',
+  createAsset: 'There is a new asset, {name}, in short {symbol}.',
+  mint: '{recipient} gets {amount}, newly made.',
+  returnStake: 'Whoever lost stake in case {escrow} can take it back.',
+  upgrade: `The chain takes the new rules “{name}” between the epochs {firstEpoch} and {lastEpoch},
+    as soon as validators with four fifths of the power are ready.`,
+  cancelUpgrade: 'The new rules that wait for the validators are dropped.',
+  pause: '{module} stop for {duration}.',
+  resume: '{module} go on again.',
+  cancelQueued: 'The chain drops {proposal}.',
 };
 
 export function effects({ actions, isReceipt }) {
   if (isReceipt) return ['What it was about is no longer kept.'];
   if (!actions.length) return ['This asks for an opinion. Nothing happens by itself.'];
-  return actions.map((action) => decisions[action.type]?.(action)
-    ?? `It does something that this page does not know: ${action.type}.`);
+  return actions.map((action) => {
+    const words = decisions[action.type]
+      ?? 'It does something that this page does not know: {type}.';
+    return typeof words === 'string' ? fill(words, action) : words(action);
+  });
 }

@@ -98,4 +98,6 @@ export function addressNamed(text) {
   return known ? known[0] : wanted;
 }
 
+export const nativeOf = (owner) => owner?.balances.find(({ asset }) => asset === 0)?.amount ?? '0';
+
 export const isMine = (address) => accounts.some((account) => account.address === address);

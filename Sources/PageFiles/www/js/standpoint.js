@@ -1,11 +1,7 @@
 // What the reader can do about a proposal, beside it.
 
-import { html } from './dom.js';
-import { hasCrypto } from './hash.js';
-import { sure } from './light/seal.js';
-import { link, terminal, who, whoText } from './parts.js';
-import { chain, me } from './session.js';
-import { answerText, answers, linesOf, mainAnswer, tallyWith, verdict } from './tally.js';
+import { answered, answers, capital, chain, goTo, hasCrypto, html, linesOf, link, me, small, sure,
+  tallyWith, terminal, verdict, who, whoText } from './kit.js';
 
 const remarks = {
   abstain: 'Counts as taking part, for neither side',
@@ -14,7 +10,7 @@ const remarks = {
 };
 
 const weighs = (name, weight, remark, action) => html`<div><h2 class="small soft">${name}</h2>
-  <p class="weight">${weight}</p></div><p class="small soft">${remark}</p>${action}`;
+  <p class="weight">${weight}</p></div>${small(remark)}${action}`;
 
 /** Why somebody without a key, or without stake, cannot vote. */
 function bystander({ proposal, weight }) {
@@ -31,7 +27,7 @@ function bystander({ proposal, weight }) {
 
 const lent = ({ lent: parts }) => (parts.length ? html`<ul class="lent">${parts.map(
   ({ representative, power, votes }) => html`<li><span><b>${who(representative)}</b>
-    ${votes ? html`voted <b class="${mainAnswer(votes)}">${answerText(votes)}</b> with`
+    ${votes ? html`voted ${answered(votes)} with`
     : 'has not voted with'}</span><span>${chain.has(power)} of it</span></li>`)}</ul>
   <p class="small soft">Vote yourself, and all of it follows your answer.</p>` : '');
 
@@ -41,21 +37,17 @@ function ballot(page) {
     state.answer = target.value;
     page.redraw();
   };
-  const go = (event) => {
-    event.preventDefault();
-    location.hash = `#/do/vote?id=${id}&answer=${state.answer}`;
-  };
+  const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
   const votes = tallyWith(proposal, weight, state.answer);
   const { passes } = verdict(linesOf(proposal, votes), votes);
-  return html`<div><h2 class="small soft">Your vote weighs</h2>
-      <p class="weight">${sure(null, chain.has(weight.power))}</p></div>
+  return html`${weighs('Your vote weighs', sure(null, chain.has(weight.power)))}
     ${weight.ballot ? html`<p class="small">You voted
-      <b class="${mainAnswer(weight.ballot.weights)}">${answerText(weight.ballot.weights)}</b>. You
+      ${answered(weight.ballot.weights)}. You
       can change it until the end.</p>` : lent(weight)}
     <form class="stack" @submit="${go}"><fieldset class="answers"><legend class="hear">Your
       answer</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
         name="answer" value="${answer}" required .checked="${state.answer === answer}"
-        @change="${choose}"><span>${answer[0].toUpperCase() + answer.slice(1)}</span>
+        @change="${choose}"><span>${capital(answer)}</span>
         ${remarks[answer] ? html`<small>${remarks[answer]}</small>` : ''}</label>`)}</fieldset>
       <p class="preview" aria-live="polite">${state.answer
     ? `With your ${state.answer} it would ${passes ? '' : 'not '}pass. The bars show how, if the
@@ -83,7 +75,7 @@ function deeds({ proposal, ownDeposit }) {
       'Your own deposit goes to the treasury, unless the proposal only waits for a place.'],
   ].filter(Boolean).map(([text, path, remark]) => html`<div>
     ${link(`do/${path}${path.includes('?') ? '&' : '?'}id=${id}`, text, 'button plain')}
-    <p class="small soft">${remark}</p></div>`);
+    ${small(remark)}</div>`);
 }
 
 export function stand(page) {

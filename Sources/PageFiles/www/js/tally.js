@@ -1,19 +1,19 @@
 // How a vote stands against the four lines that it has to pass, also with an answer that nobody has
 // given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
 
+import { html } from './dom.js';
 import { percent, ratioPercent } from './format.js';
 import { chain } from './session.js';
 
 export const answers = ['yes', 'no', 'abstain', 'veto'];
 const everything = 10_000;
 
-const amounts = (source) => Object.fromEntries(answers.map((answer) =>
-  [answer, BigInt(source[answer])]));
+export const byAnswer = (value) => Object.fromEntries(answers.map((each) => [each, value(each)]));
+const amounts = (source) => byAnswer((answer) => BigInt(source[answer]));
 
 /** What of a weight falls to each answer; shares are in basis points. */
 const split = (power, weights) =>
-  amounts(Object.fromEntries(answers.map((answer) =>
-    [answer, (BigInt(power) * BigInt(weights[answer])) / 10_000n])));
+  byAnswer((answer) => (BigInt(power) * BigInt(weights[answer])) / 10_000n);
 
 /** The tally if an account gave this answer now: its part leaves those who voted with it. */
 export function tallyWith({ tally }, weight, answer) {
@@ -44,7 +44,7 @@ export function linesOf({ totalPower, rules }, votes) {
     const lacks = () => `${chain.lacks((whole * n + d - 1n) / d - value)} missing`;
     return {
       id, name, isMet, needed: numerator / denominator,
-      parts: parts.map((answer) => [`b-${answer}`, share(votes[answer], whole)]),
+      parts: parts.map((answer) => [answer, share(votes[answer], whole)]),
       text: `${percent(value, whole)} of ${isApproval ? 'answers' : 'all stake'}, ${
         ratioPercent(rules[id])} needed`,
       state: isMet ? '' : !isApproval ? lacks()
@@ -57,7 +57,7 @@ export function linesOf({ totalPower, rules }, votes) {
     line('minYes', 'Yes has real weight', votes.yes, total, ['yes']),
     {
       id: 'veto', name: 'Few say veto', isMet: 3n * votes.veto <= voiced, needed: 2 / 3,
-      parts: [['b-ink', voiced ? 1 - share(votes.veto, voiced) : 1]], metState: 'Not stopped',
+      parts: [['soft', voiced ? 1 - share(votes.veto, voiced) : 1]], metState: 'Not stopped',
       text: `${percent(votes.veto, voiced)} veto; above 33.3% it fails`, state: 'Stopped',
     },
   ];
@@ -78,8 +78,7 @@ export function verdict(lines, votes) {
     : 'Nobody has voted', failing };
 }
 
-export const ballot = (answer) => Object.fromEntries(answers.map((each) =>
-  [each, each === answer ? everything : 0]));
+export const ballot = (answer) => byAnswer((each) => (each === answer ? everything : 0));
 
 /** `yes`, or `60% yes, 40% no` of a ballot that is split. */
 export const answerText = (weights) => {
@@ -91,3 +90,6 @@ export const answerText = (weights) => {
 /** The answer with the greatest part, which gives a ballot its colour. */
 export const mainAnswer = (weights) =>
   answers.reduce((best, answer) => (weights[answer] > weights[best] ? answer : best));
+
+export const answered = (weights) =>
+  html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;

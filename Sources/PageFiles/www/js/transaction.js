@@ -5,7 +5,7 @@ import { addressBytes } from './address.js';
 import { Writer, concat, fromHex, toHex, utf8 } from './bytes.js';
 import { digest } from './hash.js';
 import { sign } from './keys.js';
-import { Problem, get, post } from './node.js';
+import { Problem, get, post, sleep } from './node.js';
 
 /** What a signature adds to the gas of a dry run without one. */
 const signatureGas = 10_000 + 96 * 10;
@@ -68,8 +68,6 @@ export async function signed(chain, transaction, key) {
   return { bytes, hash: toHex(await digest('alt.txid.v1', bytes)) };
 }
 
-const pause = (milliseconds) => new Promise((resolve) => { setTimeout(resolve, milliseconds); });
-
 /**
  * Sends a transaction and waits until it is final.
  *
@@ -88,7 +86,7 @@ export async function send({ bytes }, onSilence) {
       const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
       if (!isOpen) throw problem;
       onSilence(problem);
-      await pause(1_500);
+      await sleep(1_500);
     }
   }
 }

@@ -1,12 +1,8 @@
 // The moment before a proposal is made: what the chain says to what was written in the form.
 
 import { changes } from '../difference.js';
-import { html } from '../dom.js';
-import { duration, ratioPercent } from '../format.js';
-import { Problem } from '../node.js';
-import { written } from '../parts.js';
-import { effects } from '../say.js';
-import { chain } from '../session.js';
+import { chain, duration, effects, html, pageProblem, paragraphs, ratioPercent, written }
+  from '../kit.js';
 import { plan } from '../transaction.js';
 
 const submission = ({ title, body, actions, conditions }, deposit) =>
@@ -27,8 +23,8 @@ async function tried(draft, me) {
 
 export async function propose(query, me) {
   const draft = JSON.parse(sessionStorage.getItem('draft') ?? 'null');
-  if (!draft) throw new Problem({ code: 'page.no_draft',
-    detail: 'There is no proposal in this window.', hint: 'Begin with “Propose something”.' });
+  if (!draft) throw pageProblem('no_draft',
+    'There is no proposal in this window.', 'Begin with “Propose something”.');
   const proposal = await tried(draft, me);
   const { rules, deposit, track, dryRun } = proposal;
   const { title, body, actions, conditions } = draft;
@@ -36,20 +32,19 @@ export async function propose(query, me) {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
     title: 'You propose', lead: html`“<bdi>${title}</bdi>”.`,
     terms: [
-      ['If it passes', html`${effects(proposal).map((line) =>
-        html`<p>${line}</p>`)}${changes(dryRun)}`],
+      ['If it passes', [paragraphs(effects(proposal)), changes(dryRun)]],
       body && ['You say', written(body)],
       ['The vote', html`lasts <b>${duration(rules.period)}</b>, then holders can object for
-        ${duration(rules.delay)}.
-        <p class="small soft">${ratioPercent(rules.quorum)} of all stake must take part, and more
+        ${duration(rules.delay)}.`,
+        `${ratioPercent(rules.quorum)} of all stake must take part, and more
           than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
-          “${track}”${/^by|own/.test(draft.rule) ? `: ${draft.rule}` : ''}.</p>`],
-      ['You deposit', html`<b>${chain.exact(deposit.required)}</b><p class="small soft">It comes
-        back if enough people vote and do not refuse this by far.</p>`],
+          “${track}”${/^by|own/.test(draft.rule) ? `: ${draft.rule}` : ''}.`],
+      ['You deposit', html`<b>${chain.exact(deposit.required)}</b>`,
+        'It comes back if enough people vote and do not refuse this by far.'],
     ],
     after: [['You cannot change it',
       'Everybody votes on exactly this text. You can withdraw it, and lose the deposit.']],
-    actions: () => [submission(draft, deposit.required)],
+    action: submission(draft, deposit.required),
     // Files can say all that a form can.
     command: 'gov propose custom --file proposal.json',
     file: JSON.stringify({ title, body, actions, conditions }), done: 'Your proposal is there',

@@ -2,53 +2,48 @@
 
 import { contentHash } from '../actions.js';
 import { toHex } from '../bytes.js';
-import { html } from '../dom.js';
-import { Problem, get } from '../node.js';
-import { inFull, time, who, whoText } from '../parts.js';
+import { answers, ballot, chain, effects, get, html, inFull, pageProblem, paragraphs, series, time,
+  topics, who, whoText } from '../kit.js';
 import { titleOf } from '../proposals.js';
-import { effects, series, topics } from '../say.js';
-import { chain } from '../session.js';
-import { answers, ballot } from '../tally.js';
 
 const aboutProposal = (proposal) => ({
   back: [`proposals/${proposal.id}`, 'Back to the proposal'],
   next: [`proposals/${proposal.id}`, 'See the proposal'],
   lead: html`on proposal ${proposal.id}, “<bdi>${titleOf(proposal)}</bdi>”.`,
 });
-const sentences = (proposal) => effects(proposal).map((line) => html`<p>${line}</p>`);
+const sentences = (proposal) => paragraphs(effects(proposal));
 
-const followers = ({ lent }) => (lent.length ? html`<p class="small soft">The part of
+const followers = ({ lent }) => lent.length > 0 && html`The part of
   ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
-  proposal only: ${series(lent.map((part) => chain.exact(part.power)))}.</p>` : '');
+  proposal only: ${series(lent.map((part) => chain.exact(part.power)))}.`;
 
 export async function vote({ id, answer }, me) {
   const [proposal, weight] = await Promise.all([get(`gov/proposals/${id}`),
     get(`gov/proposals/${id}/votes/${me.address}`)]);
-  if (!answers.includes(answer)) throw new Problem({ code: 'page.no_answer',
-    detail: 'No answer was chosen.' });
+  if (!answers.includes(answer)) throw pageProblem('no_answer',
+    'No answer was chosen.');
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = toHex(await contentHash(proposal));
   if (hash !== proposal.contentHash) {
-    throw new Problem({ code: 'page.other_content',
-      detail: 'This node shows another text than the one that is voted on.',
-      hint: 'Open the page of another node.' });
+    throw pageProblem('other_content',
+      'This node shows another text than the one that is voted on.',
+      'Open the page of another node.');
   }
   return {
     ...aboutProposal(proposal), title: html`You vote <span class="${answer}">${answer}</span>`,
     terms: [
       ['If it passes', sentences(proposal)],
-      ['Your vote weighs', html`<b>${chain.exact(weight.power)}</b>${weight.ballot ? ''
-        : followers(weight)}`],
+      ['Your vote weighs', html`<b>${chain.exact(weight.power)}</b>`,
+        !weight.ballot && followers(weight)],
     ],
     costRemark: 'Your stake stays where it is and goes on earning.',
     after: [
-      ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b><p class="small soft">The
-        latest answer counts.</p>`],
+      ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
+        'The latest answer counts.'],
       ['You cannot hide it', `Everybody can see how ${whoText(me.address)} voted, for good.`],
     ],
     reason: 280,
-    actions: ({ reason }) => [{ type: 'castBallot', proposal: id, contentHash: hash,
-      weights: ballot(answer), reason }],
+    action: { type: 'castBallot', proposal: id, contentHash: hash, weights: ballot(answer) },
     command: `gov vote ${id} ${answer}`, done: 'Your vote counts',
   };
 }
@@ -58,7 +53,7 @@ const simple = (type, make) => async (query) => {
   const proposal = await get(`gov/proposals/${query.id}`);
   const { fields, ...deed } = make(proposal, query);
   return { ...aboutProposal(proposal), ...deed,
-    actions: () => [{ type, proposal: query.id, ...fields }] };
+    action: { type, proposal: query.id, ...fields } };
 };
 
 export const deposit = simple('addDeposit', ({ id, deposit: { missing } }) => ({
@@ -88,8 +83,8 @@ export const execute = simple('executeProposal', (proposal) => ({
 
 export const petition = simple('signPetition', ({ id, petitions }, { kind }) => ({
   title: kind === 'cancel' ? 'You ask to stop it' : 'You ask to reopen the vote', fields: { kind },
-  terms: [['It needs', html`${chain.exact(petitions[kind].needed)}<p class="small soft">
-    ${chain.exact(petitions[kind].power)} have asked so far. Only your own stake counts.</p>`]],
+  terms: [['It needs', chain.exact(petitions[kind].needed),
+    `${chain.exact(petitions[kind].power)} have asked so far. Only your own stake counts.`]],
   after: [['You cannot take it back', 'Everybody can see that you asked, for good.']],
   command: `gov petition ${kind} ${id}`, done: 'You have asked',
 }));
@@ -101,14 +96,13 @@ export async function represent({ topic, account = '', weight = '' }, me) {
     ({ account: each, weight: Number(weight.split(',')[index]) }));
   const names = chosen.map((each) => `${each.account}=${each.weight / 100}%`).join(' ');
   return {
-    back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
     title: chosen.length ? 'You choose who votes for you' : 'Nobody votes for you any more',
     lead: html`on: ${topics[topic]}.`,
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
     costRemark: 'Your stake stays where it is and goes on earning.',
     after: [['You can change it',
       'any day. It counts in votes that open later, and your own vote always wins.']],
-    actions: () => [{ type: 'setRepresentatives', topic, representatives: chosen }],
+    action: { type: 'setRepresentatives', topic, representatives: chosen },
     command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
       ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],
     done: 'It is settled',

@@ -7,7 +7,7 @@ import { Reader, Writer, toHex } from '../bytes.js';
 import { date } from '../format.js';
 import { whoText } from '../parts.js';
 import { chain } from '../session.js';
-import { answers } from '../tally.js';
+import { answers, byAnswer } from '../tally.js';
 import { refuseUnless } from './blocks.js';
 
 /** Something that a node says otherwise than the validators have signed it. */
@@ -147,7 +147,7 @@ export async function parameters({ items }, state) {
 const statuses = ['deposit', 'voting', 'queued', 'executed', 'expired', 'rejected', 'vetoed',
   'failed', 'cancelled'];
 
-const readTally = (reader) => Object.fromEntries(answers.map((answer) => [answer, reader.u64()]));
+const readTally = (reader) => byAnswer(() => reader.u64());
 
 function readStatus(reader) {
   const phase = reader.count();

@@ -4,8 +4,8 @@
 import { html } from '../dom.js';
 import { date } from '../format.js';
 import { hasCrypto } from '../hash.js';
-import { Problem, get, getBytes } from '../node.js';
-import { icon, note } from '../parts.js';
+import { Problem, get, getBytes, sleep } from '../node.js';
+import { caution, icon } from '../parts.js';
 import { chain } from '../session.js';
 import { Lie } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
@@ -117,7 +117,7 @@ export async function proven(path, query, compare) {
   for (const each of [answer, ...(answer.items ?? [])]) verdicts.set(each, true);
   let isLate = false;
   const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
-  await Promise.race([verdict, new Promise((resolve) => { setTimeout(resolve, patience); })]);
+  await Promise.race([verdict, sleep(patience)]);
   isLate = true;
   return answer;
 }
@@ -151,7 +151,6 @@ export function seal() {
     : '';
 }
 
-export const warning = () => note('bad', 'alert', html`
-  <p><b>This node does not tell the truth.</b></p>
-  <p>It says that ${lie.what} ${lie.said}. ${lie.signers} of ${lie.seats} validators signed
-    ${lie.signed}. Signing is off. Open the page of another node.</p>`);
+export const warning = () => caution('bad', 'This node does not tell the truth.',
+  `It says that ${lie.what} ${lie.said}. ${lie.signers} of ${lie.seats} validators signed
+    ${lie.signed}. Signing is off. Open the page of another node.`);

@@ -1,16 +1,9 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { html } from '../dom.js';
-import { happened } from '../events.js';
-import { date } from '../format.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { get } from '../node.js';
-import { copy, figures, icon, instant, link, quiet, section, short, table, terminal, time, who }
-  from '../parts.js';
-import { amountOf, series, topics } from '../say.js';
-import { callIt, chain, isMine, nameOf } from '../session.js';
-import { answerText, mainAnswer } from '../tally.js';
+import { amountOf, answered, bdi, callIt, chain, check, copy, date, figures, folded, get, happened,
+  html, icon, instant, isMine, link, nameOf, nativeOf, proven, quiet, section, series, short, small,
+  sure, table, terminal, time, topics, who } from '../kit.js';
+import { titled } from '../proposals.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 
@@ -32,7 +25,7 @@ const act = (text, path, about) =>
 // MARK: What it has
 
 function possessions({ account, stake }, mine) {
-  const free = account.balances.find(({ asset }) => asset === 0)?.amount ?? '0';
+  const free = nativeOf(account);
   const leaving = stake.items.filter(({ free: release }) => release && !release.isFree);
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = leaving.map(({ free: release }) => release.atMs);
@@ -70,7 +63,7 @@ function stakes({ stake, staking }, mine) {
     : mode === 'paying' ? `Waits to be collected: ${chain.has(claimable)}` : 'Joins the stake');
   return section('stake', 'Stake', html`${table([
     ['With', ({ validator, moniker, type }) => html`${quiet(`validators/${validator}`,
-      html`<bdi>${moniker ?? short(validator)}</bdi>`)}${states[type] ?? ''}`],
+      bdi(moniker ?? short(validator)))}${states[type] ?? ''}`],
     ['Worth', ({ value }) => sure(stake, chain.has(value)), 'n'],
     ['What it earns', earns], ['Yours again', release],
     ...(mine ? [['', deedsOf]] : []),
@@ -115,42 +108,34 @@ function past({ history, kind }, address) {
     ${next ? html`<p>${link(`${page(kind)}&cursor=${next}`, 'Older')}</p>` : ''}`,
   html`<p class="meta">${Object.entries(kinds).map(([id, name]) =>
     html`<a aria-current="${id === kind ? 'true' : null}"
-      href="${`#/${page(id)}`}">${name}</a>`)}</p>
+      href="#/${page(id)}">${name}</a>`)}</p>
     <p class="small soft">By the word of this node, since block ${completeFrom}. The validators sign
       no lists.</p>`);
 }
 
-function ballots({ votes: { items } }) {
-  if (!items.length) return '';
-  return section('votes', 'Votes', html`<ul class="voices">${items.map(
-    ({ proposal, title: name, weights, power }) => html`<li>
-      <b class="${mainAnswer(weights)}">${answerText(weights)}</b>
-      <p>${quiet(`proposals/${proposal}`, html`<bdi>${name || `Proposal ${proposal}`}</bdi>`)}</p>
-      <span>${chain.has(power)}</span></li>`)}</ul>`);
-}
+export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
+  html`<ul class="voices">${items.map((vote) => html`<li>${answered(vote.weights)}
+    <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(bdi(vote.reason))}</div>
+    <span>${chain.has(vote.power)}</span></li>`)}</ul>`);
 
-function naming(address, page) {
-  const save = async (event) => {
-    event.preventDefault();
-    await callIt(address, new FormData(event.target).get('name').trim());
-    page.redraw();
-  };
-  return html`<details class="terminal"><summary>Give it a name</summary>
-    <form class="row" @submit="${save}"><label for="called" class="hear">Name</label>
-    <span class="field"><input id="called" name="name" maxlength="32" autocomplete="off"
-      value="${nameOf(address) ?? ''}"></span>
-    <button class="button plain slim">Save</button><span>Only you see it.</span></form></details>`;
-}
+export const nameForm = (name, text, save) => html`<form class="row"
+  @submit="${(typed) => save(typed.get('name').trim())}"><label for="name">Name</label>
+  <span class="field"><input id="name" name="name" maxlength="32" autocomplete="off"
+    value="${name}"></span><button class="button plain slim">${text}</button></form>`;
+
+const naming = (address, page) => folded('Give it a name',
+  nameForm(nameOf(address), 'Save', (name) => callIt(address, name).then(page.redraw)),
+  small('Only you see it.'));
 
 export function view(page) {
   const { id: address, data } = page;
   const mine = isMine(address);
   return html`<section class="head"><p class="meta">${mine ? 'Your wallet' : 'Account'}</p>
       <h1><bdi>${nameOf(address) ?? 'Without a name'}</bdi></h1>
-      <p class="row"><span class="code soft">${address}</span>${copy(address, 'Copy address')}</p>
+      <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
       ${data.account.exists ? '' : html`<p>${icon('ring')} Nobody has used it yet.</p>`}</section>
     ${possessions(data, mine)}${stakes(data, mine)}${representatives(data, mine)}
-    ${ballots(data)}${past(data, address)}
+    ${ballots('Votes', data.votes)}${past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}
     ${mine ? '' : naming(address, page)}`;
 }

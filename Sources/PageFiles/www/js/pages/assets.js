@@ -1,11 +1,7 @@
 // Everything that accounts can have here.
 
-import { html } from '../dom.js';
-import { exact } from '../format.js';
-import { list } from '../node.js';
-import { heading, quiet, table, terminal } from '../parts.js';
+import { bdi, exact, heading, html, list, quiet, table, terminal } from '../kit.js';
 
-export const title = () => 'Assets';
 export const load = () => list('assets');
 
 const makers = { none: 'Nobody', governance: 'Holders, by a vote',
@@ -13,7 +9,7 @@ const makers = { none: 'Nobody', governance: 'Holders, by a vote',
 
 export const columns = [
   ['Symbol', ({ asset, symbol }) => quiet(`assets/${asset}`, symbol.toUpperCase())],
-  ['Name', ({ name }) => html`<bdi>${name ?? 'The chain’s own tokens'}</bdi>`],
+  ['Name', ({ name }) => bdi(name ?? 'The chain’s own tokens')],
   ['There are', ({ supply, decimals }) => exact(supply, decimals), 'n'],
   ['Who can make more', ({ mintAuthority }) => makers[mintAuthority] ?? mintAuthority],
 ];

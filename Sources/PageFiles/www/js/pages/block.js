@@ -1,13 +1,7 @@
 // One block: when, by whom, who signed it, and what is in it.
 
-import { html } from '../dom.js';
-import { eventText } from '../events.js';
-import { percent } from '../format.js';
-import { get, list } from '../node.js';
-import { heading, instant, link, quiet, section, table, terminal, terms } from '../parts.js';
-import { learnValidators } from '../session.js';
-
-export const title = ({ data }) => `Block ${data.block.height}`;
+import { bdi, eventText, get, heading, html, instant, learnValidators, link, list, mono, percent,
+  quiet, section, table, terminal, terms } from '../kit.js';
 
 export async function load({ id, data }) {
   // Nothing changes a final block.
@@ -23,7 +17,7 @@ export function view({ data: { block, validators, events } }) {
   const seated = validators.filter(({ seat }) => seat?.epoch === epoch);
   const seat = (index) => {
     const found = seated.find((each) => each.seat.index === index);
-    return found ? quiet(`validators/${found.operator}`, html`<bdi>${found.moniker}</bdi>`)
+    return found ? quiet(`validators/${found.operator}`, bdi(found.moniker))
       : `seat ${index}`;
   };
   const total = seated[0]?.seat.totalPower;
@@ -33,16 +27,16 @@ export function view({ data: { block, validators, events } }) {
       ${link(`blocks/${height + 1}`, 'After')}${link('blocks', 'All')}`)}
     ${terms([
     ['Made by', seat(proposer)],
-    finalization && ['Signed by', html`${finalization.signers.map((index, place) =>
-      html`${place ? ', ' : ''}${seat(index)}`)}${total ? html`<p class="small soft">
-        ${percent(finalization.power, total)} of all power; more than two thirds are needed.</p>`
-      : ''}`],
+    finalization && ['Signed by', finalization.signers.map((index, place) =>
+      [place ? ', ' : '', seat(index)]),
+    total && `${percent(finalization.power, total)} of all power; more than two thirds are
+      needed.`],
     ['Epoch', link(`epochs/${epoch}`, epoch)],
-    ['Hash', html`<span class="code">${block.hash}</span>`],
-    ['State', html`<span class="code">${block.stateRoot}</span>`],
+    ['Hash', mono(block.hash)],
+    ['State', mono(block.stateRoot)],
   ])}
     ${txs.length ? section('in', 'Transactions', table([['Hash', (hash) =>
-    quiet(`txs/${hash}`, html`<span class="code">${hash}</span>`)]], txs)) : ''}
+    quiet(`txs/${hash}`, mono(hash))]], txs)) : ''}
     ${own.length ? section('own', 'What the chain did by itself', html`<ul class="stack">${own.map(
     (event) => html`<li>${eventText(event)}</li>`)}</ul>`) : ''}
     ${terminal(`block show ${height}`)}`;

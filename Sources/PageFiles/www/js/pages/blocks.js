@@ -1,15 +1,8 @@
 // The newest blocks, and the way to everything else that an explorer shows.
 
-import { html } from '../dom.js';
-import { get } from '../node.js';
-import { heading, instant, link, quiet, table } from '../parts.js';
-import { chain } from '../session.js';
+import { chain, get, goTo, grouped, heading, html, instant, link, quiet, table } from '../kit.js';
 
-export const title = () => 'Blocks';
 export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get('cursor') });
-
-export const blockLink = (height) =>
-  quiet(`blocks/${height}`, height);
 
 const places = [
   ['epochs/latest', 'Epoch'], ['parameters', 'Parameters'], ['treasury', 'Treasury'],
@@ -17,23 +10,20 @@ const places = [
 ];
 
 export function view({ data: { items, next } }) {
-  const find = (event) => {
-    event.preventDefault();
-    location.hash = `#/search?${new URLSearchParams(new FormData(event.target))}`;
-  };
+  const find = (typed) => goTo('search', typed);
   return html`${heading('Blocks', 'Each one is final. It can never be undone.')}
     <form class="row" role="search" @submit="${find}"><label for="q" class="hear">Search</label>
       <span class="field wide"><input id="q" name="q" type="search" required
         placeholder="Height, hash, address, name, title" autocomplete="off"></span><button
           class="button plain">Search</button></form>
     <p class="row">${[...places, ...(chain.kind === 'dev' ? [['devnet', 'Development']]
-      : [])].map(([path, name]) => link(`${path}`, name))}</p>
+      : [])].map(([path, name]) => link(path, name))}</p>
     <section aria-label="Newest blocks">${table([
-    ['Height', ({ height }) => blockLink(height)],
+    ['Height', ({ height }) => quiet(`blocks/${height}`, height)],
     ['Time', ({ timeMs }) => instant(timeMs)],
     ['Transactions', ({ transactions }) => transactions, 'n'],
-    ['Work', ({ gasUsed }) => Number(gasUsed).toLocaleString('en'), 'n'],
+    ['Work', ({ gasUsed }) => grouped(gasUsed), 'n'],
     ['Hash', ({ hash }) => html`<span class="code">${hash.slice(0, 16)}…</span>`],
-  ], items)}${next ? html`<p><a href="${`#/blocks?cursor=${next}`}">Older ones</a></p>`
+  ], items)}${next ? html`<p><a href="#/blocks?cursor=${next}">Older ones</a></p>`
     : ''}</section>`;
 }

@@ -1,14 +1,9 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
-import { html } from '../dom.js';
-import { heading, section, table, who } from '../parts.js';
-import { chain, common, me } from '../session.js';
-
-export const title = () => 'Development';
-export const load = async () => ({});
+import { chain, common, heading, html, me, mono, section, table, who } from '../kit.js';
 
 const commands = (...lines) => html`<div class="terminal">${lines.map((line) =>
-  html`<code>${`althing devnet ${line}`}</code>`)}</div>`;
+  html`<code>althing devnet ${line}</code>`)}</div>`;
 
 export function view() {
   if (chain.kind !== 'dev') {
@@ -21,7 +16,7 @@ export function view() {
     ${section('faucet', 'Tokens for everybody', commands(faucet),
     html`<p>Whoever started the network gives them out.</p>`)}
     ${section('people', 'Accounts for everybody', table([['Name', ([address]) => who(address)],
-    ['Address', ([address]) => html`<span class="code">${address}</span>`]], [...common]),
+    ['Address', ([address]) => mono(address)]], [...common]),
   html`<p>Their keys are in the network’s folder: <code>--from alice</code> signs with one.</p>`)}
     ${section('faults', 'Break something', commands('kill 4', 'start 4', "partition '1,2 | 3,4'",
     'delay 200ms', 'heal', 'warp 7d', 'ps'), html`<p>Each says what theory expects of it, and

@@ -1,15 +1,8 @@
 // Is the chain alive, and what can be decided now?
 
-import { draw, html, svg } from '../dom.js';
-import { duration, percent } from '../format.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { get, list } from '../node.js';
-import { figures, link, quiet, section } from '../parts.js';
+import { bar, chain, check, draw, duration, figures, get, html, learnValidators, link, list, me,
+  nativeOf, percent, proven, quiet, section, sure } from '../kit.js';
 import { proposalList } from '../proposals.js';
-import { chain, learnValidators, me } from '../session.js';
-
-export const title = () => 'Home';
 
 export async function load({ recall, state }) {
   state.beat ??= document.createElement('div');
@@ -33,14 +26,8 @@ function pace(blocks) {
 
 // MARK: The heartbeat
 
-/** The line that makes a block final, and parts of the power beside each other. */
-const powerBar = (parts) => {
-  let from = 0;
-  return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${parts.map(([tone, part]) => {
-    from += 100 * part;
-    return svg`<rect class="${tone}" x="${`${from - 100 * part}%`}" width="${`${100 * part}%`}"/>`;
-  })}<rect class="gap"/><rect class="mark"/></svg>`;
-};
+/** At this need a bar is true to scale; the style sheet moves its line to two thirds. */
+const toScale = 0.6;
 
 /** The validators by power, those first who signed the newest block. */
 function signed({ latest, validators }) {
@@ -73,7 +60,7 @@ function drawBeat({ state, data }, view) {
   const { finalityMs } = data.status;
   draw(state.beat, html`<figure class="beat"><p class="legend"><span>${beat.text}</span>
     ${finalityMs == null ? '' : html`<span>Final after ${duration(finalityMs)}</span>`}</p>
-    ${powerBar(beat.parts)}
+    ${bar(beat.parts, toScale)}
     <figcaption class="legend"><span>Past the line, two thirds of the power, a block can never be
       undone.</span></figcaption></figure>`);
 }
@@ -101,7 +88,7 @@ function alive(page) {
 // MARK: What holders do
 
 function common({ staking, treasury, validators }) {
-  const native = treasury.balances.find(({ asset }) => asset === 0)?.amount ?? '0';
+  const native = nativeOf(treasury);
   const { bonded, supply, inflationRate } = staking;
   return section('common', 'What holders own together', figures([
     ['Treasury', quiet('treasury', sure(treasury, chain.has(native))), 'Only a vote can spend it'],

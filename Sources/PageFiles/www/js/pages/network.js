@@ -1,14 +1,8 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { html } from '../dom.js';
-import { date, duration } from '../format.js';
-import { hasCrypto } from '../hash.js';
+import { Problem, date, duration, field, form, get, hasCrypto, heading, html, known, list, numbered,
+  section, table, terminal, terms, trust } from '../kit.js';
 import { Refusal } from '../light/blocks.js';
-import { known, trust } from '../light/seal.js';
-import { Problem, get, list } from '../node.js';
-import { field, heading, link, section, table, terminal, terms } from '../parts.js';
-
-export const title = () => 'Network';
 
 export async function load() {
   const [status, peers, pool, upgrade] = await Promise.all([get('status'), list('peers'),
@@ -19,15 +13,13 @@ export async function load() {
 function rules({ number, scheduled }) {
   if (!scheduled) return `Version ${number}. No new one waits.`;
   return html`Version ${number}. “<bdi>${scheduled.name}</bdi>” waits for the validators, by
-    ${link(`proposals/${scheduled.proposal}`, `proposal ${scheduled.proposal}`)}.`;
+    ${numbered('proposal', scheduled.proposal)}.`;
 }
 
 // MARK: What the page checks
 
-function begin(page, event) {
-  event.preventDefault();
-  const checkpoint = new FormData(event.target).get('checkpoint').trim();
-  trust(checkpoint).then(() => { page.state.wrong = null; }, (error) => {
+function begin(page, typed) {
+  trust(typed.get('checkpoint').trim()).then(() => { page.state.wrong = null; }, (error) => {
     if (!(error instanceof Refusal || error instanceof Problem)) throw error;
     page.state.wrong = error.message;
   }).finally(page.reload);
@@ -40,11 +32,10 @@ function checks(page) {
     ['It began with', known.origin ? html`the checkpoint <span class="code">${known.origin}</span>`
       : html`the genesis <span class="code">${known.genesisHash}</span>`],
     ['It has checked', `block ${known.height}, of ${date(known.time)}`],
-  ]) : ''}<form class="narrow stack" @submit="${(event) => begin(page, event)}">${field({
+  ]) : ''}${form((typed) => begin(page, typed), 'Begin anew', field({
     name: 'checkpoint', label: 'Begin with a checkpoint', wrong, required: true,
     pattern: '\\d+:[0-9a-f]{64}', hint: html`Of somebody whom you trust:
-      <code>althing node status</code> prints it.` })}
-      <button class="button plain">Begin anew</button></form>`,
+      <code>althing node status</code> prints it.` }), 'plain')}`,
   html`<p>It follows the validators from a beginning, and then believes their signatures instead of
     the node. Compare the beginning with what others say.</p>`);
 }

@@ -1,13 +1,8 @@
 // What holders may change, with what each of it does.
 
-import { html } from '../dom.js';
-import { duration, grouped } from '../format.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { heading, table, terminal } from '../parts.js';
-import { chain } from '../session.js';
+import { chain, check, duration, grouped, heading, html, proven, sure, table, terminal }
+  from '../kit.js';
 
-export const title = () => 'Parameters';
 export const load = ({ recall }) => recall('parameters', () =>
   proven('gov/params', {}, check.parameters), 'gov');
 
@@ -26,5 +21,5 @@ export const view = ({ data }) =>
       ${Number(max) > 1e18 ? 'any' : bound(max, unit)}</span>`, 'n'],
     ['Rules', ({ track }) => track],
     ['', ({ name }) => html`<a class="button plain slim"
-      href="${`#/propose/param?name=${name}`}">Change<span class="hear"> ${name}</span></a>`],
+      href="#/propose/param?name=${name}">Change<span class="hear"> ${name}</span></a>`],
   ], data.items)}${terminal('gov params')}`;

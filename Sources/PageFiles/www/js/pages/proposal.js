@@ -1,20 +1,11 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
 import { changes } from '../difference.js';
-import { html } from '../dom.js';
-import { left } from '../format.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { get, list } from '../node.js';
+import { answered, chain, check, effects, get, html, icon, instant, left, list, me, numbered,
+  proven, section, sure, times, who, written } from '../kit.js';
 import { outcome } from '../outcome.js';
-import { icon, instant, link, section, times, who, written } from '../parts.js';
 import { phases, titleOf } from '../proposals.js';
-import { effects } from '../say.js';
-import { chain, me } from '../session.js';
 import { stand } from '../standpoint.js';
-import { answerText, mainAnswer } from '../tally.js';
-
-export const title = ({ data }) => titleOf(data.proposal);
 
 export async function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
@@ -43,7 +34,7 @@ const heading = ({ proposal }) => html`<section class="head">
 
 function tried({ dryRun, status }) {
   if (!dryRun) return '';
-  const place = link(`blocks/${dryRun.height}`, `block ${dryRun.height}`);
+  const place = numbered('block', dryRun.height);
   if (status === 'executed') return html`${icon('check', 'good')} It did this in ${place}.`;
   const reason = dryRun.error ?? dryRun.falseGuard;
   return reason ? html`${icon('alert', 'care')} The chain tried it in ${place}. It would fail now:
@@ -105,7 +96,7 @@ const why = ({ proposal: { proposer, body } }) => (body ? section('why', 'Why', 
 function voice(vote) {
   const { voter, weights, reason, power } = vote;
   return html`<li><span>${who(voter)}
-      <b class="${mainAnswer(weights)}">${answerText(weights)}</b></span>
+      ${answered(weights)}</span>
     ${reason ? html`<p dir="auto">${reason}</p>` : html`<p class="soft">No reason given</p>`}
     <span>${sure(vote, chain.has(power))}</span></li>`;
 }

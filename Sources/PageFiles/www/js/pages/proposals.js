@@ -1,13 +1,7 @@
 // All proposals.
 
-import { html } from '../dom.js';
-import * as check from '../light/answers.js';
-import { proven } from '../light/seal.js';
-import { heading, link } from '../parts.js';
+import { check, heading, html, link, me, proven } from '../kit.js';
 import { proposalList } from '../proposals.js';
-import { me } from '../session.js';
-
-export const title = () => 'Proposals';
 
 export const load = ({ query, recall }) => recall('proposals', () => proven('gov/proposals',
   { limit: 20, cursor: query.get('cursor'), voter: me?.address }, check.proposals), 'gov');

@@ -1,12 +1,7 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { html } from '../dom.js';
 import { Mistake, inputs, read } from '../forms.js';
-import { get, list } from '../node.js';
-import { field, heading, link } from '../parts.js';
-import { chain } from '../session.js';
-
-export const title = () => 'Propose something';
+import { chain, field, get, heading, html, link, list, select } from '../kit.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
   fields: [] };
@@ -34,10 +29,7 @@ function conditionsFrom(typed, { kinds, assets }) {
   return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
 }
 
-function review({ state, data }, kind, event) {
-  event.preventDefault();
-  const form = event.target;
-  const typed = new FormData(form);
+function review({ state, data }, kind, typed, form) {
   try {
     const actions = kind.fields.length
       ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [];
@@ -59,10 +51,8 @@ function review({ state, data }, kind, event) {
 function conditions({ data: { kinds } }, form) {
   const chosen = kinds.conditions.find(({ action }) => action === form.typed['c.kind']);
   return html`<details class="terminal" ?open="${Boolean(chosen)}"><summary>Only if something else
-    is true then</summary><div class="stack"><div class="field"><label
-      for="c.kind">Condition</label><select id="c.kind" name="c.kind"><option value="">None</option>
-      ${kinds.conditions.map(({ action, summary }) => html`<option value="${action}"
-        ?selected="${action === chosen?.action}">${summary}</option>`)}</select></div>
+    is true then</summary><div class="stack">${select('c.kind', 'Condition', [['', 'None'],
+      ...kinds.conditions.map(({ action, summary }) => [action, summary])], chosen?.action)}
     ${chosen ? inputs(chosen.fields, `c.${chosen.action}`, form) : ''}</div></details>`;
 }
 
@@ -84,7 +74,7 @@ export function view(page) {
   };
   return html`<div class="narrow stack">${heading(kind.summary.replace(/[.;:].*/, ''), '',
     link('propose', 'Something else'))}
-    <form class="stack" @submit="${(event) => review(page, kind, event)}" @change="${change}">
+    <form class="stack" @submit="${(...sent) => review(page, kind, ...sent)}" @change="${change}">
       ${inputs(kind.fields, '0', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}

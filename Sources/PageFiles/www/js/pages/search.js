@@ -1,15 +1,12 @@
 // What a search found.
 
-import { html } from '../dom.js';
-import { get } from '../node.js';
-import { heading, link } from '../parts.js';
+import { get, heading, html, link } from '../kit.js';
 
 const paths = {
   block: 'blocks', transaction: 'txs', account: 'accounts', validator: 'validators',
     proposal: 'proposals', epoch: 'epochs', asset: 'assets',
 };
 
-export const title = () => 'Search';
 export const load = async ({ query }) => (await get('search', { q: query.get('q') })).items;
 
 const place = ({ type, id }) => (type === 'parameter' ? '#/parameters'

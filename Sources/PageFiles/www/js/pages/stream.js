@@ -1,12 +1,8 @@
 // One payment over time.
 
-import { html } from '../dom.js';
-import { get } from '../node.js';
-import { heading, link, terminal, terms, time, who } from '../parts.js';
-import { amountOf } from '../say.js';
-import { isMine } from '../session.js';
+import { amountOf, get, heading, html, isMine, link, numbered, terminal, terms, time, who }
+  from '../kit.js';
 
-export const title = ({ id }) => `Stream ${id}`;
 export const load = ({ id }) => get(`streams/${id}`);
 
 const plan = ({ schedule, asset }) => (schedule.kind === 'linear'
@@ -23,8 +19,8 @@ export const view = ({ id, data }) =>
     ['All of it', amountOf(data.total, data.asset)], ['When', plan(data)],
       ['Collected', amountOf(data.claimed, data.asset)],
         ['Due now', html`<b>${amountOf(data.claimable, data.asset)}</b>`],
-    ['Decided by', link(`proposals/${data.proposal}`, `proposal ${data.proposal}`)],
+    ['Decided by', numbered('proposal', data.proposal)],
   ])}
   ${isMine(data.recipient) && data.claimable !== '0'
-    ? html`<p><a class="button" href="${`#/do/claim-stream?id=${id}`}">Collect it</a></p>`
+    ? html`<p><a class="button" href="#/do/claim-stream?id=${id}">Collect it</a></p>`
       : ''}${terminal(`stream show ${id}`)}`;

@@ -1,12 +1,7 @@
 // Payments over time.
 
-import { html } from '../dom.js';
-import { percent } from '../format.js';
-import { list } from '../node.js';
-import { heading, quiet, table, terminal, who } from '../parts.js';
-import { amountOf } from '../say.js';
+import { amountOf, heading, html, list, percent, quiet, table, terminal, who } from '../kit.js';
 
-export const title = () => 'Streams';
 export const load = ({ query }) => list('streams', { recipient: query.get('recipient') });
 
 export const view = ({ data }) =>

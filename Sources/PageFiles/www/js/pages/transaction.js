@@ -1,10 +1,7 @@
 // One transaction: what was asked for, and what became of it.
 
-import { html } from '../dom.js';
-import { eventText } from '../events.js';
-import { get } from '../node.js';
-import { heading, icon, link, note, terminal, terms, who } from '../parts.js';
-import { chain } from '../session.js';
+import { bdi, chain, eventText, folded, get, heading, html, icon, link, mono, paragraphs, terminal,
+  terms, trouble, who } from '../kit.js';
 
 export const title = () => 'Transaction';
 export const load = ({ id, data }) => (data?.height ? data : get(`txs/${id}`));
@@ -24,17 +21,15 @@ export function view({ data: transaction }) {
   const [name, tone, text] = verdicts[status];
   return html`${heading(html`<span class="${tone}">${icon(name)}</span> ${text}`,
     html`A transaction of ${who(sender)}.`)}
-    ${error ? note('bad', 'alert', html`<p>${error} ${hint}</p><p class="small soft">${code}</p>`)
-      : ''}
+    ${error && trouble({ message: error, hint, code })}
     ${terms([
     height && ['Block', link(`blocks/${height}`, height)],
-    events.length && ['What happened', events.map((event) => html`<p>${eventText(event)}</p>`)],
+    events.length && ['What happened', paragraphs(events.map(eventText))],
     ['It cost', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
     feePayer && ['Paid by', who(feePayer)],
-    memoText && ['Note', html`<bdi>${memoText}</bdi>`],
-    ['Hash', html`<span class="code">${hash}</span>`],
+    memoText && ['Note', bdi(memoText)],
+    ['Hash', mono(hash)],
   ])}
-    <details class="terminal"><summary>What exactly was
-      signed</summary><ul class="stack">${actions.map(plain)}</ul></details>
+    ${folded('What exactly was signed', html`<ul class="stack">${actions.map(plain)}</ul>`)}
     ${terminal(`tx show ${hash}`)}`;
 }

@@ -1,13 +1,8 @@
 // What holders own together, and where it goes.
 
-import { html } from '../dom.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { get, list } from '../node.js';
-import { heading, instant, link, quiet, section, table, terminal, terms, who } from '../parts.js';
-import { amountOf } from '../say.js';
-
-export const title = () => 'Treasury';
+import { amountOf, check, get, heading, html, instant, link, list, proven, section, sure, table,
+  terminal, terms, who } from '../kit.js';
+import { titled } from '../proposals.js';
 
 export async function load({ recall }) {
   const [treasury, streams, proposals] = await Promise.all([
@@ -27,7 +22,6 @@ export const view = ({ data: { treasury, streams, paid } }) => html`
     ['All of it', ({ total, asset }) => amountOf(total, asset), 'n'],
     ['', ({ id }) => link(`streams/${id}`, 'Details')]], streams)) : ''}
   ${paid.length ? section('paid', 'Decided', table([
-    ['Proposal', ({ id, title: name }) =>
-      quiet(`proposals/${id}`, html`<bdi>${name || `Proposal ${id}`}</bdi>`)],
+    ['Proposal', titled],
     ['When', ({ result }) => (result ? instant(result.timeMs) : '')]], paid)) : ''}
   ${terminal('query treasury')}`;

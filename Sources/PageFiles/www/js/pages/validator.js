@@ -1,16 +1,9 @@
 // One validator: who runs it, what it did, and whether stake is safe there.
 
-import { html } from '../dom.js';
-import { percent } from '../format.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { get } from '../node.js';
-import { inFull, instant, link, note, quiet, section, terminal, terms, time } from '../parts.js';
-import { chain } from '../session.js';
-import { answerText, mainAnswer } from '../tally.js';
+import { bdi, caution, chain, check, get, html, inFull, instant, link, mono, numbered, paragraphs,
+  percent, proven, small, sure, terminal, terms, time } from '../kit.js';
+import { ballots } from './account.js';
 import { strip } from './validators.js';
-
-export const title = ({ data }) => data.validator.moniker;
 
 export async function load({ id }) {
   const validator = await proven(`validators/${id}`, {}, (answer, state) =>
@@ -24,17 +17,16 @@ export async function load({ id }) {
 
 /** Its own site, where that is one that a browser may open. */
 function site(text) {
-  if (!URL.canParse(text) || new URL(text).protocol !== 'https:') return html`<bdi>${text}</bdi>`;
+  if (!URL.canParse(text) || new URL(text).protocol !== 'https:') return bdi(text);
   return html`<a href="${text}" rel="noopener noreferrer nofollow"><bdi>${text}</bdi></a>`;
 }
 
 const warnings = ({ absence, jail, offences }) => [
-  absence && note('care', 'alert', html`<p>${absence.message}</p>${absence.advice
-    ? html`<p class="small">${absence.advice}</p>` : ''}`),
-  jail && note('care', 'alert', html`<p>It is barred until ${time(jail.untilMs)} at least.</p>`),
-  offences.length ? note('bad', 'alert', html`<p><b>It has signed two ways.</b></p>${offences.map(
-    ({ height, timeMs }) => html`<p class="small">Proven in ${link(`blocks/${height}`,
-      `block ${height}`)}, ${instant(timeMs)}</p>`)}`) : '',
+  absence && caution('care', absence.message, absence.advice),
+  jail && caution('care', html`It is barred until ${time(jail.untilMs)} at least.`),
+  offences.length > 0 && caution('bad', 'It has signed two ways.', '', offences.map(
+    ({ height, timeMs }) => small(html`Proven in ${numbered('block', height)},
+      ${instant(timeMs)}`))),
 ];
 
 export function view({ data: { validator, votes } }) {
@@ -48,20 +40,13 @@ export function view({ data: { validator, votes } }) {
     ${terms([
     ['Power', seat ? html`${sure(validator, percent(seat.power, seat.totalPower))} of all`
       : nextSeat ? 'From the next epoch on' : 'None now'],
-    ['Stake behind it', html`${sure(validator, chain.has(bonded))}<p class="small soft">
-      ${chain.has(selfBond)} are its own.</p>`],
-    ['Keeps of earnings', html`${commission / 100}%${rise ? html`<p class="small soft">
-      ${rise.commission / 100}% from ${time(rise.notBeforeMs)} on</p>` : ''}`],
+    ['Stake behind it', sure(validator, chain.has(bonded)), `${chain.has(selfBond)} are its own.`],
+    ['Keeps of earnings', `${commission / 100}%`,
+      rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)} on`],
     ['Was there', strip(validator)],
-    ['Run by', html`${inFull(operator)}${website ? html`<p>${site(website)}</p>` : ''}${contact
-      ? html`<p><bdi>${contact}</bdi></p>` : ''}`],
-    ['Signs with', html`<span class="code">${publicKey}</span>`],
+    ['Run by', [inFull(operator), paragraphs([website && site(website), contact && bdi(contact)])]],
+    ['Signs with', mono(publicKey)],
   ])}
-    ${votes.items.length ? section('votes', 'How it voted', html`<ul
-      class="voices">${votes.items.map(({ proposal, title: name, weights, reason }) => html`<li>
-      <b class="${mainAnswer(weights)}">${answerText(weights)}</b>
-      <div>${quiet(`proposals/${proposal}`, html`<bdi>${name || `Proposal ${proposal}`}</bdi>`)}
-        ${reason ? html`<p class="small soft" dir="auto">${reason}</p>` : ''}</div></li>`)}</ul>`)
-    : ''}
+    ${ballots('How it voted', votes)}
     ${terminal(`validator status ${operator}`)}`;
 }

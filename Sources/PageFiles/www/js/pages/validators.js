@@ -1,15 +1,8 @@
 // Who makes the blocks: compared with each other, and a form to stake with one of them.
 
-import { html, svg } from '../dom.js';
-import { duration, part, percent } from '../format.js';
-import * as check from '../light/answers.js';
-import { proven, sure } from '../light/seal.js';
-import { get } from '../node.js';
-import { field, heading, icon, quiet, section, terminal, times } from '../parts.js';
-import { chain, learnValidators, me } from '../session.js';
-import { answerText, mainAnswer } from '../tally.js';
-
-export const title = () => 'Validators';
+import { answerText, bdi, button, chain, check, duration, field, form, get, goTo, heading, html,
+  icon, learnValidators, mainAnswer, me, nativeOf, part, percent, proven, quiet, section, select,
+  sure, svg, table, terminal, times } from '../kit.js';
 
 const epochsShown = 30;
 /** Of more than these the page shows this epoch and the last one: each takes two questions. */
@@ -41,7 +34,7 @@ export async function load({ state, recall }) {
   state.past ??= await learnPast(validators, decided);
   const rows = validators.map((validator) =>
     Object.assign(validator, { answers: [] }, state.past.get(validator.operator)));
-  return { rows, staking, free: account?.balances.find(({ asset }) => asset === 0)?.amount ?? '0' };
+  return { rows, staking, free: nativeOf(account) };
 }
 
 /** What it did of what was its turn, over all epochs that are known. */
@@ -76,45 +69,37 @@ const standings = { candidate: 'not elected', jailed: 'barred for now', leaving:
 
 // MARK: The table
 
-const columns = [
-  ['Name', null], ['Power', power], ['Stake', ({ bonded }) => Number(bonded), 'n'],
-  ['Keeps', ({ commission }) => commission, 'n'], ['Was there', (row) => presence(row).value],
-  ['Last votes', null], ['', null],
-];
+/** What the table can be sorted by. */
+const measures = {
+  Power: power, 'Stake behind it': ({ bonded }) => Number(bonded),
+  'Keeps of earnings': ({ commission }) => commission, 'Was there': (row) => presence(row).value,
+};
 
-function head({ state, redraw }) {
-  const sort = (index) => {
-    state.isDown = state.column === index ? !state.isDown : true;
-    state.column = index;
+function columns({ state, redraw }, most) {
+  const sort = (name) => {
+    state.isDown = state.column !== name || !state.isDown;
+    state.column = name;
     redraw();
   };
-  return html`<thead role="rowgroup"><tr role="row">${columns.map(([name, value, tone], index) =>
-    html`<th role="columnheader" scope="col" class="${tone}"
-      aria-sort="${state.column === index ? (state.isDown ? 'descending' : 'ascending') : null}">
-      ${value ? html`<button type="button" @click="${() => sort(index)}">${name}</button>`
-        : name || html`<span class="hear">Actions</span>`}</th>`)}</tr></thead>`;
-}
-
-function row(page, validator, most) {
-  const { operator, moniker, bonded, commission, status, seat, answers } = validator;
-  const choose = (event) => {
-    event.preventDefault();
-    page.state.chosen = operator;
-    page.redraw();
+  const choose = (operator) => {
+    state.chosen = operator;
+    redraw();
     document.getElementById('amount').focus();
   };
-  return html`<tr role="row"><th role="rowheader" scope="row">${quiet(`validators/${operator}`,
-    html`<bdi>${moniker}</bdi>`)}
-      ${standings[status] ? html`<span class="small care">${standings[status]}</span>` : ''}</th>
-    <td role="cell" data-name="Power"><span class="share"><svg aria-hidden="true"><rect
-      class="bed"/><rect width="${`${most ? (100 * power(validator)) / most : 0}%`}"/></svg>
-      <span>${seat ? sure(validator, percent(seat.power, seat.totalPower)) : '–'}</span></span></td>
-    <td role="cell" data-name="Stake behind it" class="n">${sure(validator, chain.has(bonded))}</td>
-    <td role="cell" data-name="Keeps of earnings" class="n">${commission / 100}%</td>
-    <td role="cell" data-name="Was there">${strip(validator)}</td>
-    <td role="cell" data-name="Last votes">${record(answers)}</td>
-    <td role="cell"><a class="button plain slim" href="#delegate" @click="${choose}">Stake<span
-      class="hear"> with ${moniker}</span></a></td></tr>`;
+  return [
+    ['Name', ({ operator, moniker, status }) => html`${quiet(`validators/${operator}`,
+      bdi(moniker))} <span class="small care">${standings[status]}</span>`],
+    ['Power', (row) => html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
+      width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
+      ? sure(row, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
+    ['Stake behind it', (row) => sure(row, chain.has(row.bonded)), 'n'],
+    ['Keeps of earnings', ({ commission }) => `${commission / 100}%`, 'n'],
+    ['Was there', strip], ['Last votes', ({ answers }) => record(answers)],
+    ['', ({ operator, moniker }) => button(html`Stake<span class="hear"> with ${moniker}</span>`,
+      () => choose(operator), 'plain slim')],
+  ].map(([name, cell, tone]) => [name, cell, tone,
+    measures[name] && html`<button type="button" @click="${() => sort(name)}">${name}</button>`,
+    state.column === name && (state.isDown ? 'descending' : 'ascending')]);
 }
 
 // MARK: The form
@@ -131,46 +116,39 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
     did and it is found out now, you lose a part of it.</span></p></aside>`;
 }
 
-function form({ data: { staking, free }, state, redraw }, rows) {
+function stakeForm({ data: { staking, free }, state, redraw }, rows) {
   const chosen = rows.find(({ operator }) => operator === state.chosen)
     ?? rows.find(({ status }) => status === 'active') ?? rows[0];
   if (!chosen) return '';
-  const review = (event) => {
-    event.preventDefault();
-    location.hash = `#/do/delegate?${new URLSearchParams(new FormData(event.target))}`;
-  };
   const choose = ({ target }) => {
     state.chosen = target.value;
     redraw();
   };
-  return html`<div class="two" id="delegate">${section('stake', html`Stake with
-    <bdi>${chosen.moniker}</bdi>`, html`<form class="stack narrow" @submit="${review}">
-      <div class="thirds halves"><div class="field"><label for="validator">Validator</label>
-        <select id="validator" name="validator" @change="${choose}">${rows.map(
-    ({ operator, moniker }) => html`<option value="${operator}"
-      .selected="${operator === chosen.operator}">${moniker}</option>`)}</select></div>
+  return html`<div class="two">${section('stake', html`Stake with
+    <bdi>${chosen.moniker}</bdi>`, form((typed) => goTo('do/delegate', typed), 'Review my stake',
+      html`<div class="thirds halves">${select('validator', 'Validator',
+        rows.map(({ operator, moniker }) => [operator, moniker]), chosen.operator, choose)}
         ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
-    required: true, hint: me ? `${chain.has(free)} are free` : 'You need a wallet first' })}</div>
-      <button class="button">Review my stake</button></form>`,
+    required: true,
+    hint: me ? `${chain.has(free)} are free` : 'You need a wallet first' })}</div>`),
   html`<p class="soft">Your ${chain.symbol} stay yours. They earn, and give you a vote.</p>`)}
     ${consequences(staking, chosen)}</div>`;
 }
 
 export function view(page) {
   const { state, data: { rows } } = page;
-  state.column ??= 1;
+  state.column ??= 'Power';
   state.isDown ??= true;
-  const value = columns[state.column][1];
+  const value = measures[state.column];
   const sorted = [...rows].sort((one, other) =>
     (state.isDown ? 1 : -1) * (value(other) - value(one)));
   const most = Math.max(...rows.map(power));
   return html`${heading('Validators',
     'They make the blocks. Your stake decides who does, and earns with them.')}
-    <section aria-label="Compare"><table class="cards" role="table"><caption>${rows.length}
-      validators, and what they did in the last epochs</caption>${head(page)}
-      <tbody role="rowgroup">${sorted.map((each) => row(page, each, most))}</tbody></table>
+    <section aria-label="Compare">${table(columns(page, most), sorted,
+      html`<caption>${rows.length} validators, and what they did in the last epochs</caption>`)}
       <p class="small soft">Power: its part of the signatures on blocks. Keeps: the part of your
         earnings that goes to whoever runs it. Presence and votes are by the word of this
         node.</p></section>
-    ${form(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
+    ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
 }

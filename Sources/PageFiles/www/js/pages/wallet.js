@@ -1,10 +1,8 @@
 // The accounts of this browser: a first one in three steps, or what one has.
 
-import { html } from '../dom.js';
-import { hasCrypto } from '../hash.js';
 import { canKeepKeys, forgetKey, renameKey } from '../keys.js';
-import { heading, link, note, section, short } from '../parts.js';
-import { accounts, actAs, me, openAccounts } from '../session.js';
+import { accounts, actAs, button, caution, hasCrypto, heading, html, link, me, openAccounts,
+  section, short } from '../kit.js';
 import { newWallet } from '../wallet/making.js';
 import * as account from './account.js';
 
@@ -25,7 +23,7 @@ const cannot = () => html`${heading('This page cannot hold a wallet', hasCrypto
   ${section('instead', 'What you can do', html`<p>Open it by an address that begins with
     <b>https</b>. If the node is yours, a tunnel to its machine does it as well; then the page is at
     localhost:7070.</p>
-    <p class="terminal"><code>${`ssh -L 7070:localhost:7070 ${location.hostname}`}</code></p>
+    <p class="terminal"><code>ssh -L 7070:localhost:7070 ${location.hostname}</code></p>
     <p>Everything can be read here all the same.</p>`)}`;
 
 function settings(page) {
@@ -35,10 +33,6 @@ function settings(page) {
     page.state.isForgetting = false;
     await page.reload();
   };
-  const rename = (event) => {
-    event.preventDefault();
-    change(renameKey(me, new FormData(event.target).get('name').trim() || me.name));
-  };
   const ask = () => {
     page.state.isForgetting = true;
     page.redraw();
@@ -46,17 +40,14 @@ function settings(page) {
   return section('own', 'Wallets in this browser', html`<ul class="voices">${accounts.map(
     ({ id, name, address }) => html`<li><b><bdi>${name}</bdi></b>
       <p class="code">${short(address)}</p>
-      ${id === me.id ? html`<span class="soft">In use</span>` : html`<button type="button"
-        class="button plain slim" @click="${() => change(actAs(id))}">Use it</button>`}</li>`)}</ul>
-    <form class="row" @submit="${rename}"><label for="name">Name</label>
-      <span class="field"><input id="name" name="name" maxlength="32" autocomplete="off"
-        value="${me.name}"></span><button class="button plain slim">Rename</button></form>
+      ${id === me.id ? html`<span class="soft">In use</span>`
+        : button('Use it', () => change(actAs(id)), 'plain slim')}</li>`)}</ul>
+    ${account.nameForm(me.name, 'Rename', (name) => change(renameKey(me, name || me.name)))}
     <p class="row">${link('wallet?new', 'Add another', 'button plain slim')}
-      <button class="button plain slim" type="button" @click="${ask}">Remove this one</button></p>
-    ${page.state.isForgetting ? note('care', 'alert', html`<p><b>Are its 24 words on paper?</b></p>
-      <p>Without them or a backup file nobody can ever use ${me.name} again.</p>
-      <p><button class="button slim" type="button" @click="${() => change(forgetKey(me.id))}">Remove
-        it from this browser</button></p>`) : ''}`);
+      ${button('Remove this one', ask, 'plain slim')}</p>
+    ${page.state.isForgetting && caution('care', 'Are its 24 words on paper?',
+      `Without them or a backup file nobody can ever use ${me.name} again.`,
+      button('Remove it from this browser', () => change(forgetKey(me.id)), 'slim'))}`);
 }
 
 export function view(page) {

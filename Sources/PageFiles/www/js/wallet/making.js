@@ -2,11 +2,10 @@
 // there. Words and seed live in the visit alone and are gone when one leaves the page.
 
 import { fromHex } from '../bytes.js';
-import { html } from '../dom.js';
 import { keepKey, sealed, unsealed } from '../keys.js';
+import { accounts, actAs, button, copy, field, folded, form, html, icon, me, note, small }
+  from '../kit.js';
 import { complaint, newWords, seedOf } from '../mnemonic.js';
-import { copy, field, icon, note } from '../parts.js';
-import { accounts, actAs, me } from '../session.js';
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
@@ -25,8 +24,6 @@ async function keep(page, name, seed) {
   go(page, 'ready', { seed, words: null });
 }
 
-const button = (text, act, tone = 'plain') =>
-  html`<button class="${`button ${tone}`}" type="button" @click="${act}">${text}</button>`;
 const head = (title, text = '') => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
   ${text ? html`<p class="soft">${text}</p>` : ''}</div>`;
 
@@ -63,9 +60,7 @@ function write(page) {
 
 function compare(page) {
   const { words, asked: places, wrong } = page.state;
-  const check = async (event) => {
-    event.preventDefault();
-    const typed = new FormData(event.target);
+  const check = async (typed) => {
     const mistakes = places.map((place) => [place, typed.get(`word${place}`).trim().toLowerCase()])
       .filter(([place, word]) => word !== words[place])
       .map(([place, word]) =>
@@ -91,9 +86,8 @@ function compare(page) {
 /** Whoever keeps the file apart from the password has a second paper. */
 function backup(page) {
   const { seed, wrong } = page.state;
-  const save = async (event) => {
-    event.preventDefault();
-    const password = new FormData(event.target).get('password');
+  const save = async (typed) => {
+    const password = typed.get('password');
     page.state.wrong = password.length < 10
       ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {};
     page.redraw();
@@ -104,11 +98,9 @@ function backup(page) {
     link.click();
     URL.revokeObjectURL(link.href);
   };
-  return html`<details class="terminal"><summary>Save an encrypted copy besides</summary>
-    <form class="stack" @submit="${save}">${field({ label: 'A password for the file',
-    name: 'password', type: 'password', wrong: wrong.password,
-    hint: 'The file opens with it alone, on this page.' })}
-      <button class="button plain">Save the file</button></form></details>`;
+  return folded('Save an encrypted copy besides', form(save, 'Save the file', field({
+    label: 'A password for the file', name: 'password', type: 'password', wrong: wrong.password,
+    hint: 'The file opens with it alone, on this page.' }), 'plain'));
 }
 
 function ready(page) {
@@ -120,7 +112,7 @@ function ready(page) {
   return html`${head('Your wallet is ready', 'Put the paper where you keep your passport.')}
     <div><p class="soft small">Your address: whoever knows it can send you tokens, and nothing
       else</p><p class="code">${me.address}</p></div>
-    <p class="row">${button('Open the wallet', open, '')}${copy(me.address, 'Copy address')}</p>
+    <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
     ${backup(page)}`;
 }
 
@@ -142,9 +134,7 @@ async function secretFrom(typed) {
 
 function reopen(page) {
   const { wrong } = page.state;
-  const open = async (event) => {
-    event.preventDefault();
-    const typed = new FormData(event.target);
+  const open = async (typed) => {
     const { seed, name, wrong: mistakes } = await secretFrom(typed);
     if (seed) {
       await keep(page, typed.get('name').trim() || name || 'wallet', seed);
@@ -159,9 +149,9 @@ function reopen(page) {
         aria-invalid="${String(Boolean(wrong.phrase))}" aria-describedby="phrase-more"></textarea>
         <span id="phrase-more" class="${wrong.phrase ? 'wrong' : 'hint'}">${wrong.phrase
           ?? 'With spaces between them'}</span></div>
-      <details class="terminal"><summary>I have a backup file</summary><div class="thirds halves">
+      ${folded('I have a backup file', html`<div class="thirds halves">
         ${field({ label: 'The file', name: 'file', type: 'file', wrong: wrong.file })}
-        ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div></details>
+        ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div>`)}
       ${field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.' })}
       <p class="row"><button class="button">Open it</button>
         ${button('Back', () => go(page, null))}</p></form>`;
@@ -186,5 +176,5 @@ export function newWallet(page) {
         html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol></section>
     <section>${show(page)}</section></div>
     <aside class="stack"><h2 class="small soft">Good to know</h2>${advice.map(([title, text]) =>
-      html`<div><h3>${title}</h3><p class="small soft">${text}</p></div>`)}</aside></div>`;
+      html`<div><h3>${title}</h3>${small(text)}</div>`)}</aside></div>`;
 }

@@ -1,0 +1,13 @@
+// What pages are made of, under one name.
+
+export * from './dom.js';
+export * from './events.js';
+export * from './format.js';
+export * from './hash.js';
+export * as check from './light/answers.js';
+export * from './light/seal.js';
+export * from './node.js';
+export * from './parts.js';
+export * from './say.js';
+export * from './session.js';
+export * from './tally.js';
