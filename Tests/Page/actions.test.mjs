@@ -23,6 +23,14 @@ const change = { type: 'setParameter', name: 'fees.priceFloor',
   value: { numerator: 1, denominator: 500 }, expected: { numerator: 1, denominator: 1000 } };
 const spend = { type: 'spend', payments: [{ recipient: address(0x33), asset: 0, amount: '77' }] };
 
+const [contract, code] = [address(0x22), hash];
+const terms = { arguments: '0102', payments: [{ asset: 3, amount: '9' }], depositMax: '500' };
+
+// The treasury deals with contracts in the bytes of an account, behind another tag.
+for (const name of ['createContract', 'migrateContract', 'setKeeper']) {
+  recorded.set(name, recorded.get(name).replace(/^0b/, '2d'));
+}
+
 /** What accounts ask for. */
 const actions = {
   transfer: { to: address(0x22), asset: 0, amount: '1000000' },
@@ -79,6 +87,12 @@ const decisions = {
   cancelQueued: { type: 'cancelQueued', proposal: 7 },
   upgrade: { type: 'upgrade', name: 'two', version: hash, firstEpoch: 40, lastEpoch: 80 },
   cancelUpgrade: { type: 'cancelUpgrade', version: hash },
+  createContract: { type: 'createContract', code, keeper: address(0x33), ...terms },
+  decideCall: { type: 'callContract', contract, code, method: 'swap', ...terms },
+  migrateContract: { type: 'migrateContract', contract, code, ...terms },
+  setKeeper: { type: 'setKeeper', contract, keeper: null },
+  pauseContract: { type: 'pauseContract', contract, duration: 60_000 },
+  resumeContract: { type: 'resumeContract', contract },
 };
 
 for (const [name, decision] of Object.entries(decisions)) {

@@ -5,15 +5,15 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { addressText } from '../../Sources/PageFiles/www/js/address.js';
-import { fromHex } from '../../Sources/PageFiles/www/js/bytes.js';
+import { Reader, fromHex } from '../../Sources/PageFiles/www/js/bytes.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../LightClientTests/Vectors/proofs.json', import.meta.url)));
 const alice = addressText(fromHex(
   '74ead01e90a4f60738b0915c0ab216b6b3debc1340cb9c6c9f63d7178d1ccc7b'), 'alth');
 
-const balance = (amount) => ({ address: alice, balances: [{ asset: 0, amount }],
-  proof: vectors.valid[0] });
+const balance = (amount) => ({ address: alice, proof: vectors.valid[0],
+  balances: [{ asset: 0, amount, symbol: 'alt', decimals: 6 }] });
 
 /** What the node answers, by path. */
 const node = {
@@ -40,7 +40,7 @@ globalThis.fetch = async ({ pathname }) => {
 
 const { begin } = await import('../../Sources/PageFiles/www/js/session.js');
 const seal = await import('../../Sources/PageFiles/www/js/light/seal.js');
-const { account } = await import('../../Sources/PageFiles/www/js/light/answers.js');
+const { Lie, account, treasury } = await import('../../Sources/PageFiles/www/js/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
 
@@ -71,4 +71,19 @@ test('a node that shows another number is caught, with both', { timeout: 60_000 
   const { said, signed, signers, seats } = seal.lie;
   assert.deepEqual([said, signed], ['999,922.999322 ALT', '999,922.999321 ALT']);
   assert.deepEqual([signers, seats], [3, 4]);
+});
+
+test('a token passes only with its number and its decimals', async () => {
+  const shown = (symbol, decimals, isToken) => treasury(
+    { address: alice, balances: [{ asset: 17, amount: '5', symbol, decimals }] }, {
+      read: (key, read) => read(new Reader(fromHex('04676f6c6402'))),
+      bytes: (key) => (isToken && key === '0600050000000000000011' ? Uint8Array.of(0) : null),
+      amount: () => 5n,
+    });
+  await shown('gold-17', 2, true);
+  await shown('gold', 2, false);
+  await assert.rejects(shown('gold', 2, true), Lie);
+  await assert.rejects(shown('gold-17', 2, false), Lie);
+  await assert.rejects(shown('gold-17', 3, true), Lie);
+  await assert.rejects(shown('gold-17', '2', true), Lie);
 });

@@ -10,6 +10,7 @@ const u16 = (writer, value) => writer.u16(value);
 const u64 = (writer, value) => writer.u64(value);
 const text = (writer, value) => writer.text(value);
 const bytes = (writer, value) => writer.raw(fromHex(value));
+const blob = (writer, value = '') => writer.blob(fromHex(value));
 const optional = (type) => (writer, value) => writer.optional(value, type);
 const list = (type) => (writer, value) => writer.list(value, type);
 const struct = (fields) => (writer, value) => {
@@ -47,7 +48,7 @@ function schedule(writer, value) {
 }
 
 const topic = choice('default', 'treasury', 'protocol', 'people');
-const module = choice('transfers', 'staking', 'assets', 'streams');
+const module = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
 
 /** A value of one of several forms, by `type`: its tags, then its fields. */
 const oneOf = (forms) => (writer, value) => {
@@ -63,6 +64,11 @@ const condition = oneOf({
   heightAtMost: [[1], { height: u64 }],
   executed: [[2], { proposal: u64 }],
 });
+
+const keeper = optional(address);
+const terms = { arguments: blob, payments: list(struct({ asset: u64, amount: u64 })),
+  depositMax: u64 };
+const call = { contract: address, code: optional(bytes), method: text, ...terms };
 
 const decision = oneOf({
   setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
@@ -80,6 +86,12 @@ const decision = oneOf({
   cancelQueued: [[42], { proposal: u64 }],
   upgrade: [[43], { name: text, version: bytes, firstEpoch: u64, lastEpoch: u64 }],
   cancelUpgrade: [[44], { version: bytes }],
+  createContract: [[45, 1], { code: bytes, keeper, ...terms }],
+  callContract: [[45, 2], call],
+  migrateContract: [[45, 3], { contract: address, code: bytes, arguments: blob, depositMax: u64 }],
+  setKeeper: [[45, 4], { contract: address, keeper }],
+  pauseContract: [[46], { contract: address, duration: u64 }],
+  resumeContract: [[47], { contract: address }],
 });
 
 const action = oneOf({

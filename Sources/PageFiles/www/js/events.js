@@ -2,7 +2,7 @@
 
 import { html } from './dom.js';
 import { paragraphs, who } from './parts.js';
-import { fill, plain } from './say.js';
+import { fill, keeping, plain } from './say.js';
 
 /** A name in braces is a field of the event. */
 const sentences = {
@@ -27,6 +27,20 @@ const sentences = {
   streamClaimed: '{recipient} took {amount} from {stream}',
   validatorRewarded: '{validator} and its holders earned {amount}',
   validatorJailed: '{validator} lost its seat: {reason}',
+  codeStored: '{sender} stored the code {code}',
+  contractCreated: '{creator} made the contract {contract}',
+  contractCalled: '{caller} called “{method}” of {contract}',
+  contractEmitted: '{contract} reported “{name}”',
+  contractMigrated: '{contract} got the code {code}',
+  keeperChanged: keeping,
+  contractPaused: '{contract} stops until {untilMs}',
+  contractResumed: '{contract} goes on again',
+  tokenCreated: '{creator} made the token {symbol}',
+  tokenMinted: '{recipient} got {amount}, newly made',
+  tokenBurned: '{account} destroyed {amount}',
+  minterChanged: 'From then on {minter} can make more of {asset}',
+  tokenClosed: 'Nothing is left of {asset}',
+  authorityChanged: '{account} changed its keys',
 };
 
 /** An event that this page has no words for, field by field. */

@@ -11,6 +11,11 @@ export function exact(amount, decimals) {
   return grouped(digits.slice(0, cut)) + (rest && `.${rest}`);
 }
 
+export const inUnits = (amount, { symbol, decimals }) =>
+  `${exact(amount, decimals)} ${symbol.toUpperCase()}`;
+/** As the command line takes it. */
+export const asTyped = (amount, unit) => inUnits(amount, unit).replace(/[, ]/g, '').toLowerCase();
+
 /** With the digits that matter: none behind the point from 100 on, else at least two. */
 function rounded(amount, decimals, isUp) {
   const value = BigInt(amount);

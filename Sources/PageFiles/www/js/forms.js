@@ -44,10 +44,11 @@ const types = {
   asset: [(text) => Number(text || 0)],
   integer: [parseWhole, 'Write a whole number.'],
   hash: [(text) => (/^[0-9a-f]{64}$/.test(text) ? text : null), 'Write 64 hexadecimal digits.'],
+  bytes: [(text) => (/^([0-9a-f]{2})*$/.test(text) ? text : null), 'Write bytes like 00ff.'],
   duration: [parseDuration, 'Write it like 2h or 3d.'],
   ratio: [parseRatio, 'Write it like 12% or 1/3.'],
-  amount: [(text, { decimals = chain.decimals }) =>
-    parseAmount(text.replace(/ *[a-z]+$/i, ''), decimals), 'Write an amount like 12.5.'],
+  amount: [(text, { decimals = chain.decimals }) => (text === '0' ? text
+    : parseAmount(text.replace(/ *[a-z]+$/i, ''), decimals)), 'Write an amount like 12.5.'],
   time: [(text) => new Date(text).getTime() || null, 'Choose a day and a time.'],
 };
 
@@ -56,7 +57,7 @@ const types = {
 function readScalar(field, typed, path) {
   const text = (typed.get(path) ?? '').trim();
   if (!text && !field.required) return field.type === 'asset' ? 0 : undefined;
-  const [parse, complaint] = types[field.type] ?? types.text;
+  const [parse, complaint] = types[field.name === 'arguments' ? 'bytes' : field.type] ?? types.text;
   const value = parse(text, field);
   if (value == null) throw new Mistake(path, complaint);
   if (field.min != null && ['integer', 'amount', 'duration'].includes(field.type)
@@ -98,6 +99,8 @@ export function read(fields, typed, path, assets, ofParent) {
     }
   }
   if (values.kind === 'linear') values.cliffMs ??= values.startMs;
+  // A contract takes its payments in the order of their assets.
+  if (values.depositMax) values.payments?.sort((one, other) => one.asset - other.asset);
   return values;
 }
 
@@ -136,8 +139,8 @@ const isWanted = (field, fields, path, { typed }) => {
 };
 
 /**
- * @param form `typed` has what was written before, `assets` what there is, `count(path)` how many
- *   items a list shows, and `add(path)` makes it one more.
+ * @param form `typed` has what was written before, `assets` what there is, `counts` how many
+ *   items each list shows, and `grow(path, count)` changes that.
  */
 export function inputs(fields, path, form) {
   return fields.filter((field) => isWanted(field, fields, path, form)).map((field) => {
@@ -146,10 +149,10 @@ export function inputs(fields, path, form) {
       html`<fieldset class="stack"><legend>${label(field)}</legend>${content}</fieldset>`;
     if (field.type === 'object') return group(inputs(field.fields, own, form));
     if (field.type === 'list') {
-      const count = form.count(own);
+      const count = form.counts[own] ?? Number(field.min !== '0');
       return group(html`${Array.from({ length: count }, (_, index) =>
         html`<div class="thirds">${inputs(field.fields, `${own}.${index}`, form)}</div>`)}
-        ${count < Number(field.max) && button('One more', () => form.add(own), 'plain slim')}`);
+        ${count < Number(field.max) && button('One more', () => form.grow(own, count + 1), 'plain slim')}`);
     }
     // Where there is one asset alone nobody has to choose it.
     return field.type === 'asset' && form.assets.length < 2 ? '' : input(field, own, form);

@@ -17,6 +17,8 @@ export const link = (path, text, tone = null) =>
   html`<a class="${tone}" href="#/${path}">${text}</a>`;
 export const quiet = (path, text) => link(path, text, 'quiet');
 export const numbered = (kind, id) => link(`${kind}s/${id}`, `${kind} ${id}`);
+export const more = (path, { next }, text = 'More') =>
+  next && html`<p>${link(`${path}?cursor=${next}`, text)}</p>`;
 export const goTo = (path, query) => { location.hash = `#/${path}?${new URLSearchParams(query)}`; };
 
 // MARK: Accounts

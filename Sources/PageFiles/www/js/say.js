@@ -3,8 +3,9 @@
 
 import { addressBytes } from './address.js';
 import { html } from './dom.js';
-import { date, duration, exact } from './format.js';
-import { bdi, numbered, who } from './parts.js';
+import { date, duration, grouped, inUnits } from './format.js';
+import { learnUnit, units } from './light/seal.js';
+import { bdi, mono, numbered, quiet, who } from './parts.js';
 import { chain } from './session.js';
 
 export const topics = {
@@ -15,12 +16,16 @@ export const topics = {
 const modules = {
   transfers: `Transfers of the chain’s own tokens`, staking: 'Everything about stake',
   assets: 'Transfers of other assets', streams: 'Payments from streams',
+  contracts: 'All contracts',
 };
 
-/** An amount of any asset; whole units are known of the native one alone. */
-export const amountOf = (amount, asset = 0) =>
-  (Number(asset) === 0 ? chain.exact(amount) : html`${exact(amount, 0)} units of
-    ${numbered('asset', asset)}`);
+/** An amount of any asset; in base units until the page has checked what it is called. */
+export function amountOf(amount, asset = 0) {
+  if (!Number(asset)) return chain.exact(amount);
+  if (units.has(asset)) return quiet(`assets/${asset}`, inUnits(amount, units.get(asset)));
+  learnUnit(asset);
+  return html`${grouped(amount)} units of ${numbered('asset', asset)}`;
+}
 
 /** `a, b and c`, with at most three of them. */
 export function series(items) {
@@ -32,7 +37,7 @@ export function series(items) {
 }
 
 export const plain = (value) => (typeof value === 'object' && value ? JSON.stringify(value)
-  : addressBytes(String(value), chain.prefix) ? who(value) : String(value));
+  : addressBytes(String(value), chain.prefix) ? who(value) : String(value ?? 'nobody'));
 
 /** How fields of events and actions are written, by their names. */
 const writers = {
@@ -43,8 +48,11 @@ const writers = {
   kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'stop'),
   module: (name) => modules[name] ?? name,
   symbol: (symbol) => symbol.toUpperCase(),
-  name: bdi,
-  duration,
+  asset: (id) => numbered('asset', id),
+  depositMax: (amount) => amountOf(amount),
+  payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
+  arguments: (bytes) => bytes && [' with the bytes ', mono(bytes)],
+  name: bdi, code: mono, untilMs: date, duration,
 };
 
 export const fill = (sentence, fields) => sentence.split(/[{}]/).map((part, index) =>
@@ -57,6 +65,9 @@ function labelOf(name) {
   const text = chain.parameters.find((parameter) => parameter.name === name)?.description;
   return text ? text.replace(/\.$|`/g, '') : name;
 }
+
+const costs = 'It pays {payments}, and up to {depositMax} for storage.';
+export const keeping = 'From then on {keeper} can change the code of {contract}';
 
 const decisions = {
   setParameter: ({ name, text, expectedText }) =>
@@ -78,6 +89,14 @@ const decisions = {
   pause: '{module} stop for {duration}.',
   resume: '{module} go on again.',
   cancelQueued: 'The chain drops {proposal}.',
+  createContract: `The treasury makes a contract of the code {code}{arguments}, which {keeper} can
+    change. ${costs}`,
+  callContract: `The treasury calls “{method}” of {contract}{arguments}. ${costs}`,
+  migrateContract: `The treasury gives {contract} the code {code}{arguments}, and up to {depositMax}
+    for storage.`,
+  setKeeper: `${keeping}.`,
+  pauseContract: 'The contract {contract} stops for {duration}.',
+  resumeContract: 'The contract {contract} goes on again.',
 };
 
 export function effects({ actions, isReceipt }) {

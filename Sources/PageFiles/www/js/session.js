@@ -2,7 +2,7 @@
 
 import { addressText } from './address.js';
 import { fromHex } from './bytes.js';
-import { exact, has, lacks, parseAmount } from './format.js';
+import { asTyped, has, inUnits, lacks } from './format.js';
 import { hasCrypto } from './hash.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
@@ -30,10 +30,8 @@ class Chain {
   parameter(name) { return this.parameters.find((parameter) => parameter.name === name)?.value; }
   has(amount) { return `${has(amount, this.decimals)} ${this.symbol}`; }
   lacks(amount) { return `${lacks(amount, this.decimals)} ${this.symbol}`; }
-  exact(amount) { return `${exact(amount, this.decimals)} ${this.symbol}`; }
-  /** As the command line takes it. */
-  typed(amount) { return this.exact(amount).replace(/[, ]/g, '').toLowerCase(); }
-  parse(text) { return parseAmount(text, this.decimals); }
+  exact(amount) { return inUnits(amount, this); }
+  typed(amount) { return asTyped(amount, this); }
 }
 
 export async function begin() {

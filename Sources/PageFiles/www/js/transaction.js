@@ -5,7 +5,8 @@ import { addressBytes } from './address.js';
 import { Writer, concat, fromHex, toHex, utf8 } from './bytes.js';
 import { digest } from './hash.js';
 import { sign } from './keys.js';
-import { Problem, get, post, sleep } from './node.js';
+import { Problem, get, pageProblem, post, sleep } from './node.js';
+import { me } from './session.js';
 
 /** What a signature adds to the gas of a dry run without one. */
 const signatureGas = 10_000 + 96 * 10;
@@ -33,6 +34,12 @@ const atPrice = (gas, { numerator, denominator }) =>
  */
 export async function plan(chain, sender, actions, memo) {
   const [account, { height }] = await Promise.all([get(`accounts/${sender}`), get('status')]);
+  const { publicKey, keys = [{ publicKey, weight: 1 }], threshold = 1 } = account.authority;
+  const signs = (key) => key.publicKey === toHex(me.publicKey) && key.weight >= threshold;
+  if (keys[0].publicKey && !keys.some(signs)) {
+    throw pageProblem('other_keys', 'This account has changed its keys.',
+      'The one in this browser is not enough. Sign in a terminal.');
+  }
   const floor = chain.parameter('fees.priceFloor');
   const transaction = {
     chainID: chain.chainID, sender, sequence: account.pendingSequence, actions, memo,

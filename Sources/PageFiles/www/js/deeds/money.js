@@ -1,25 +1,32 @@
 // What an account does with what it has.
 
 import { addressBytes } from '../address.js';
-import { amountOf, bdi, chain, get, html, inFull, pageProblem, quoted, whoText } from '../kit.js';
+import { amountOf, asTyped, bdi, caution, chain, get, html, inFull, inUnits, learnUnit, pageProblem,
+  quoted, units, whoText } from '../kit.js';
 import { amountFrom } from './stake.js';
 
-export async function send({ to = '', amount: text = '', memo }) {
+export async function send({ to = '', amount: text = '', asset = 0, memo }) {
   if (!addressBytes(to, chain.prefix)) {
     throw pageProblem('address', `“${to}” is no address of this chain.`,
       'One letter may be wrong. Copy it again.');
   }
-  const amount = amountFrom({ amount: text });
-  const { exists } = await get(`accounts/${to}`);
+  if (Number(asset)) await learnUnit(Number(asset));
+  const unit = Number(asset) ? units.get(Number(asset)) : chain;
+  if (!unit) throw pageProblem('asset', `This page could not check asset ${asset}.`);
+  const amount = amountFrom({ amount: text }, unit);
+  const { exists, authority } = await get(`accounts/${to}`);
   return {
-    back: ['send', 'Back to the form'], title: `You send ${chain.exact(amount)}`,
+    back: ['send', 'Back to the form'], title: `You send ${inUnits(amount, unit)}`,
     lead: html`to <bdi>${whoText(to)}</bdi>.`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">Nobody has used this account yet. Is the address right?</p>`}`],
+    authority.module === 'contract' && ['It is a contract',
+      caution('care', 'What it gets without a call may be lost for good.')],
     memo && ['Everybody reads', bdi(memo)]],
+    costRemark: unit !== chain && 'And a small deposit, if they have none of this asset yet.',
     after: [['You cannot undo it', 'Only whoever gets it can send it back.']],
-    action: { type: 'transfer', to, asset: 0, amount }, memo,
-    command: `send ${to} ${chain.typed(amount)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
+    action: { type: 'transfer', to, asset, amount }, memo,
+    command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
     done: 'It has arrived',
   };
 }

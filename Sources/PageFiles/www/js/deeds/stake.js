@@ -1,7 +1,7 @@
 // What a holder does with stake.
 
-import { chain, date, get, html, inFull, monikerOf, pageProblem, quoted, ratioPercent, time,
-  whoText } from '../kit.js';
+import { chain, date, get, html, inFull, monikerOf, pageProblem, parseAmount, quoted, ratioPercent,
+  time, whoText } from '../kit.js';
 
 const place = ({ validator, origin, originEpoch }) =>
   ({ validator, ...(origin && { origin: { validator: origin, exitEpoch: originEpoch } }) });
@@ -9,9 +9,9 @@ const place = ({ validator, origin, originEpoch }) =>
 const named = (validator) => quoted(monikerOf(validator) ?? validator);
 const sumOf = (amount) => (amount === 'all' ? amount : chain.typed(amount));
 
-export function amountFrom({ amount }) {
+export function amountFrom({ amount }, { decimals } = chain) {
   if (amount === 'all' || amount == null) return 'all';
-  const units = chain.parse(amount);
+  const units = parseAmount(amount, decimals);
   if (!units) throw pageProblem('amount', `“${amount}” is no amount.`,
     'Write it like 12.5.');
   return units;

@@ -4,7 +4,7 @@
 import { writeContent } from '../actions.js';
 import { addressBytes } from '../address.js';
 import { Reader, Writer, toHex } from '../bytes.js';
-import { date } from '../format.js';
+import { date, inUnits } from '../format.js';
 import { whoText } from '../parts.js';
 import { chain } from '../session.js';
 import { answers, byAnswer } from '../tally.js';
@@ -36,10 +36,27 @@ const partly = (read) => (reader) => {
 
 // MARK: Balances
 
+/** Anybody may call a token gold: its number tells it from what holders decided. */
+async function unit({ asset, symbol, decimals }, state) {
+  const [name, places] = await state.read(`020001${key(asset)}`, (reader) =>
+    [reader.text(), reader.u8()]);
+  const isToken = asset && await state.bytes(`060005${key(asset)}`);
+  same(`asset ${asset} is`, symbol, isToken ? `${name}-${asset}` : name);
+  same(`the decimals of ${symbol} are`, JSON.stringify(decimals), places);
+}
+
+export async function asset(answer, state) {
+  await unit(answer, state);
+  same('there are', answer.supply, await state.amount(`020002${key(answer.asset)}`),
+    (sum) => inUnits(sum, answer));
+}
+
 export async function treasury({ address, balances }, state) {
-  for (const { asset, amount } of balances) {
+  for (const balance of balances) {
+    const { asset, amount } = balance;
+    await unit(balance, state);
     same(`${whoText(address)} has`, amount,
-      await state.amount(`020000${digits(address)}${key(asset)}`), asset ? String : exact);
+      await state.amount(`020000${digits(address)}${key(asset)}`), (sum) => inUnits(sum, balance));
   }
 }
 
@@ -47,7 +64,8 @@ export async function account(answer, state) {
   await treasury(answer, state);
   // A node proves that there is nothing only where it looked.
   const hasNative = answer.balances.some(({ asset }) => asset === 0);
-  if (!hasNative) await treasury({ ...answer, balances: [{ asset: 0, amount: 0 }] }, state);
+  const none = { ...chain.asset, asset: 0, amount: 0 };
+  if (!hasNative) await treasury({ ...answer, balances: [none] }, state);
 }
 
 /** What a chain begins with, in 10⁻¹² of the supply a year. */
@@ -210,7 +228,7 @@ async function dryRun({ id, dryRun: run }, state) {
   run.changes.forEach(({ account: owner, asset, oldAmount, newAmount }, index) => {
     if (newAmount == null) return;
     same(`proposal ${id} leads to`, [owner ? digits(owner) : '', asset, oldAmount, newAmount],
-      signed[index], ([, , , amount]) => exact(amount));
+      signed[index], ([, number, , amount]) => (number ? `${amount} units` : exact(amount)));
   });
 }
 
@@ -235,9 +253,11 @@ export async function proposal(answer, state) {
   await dryRun(answer, state);
 }
 
-export async function proposals({ items }, state) {
-  for (const each of items) await proposal(each, state);
-}
+const all = (compare) => async ({ items }, state) => {
+  for (const each of items) await compare(each, state);
+};
+export const proposals = all(proposal);
+export const assets = all(asset);
 
 /** Of one proposal. */
 export const votes = (id) => async ({ items }, state) => {

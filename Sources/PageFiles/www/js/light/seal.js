@@ -7,7 +7,7 @@ import { hasCrypto } from '../hash.js';
 import { Problem, get, getBytes, sleep } from '../node.js';
 import { caution, icon } from '../parts.js';
 import { chain } from '../session.js';
-import { Lie } from './answers.js';
+import { Lie, asset } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
 import { check, follow, fromCheckpoint, fromGenesis, isAhead, unbondingOf } from './chain.js';
 import { readParameters } from './genesis.js';
@@ -120,6 +120,19 @@ export async function proven(path, query, compare) {
   await Promise.race([verdict, sleep(patience)]);
   isLate = true;
   return answer;
+}
+
+/** Symbol and decimals of the assets that are checked; they never change. */
+export const units = new Map();
+
+/** Asks once a visit. It gives the page no seal, which would speak for its numbers. */
+export function learnUnit(id) {
+  found[id] ??= get(`assets/${id}`, { proof: 1 }).then(async (answer) => {
+    if (hasCrypto) await judge(answer, asset, {});
+    if (!verdicts.has(answer)) units.set(answer.asset, answer);
+    tell();
+  }, () => {});
+  return found[id];
 }
 
 // MARK: What is shown

@@ -1,8 +1,8 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { amountOf, answered, bdi, callIt, chain, check, copy, date, figures, folded, get, happened,
-  html, icon, instant, isMine, link, nameOf, nativeOf, proven, quiet, section, series, short, small,
-  sure, table, terminal, time, topics, who } from '../kit.js';
+import { answered, bdi, callIt, chain, check, copy, date, figures, folded, get, happened, html,
+  icon, inUnits, instant, isMine, link, mono, nameOf, nativeOf, paragraphs, proven, quiet, section,
+  series, short, small, sure, table, terminal, time, topics, who } from '../kit.js';
 import { titled } from '../proposals.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
@@ -37,8 +37,9 @@ function possessions({ account, stake }, mine) {
       dates.length ? `From ${date(Math.min(...dates))} on` : 'Nothing is leaving'],
     ['Earned, to collect', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
       ? link('do/collect', 'Collect') : 'What joins the stake is not in it'],
-  ])}${others.length ? html`<p>${series(others.map(({ asset, amount, symbol }) =>
-    html`${amountOf(amount, asset)} (<bdi>${symbol.toUpperCase()}</bdi>)`))}</p>` : ''}`;
+  ])}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
+    quiet(`assets/${each.asset}`, sure(account, inUnits(each.amount, each))))),
+  small(others.length > 98 && 'These are the first; there may be more.'))}`;
 }
 
 function deedsOf({ type, validator, moniker, origin, exitEpoch }) {
@@ -130,9 +131,12 @@ const naming = (address, page) => folded('Give it a name',
 export function view(page) {
   const { id: address, data } = page;
   const mine = isMine(address);
+  const { keys, threshold } = data.account.authority;
   return html`<section class="head"><p class="meta">${mine ? 'Your wallet' : 'Account'}</p>
       <h1><bdi>${nameOf(address) ?? 'Without a name'}</bdi></h1>
       <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
+      ${keys && folded(sure(null, `Keys of weight ${threshold} together sign for it`),
+        paragraphs(keys.map(({ publicKey, weight }) => mono(`${weight}: ${publicKey}`))))}
       ${data.account.exists ? '' : html`<p>${icon('ring')} Nobody has used it yet.</p>`}</section>
     ${possessions(data, mine)}${stakes(data, mine)}${representatives(data, mine)}
     ${ballots('Votes', data.votes)}${past(data, address)}

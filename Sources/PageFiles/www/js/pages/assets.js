@@ -1,8 +1,9 @@
 // Everything that accounts can have here.
 
-import { bdi, exact, heading, html, list, quiet, table, terminal } from '../kit.js';
+import { bdi, check, exact, heading, more, plain, proven, quiet, sure, table, terminal }
+  from '../kit.js';
 
-export const load = () => list('assets');
+export const load = ({ query }) => proven('assets', { cursor: query.get('cursor') }, check.assets);
 
 const makers = { none: 'Nobody', governance: 'Holders, by a vote',
   inflation: 'The chain, for those who stake' };
@@ -10,10 +11,11 @@ const makers = { none: 'Nobody', governance: 'Holders, by a vote',
 export const columns = [
   ['Symbol', ({ asset, symbol }) => quiet(`assets/${asset}`, symbol.toUpperCase())],
   ['Name', ({ name }) => bdi(name ?? 'The chain’s own tokens')],
-  ['There are', ({ supply, decimals }) => exact(supply, decimals), 'n'],
-  ['Who can make more', ({ mintAuthority }) => makers[mintAuthority] ?? mintAuthority],
+  ['There are', (each) => sure(each, exact(each.supply, each.decimals)), 'n'],
+  ['Who can make more', ({ mintAuthority, minter }) =>
+    sure(null, makers[mintAuthority] ?? plain(minter))],
 ];
 
-export const view = ({ data }) =>
-  html`${heading('Assets', 'What accounts can have on this chain.')}${table(columns,
-    data)}${terminal('asset list')}`;
+export const view = ({ data }) => [
+  heading('Assets', 'Anybody can make a token, of any name. Only its number tells it from others.'),
+  table(columns, data.items), more('assets', data), terminal('asset list')];

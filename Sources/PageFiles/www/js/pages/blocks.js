@@ -1,6 +1,7 @@
 // The newest blocks, and the way to everything else that an explorer shows.
 
-import { chain, get, goTo, grouped, heading, html, instant, link, quiet, table } from '../kit.js';
+import { chain, get, goTo, grouped, heading, html, instant, link, more, quiet, table }
+  from '../kit.js';
 
 export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get('cursor') });
 
@@ -24,6 +25,5 @@ export function view({ data: { items, next } }) {
     ['Transactions', ({ transactions }) => transactions, 'n'],
     ['Work', ({ gasUsed }) => grouped(gasUsed), 'n'],
     ['Hash', ({ hash }) => html`<span class="code">${hash.slice(0, 16)}…</span>`],
-  ], items)}${next ? html`<p><a href="#/blocks?cursor=${next}">Older ones</a></p>`
-    : ''}</section>`;
+  ], items)}${more('blocks', { next }, 'Older ones')}</section>`;
 }

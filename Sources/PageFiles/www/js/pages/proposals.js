@@ -1,6 +1,6 @@
 // All proposals.
 
-import { check, heading, html, link, me, proven } from '../kit.js';
+import { check, heading, html, link, me, more, proven } from '../kit.js';
 import { proposalList } from '../proposals.js';
 
 export const load = ({ query, recall }) => recall('proposals', () => proven('gov/proposals',
@@ -11,4 +11,4 @@ export const view = ({ data: { items, next } }) => html`${heading('Proposals',
   <p>${link('propose', 'Propose something', 'button')}</p>
   <section aria-label="All proposals">${items.length ? proposalList(items)
     : html`<p>There are none yet.</p>`}
-    ${next ? html`<p>${link(`proposals?cursor=${next}`, 'Older ones')}</p>` : ''}</section>`;
+    ${more('proposals', { next }, 'Older ones')}</section>`;

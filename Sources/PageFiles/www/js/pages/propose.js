@@ -61,9 +61,9 @@ export function view(page) {
   const kind = data.all.find((each) => each.kind === id);
   if (!kind) return choose(data);
   const form = {
-    typed: state.typed, assets: data.assets, count: (path) => state.counts[path] ?? 1,
-    add(path) {
-      state.counts[path] = form.count(path) + 1;
+    typed: state.typed, assets: data.assets, counts: state.counts,
+    grow(path, count) {
+      state.counts[path] = count;
       page.redraw();
     },
   };

@@ -1,20 +1,22 @@
 // A form to send tokens.
 
-import { addressNamed, asking, chain, field, get, goTo, me, nativeOf } from '../kit.js';
+import { addressNamed, asking, field, get, goTo, inUnits, me, select } from '../kit.js';
 
 export const load = async () => (me ? get(`accounts/${me.address}`) : null);
 
 export function view({ data: account, query }) {
-  const free = nativeOf(account);
+  const assets = account?.balances.map((each) =>
+    [each.asset, `${inUnits(each.amount, each)} that are free`]) ?? [];
   const review = (typed) => {
     typed.set('to', addressNamed(typed.get('to')));
     goTo('do/send', typed);
   };
-  return asking(`Send ${chain.symbol}`, '', review, [
+  return asking('Send', '', review, [
     field({ name: 'to', label: 'To', required: true, value: query.get('to'),
       hint: 'An address, or a name that this page knows' }),
+    select('asset', 'Out of', assets),
     field({ name: 'amount', label: 'How much', required: true, mode: 'decimal',
-      unit: chain.symbol, value: query.get('amount'), hint: `${chain.has(free)} are free` }),
+      value: query.get('amount') }),
     field({ name: 'memo', label: 'A note', max: 200, isProse: true,
       hint: 'Everybody sees it. You may leave it empty.' })]);
 }

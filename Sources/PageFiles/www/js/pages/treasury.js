@@ -1,7 +1,7 @@
 // What holders own together, and where it goes.
 
-import { amountOf, check, get, heading, html, instant, link, list, proven, section, sure, table,
-  terminal, terms, who } from '../kit.js';
+import { amountOf, check, get, heading, html, inUnits, instant, link, list, proven, section, sure,
+  table, terminal, terms, who } from '../kit.js';
 import { titled } from '../proposals.js';
 
 export async function load({ recall }) {
@@ -14,8 +14,8 @@ export async function load({ recall }) {
 
 export const view = ({ data: { treasury, streams, paid } }) => html`
   ${heading('Treasury', 'It belongs to all holders. Only a vote can spend it.')}
-  ${terms(treasury.balances.map(({ symbol, asset, amount }) =>
-    [symbol.toUpperCase(), html`<b>${sure(treasury, amountOf(amount, asset))}</b>`]))}
+  ${terms(treasury.balances.map((each) =>
+    [each.symbol.toUpperCase(), html`<b>${sure(treasury, inUnits(each.amount, each))}</b>`]))}
   <p>${link('propose/spend', 'Propose a payment', 'button plain')}</p>
   ${streams.length ? section('streams', 'Paid over time', table([
     ['To', ({ recipient }) => who(recipient)],
