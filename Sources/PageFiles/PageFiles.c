@@ -29,6 +29,9 @@ static const struct PageFile files[] = {
     {"js/deeds.js", (const unsigned char[]){
 #embed "www/js/deeds.js" suffix(, 0)
     }},
+    {"js/deeds/contracts.js", (const unsigned char[]){
+#embed "www/js/deeds/contracts.js" suffix(, 0)
+    }},
     {"js/deeds/money.js", (const unsigned char[]){
 #embed "www/js/deeds/money.js" suffix(, 0)
     }},
@@ -107,6 +110,12 @@ static const struct PageFile files[] = {
     {"js/pages/blocks.js", (const unsigned char[]){
 #embed "www/js/pages/blocks.js" suffix(, 0)
     }},
+    {"js/pages/contract.js", (const unsigned char[]){
+#embed "www/js/pages/contract.js" suffix(, 0)
+    }},
+    {"js/pages/contracts.js", (const unsigned char[]){
+#embed "www/js/pages/contracts.js" suffix(, 0)
+    }},
     {"js/pages/devnet.js", (const unsigned char[]){
 #embed "www/js/pages/devnet.js" suffix(, 0)
     }},
@@ -154,6 +163,9 @@ static const struct PageFile files[] = {
     }},
     {"js/pages/streams.js", (const unsigned char[]){
 #embed "www/js/pages/streams.js" suffix(, 0)
+    }},
+    {"js/pages/token.js", (const unsigned char[]){
+#embed "www/js/pages/token.js" suffix(, 0)
     }},
     {"js/pages/transaction.js", (const unsigned char[]){
 #embed "www/js/pages/transaction.js" suffix(, 0)

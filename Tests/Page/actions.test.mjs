@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { writeActions, writeContent } from '../../Sources/PageFiles/www/js/actions.js';
+import { argumentBytes, writeActions, writeContent }
+  from '../../Sources/PageFiles/www/js/actions.js';
 import { addressText } from '../../Sources/PageFiles/www/js/address.js';
 import { Writer, toHex } from '../../Sources/PageFiles/www/js/bytes.js';
 
@@ -51,6 +52,8 @@ const actions = {
     origin: { validator: address(0x44), exitEpoch: 5 } },
   redelegate: { from: { validator: address(0x33) }, to: address(0x44), amount: 'all' },
   claimStake: {},
+  callContract: { contract, code, method: 'swap', ...terms },
+  createToken: { name: 'Gold', symbol: 'gold', decimals: 2, minter: address(0x33), supply: '9' },
 };
 
 for (const [type, fields] of Object.entries(actions)) {
@@ -104,3 +107,10 @@ for (const [name, decision] of Object.entries(decisions)) {
     assert.equal(toHex(writer.bytes), `${'00'.repeat(42)}01${recorded.get(name)}00`);
   });
 }
+
+test('the arguments of a method have their bytes', () => {
+  const given = { u8: '7', bool: 'true', u64: '258', asset: '3', address: contract, text: 'é',
+    bytes: 'ff' };
+  assert.equal(argumentBytes(Object.entries(given).map(([type, value]) => ({ type, value }))),
+    `070102010000000000000300000000000000${'22'.repeat(32)}c3a9${'00'.repeat(62)}ff`);
+});

@@ -146,9 +146,40 @@ def decide(browser, net, value):
     browser.check()
 
 
+def trade(browser, net):
+    """A token is made, sent, and bought from a pool; then holders are asked to buy some."""
+    browser.open(f"{net.page}/#/token", "Make a token")
+    for name, text in ("Name", "Gold"), ("Symbol", "gold"), ("Supply", "1000"):
+        browser.fill(name, text)
+    browser.press("Review it")
+    sign(browser, "Your token is there")
+    browser.open(f"{net.page}/#/send", "1,000 GOLD-1")
+    for name, text in ("To", "alice"), ("Out of", Keys.END), ("How much", "500"):
+        browser.fill(name, text)
+    browser.press("Review it")
+    browser.wait("You send 500 GOLD-1")
+    sign(browser, "It has arrived")
+    alice = ("--from", "alice", "-y", "-q")
+    pool = net.run("contract", "deploy", "pool", "gold-1", "native", *alice)
+    net.run("contract", "call", pool, "add", 0, "--pay", "500gold-1", "--pay", "500alt", *alice)
+    browser.open(f"{net.page}/#/contracts/{pool}", "Use it")
+    browser.fill("Least", "1")
+    browser.press("One more")
+    browser.fill("Amount", "10")
+    browser.press("Only ask")
+    browser.wait("9775084")
+    browser.press("Review the call")
+    browser.wait("sent wallet 9.775084 GOLD-1")
+    sign(browser, "The call is done")
+    proposal = net.run("gov", "propose", "call", pool, "swap", 1, "--pay", "5alt", *alice)
+    browser.open(f"{net.page}/#/proposals/{proposal}", "The treasury calls “swap”")
+    browser.wait("validators signed block", "footer")
+    browser.check()
+
+
 PAGES = ["", "proposals", "proposals/1", "propose", "propose/stream", "validators", "wallet", "send",
          "represent", "blocks", "blocks/2", "epochs/latest", "parameters", "treasury", "streams",
-         "assets", "assets/0", "network", "devnet", "search?q=1", "nowhere"]
+         "assets", "assets/0", "token", "contracts", "network", "devnet", "search?q=1", "nowhere"]
 
 
 def look_at_all(browser, net):
@@ -250,6 +281,8 @@ def tell(folder):
             step("the same while a validator is gone")
             net.run("devnet", "kill", 4)
             decide(browser, net, "7s")
+            step("a token and a pool")
+            trade(browser, net)
             step("all pages on a phone, in light and dark")
             look_at_all(browser, net)
             step("a node that lies")

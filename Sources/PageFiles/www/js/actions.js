@@ -2,7 +2,7 @@
 // has the form that the node's API shows it in; the page never takes these bytes from a node.
 
 import { addressBytes } from './address.js';
-import { Writer, fromHex } from './bytes.js';
+import { Writer, fromHex, toHex, utf8 } from './bytes.js';
 import { digest } from './hash.js';
 
 const u8 = (writer, value) => writer.u8(value);
@@ -111,6 +111,8 @@ const action = oneOf({
   executeProposal: [[8], { proposal: u64 }],
   signPetition: [[9], { proposal: u64, kind: choice('reopen', 'cancel') }],
   claimStream: [[10], { stream: u64 }],
+  callContract: [[11, 2], call],
+  createToken: [[12, 0], { name: text, symbol: text, decimals: u8, minter: keeper, supply: u64 }],
 
   delegate: [[6, 5], { validator: address, amount: u64 }],
   undelegate: [[6, 6], { from: place, amount: quantity }],
@@ -120,6 +122,17 @@ const action = oneOf({
   redelegate: [[6, 8], { from: place, to: address, amount: quantity }],
   claimStake: [[6, 10], {}],
 });
+
+const argument = {
+  u8, u64, asset: u64, address, bytes, bool: choice('false', 'true'),
+  text: (writer, value) => writer.raw(utf8(value), new Uint8Array(64 - utf8(value).length)),
+};
+
+export function argumentBytes(fields) {
+  const writer = new Writer();
+  for (const { type, value } of fields) argument[type](writer, value);
+  return toHex(writer.bytes);
+}
 
 export const writeActions = list(action);
 

@@ -24,6 +24,8 @@ const pages = {
   treasury: ['treasury'],
   streams: ['streams', 'stream'],
   assets: ['assets', 'asset'],
+  token: ['token'],
+  contracts: ['contracts', 'contract'],
   network: ['network'],
   devnet: ['devnet'],
   search: ['search'],
@@ -68,8 +70,7 @@ function visitOf(place) {
 
 function markPlace(section) {
   for (const link of document.querySelectorAll('.top nav a')) {
-    if (parse(link.hash).section === section) link.setAttribute('aria-current', 'page');
-    else link.removeAttribute('aria-current');
+    link.ariaCurrent = parse(link.hash).section === section ? 'page' : null;
   }
 }
 

@@ -1,24 +1,21 @@
 // What a dry run of the chain would change: old → new, value by value.
 
-import { amountOf, chain, html, small, who } from './kit.js';
+import { amountOf, chain, exact, html, small, units, who } from './kit.js';
 
-const bare = (amount) => chain.exact(amount).replace(` ${chain.symbol}`, '');
-
-function difference(from, to) {
-  const change = BigInt(to) - BigInt(from);
-  return `${change < 0n ? '−' : '+'}${bare(change < 0n ? -change : change)}`;
+function amounts(from, to, asset) {
+  const bare = (amount) => exact(amount, (asset ? units.get(asset) : chain)?.decimals ?? 0);
+  const by = BigInt(to) - BigInt(from);
+  return [bare(from), amountOf(to, asset), by < 0n ? `−${bare(-by)}` : `+${bare(by)}`];
 }
 
 function row({ type, account, asset, old, new: now, key, oldAmount, newAmount }) {
   const name = type === 'balance' ? who(account) : key;
-  const isNative = oldAmount != null && Number(asset) === 0;
-  const [before, after] = isNative ? [bare(oldAmount), chain.exact(newAmount)]
-    : oldAmount != null ? [amountOf(oldAmount, asset), amountOf(newAmount, asset)] : [old, now];
+  const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset) : [old, now];
   return html`<div><dt>${name}</dt><dd>
     <span class="old"><span class="hear">from </span>${before
       || 'nothing'}</span><span class="arrow" aria-hidden="true">→</span>
     <span class="new"><span class="hear">to </span>${after}</span>
-    <span class="by">${isNative ? difference(oldAmount, newAmount) : ''}</span></dd></div>`;
+    <span class="by">${by}</span></dd></div>`;
 }
 
 /** Records that the chain keeps for itself are of no use to a reader. */

@@ -5,7 +5,7 @@ export const capital = (text) => text[0].toUpperCase() + text.slice(1);
 export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, ',');
 
 export function exact(amount, decimals) {
-  const digits = String(amount).padStart(decimals + 1, '0');
+  const digits = String(amount).padStart(Number(decimals) + 1, '0');
   const cut = digits.length - decimals;
   const rest = digits.slice(cut).replace(/0+$/, '');
   return grouped(digits.slice(0, cut)) + (rest && `.${rest}`);

@@ -3,10 +3,10 @@
 
 import { addressBytes } from './address.js';
 import { utf8 } from './bytes.js';
-import { addressNamed, button, capital, chain, field as line, html, parseAmount, select }
-  from './kit.js';
+import { addressNamed, button, capital, chain, field as line, html, pageProblem, parseAmount,
+  select } from './kit.js';
 
-export class Mistake extends Error {
+class Mistake extends Error {
   constructor(name, message) {
     super(message);
     this.name = name;
@@ -31,7 +31,7 @@ function parseRatio(text) {
   return { numerator: Number(percent[1] + rest), denominator: 100 * 10 ** rest.length };
 }
 
-const parseWhole = (text) => (/^\d+$/.test(text) ? text : null);
+const matching = (pattern) => (text) => pattern.exec(text.toLowerCase())?.[0];
 
 const units = { ms: 'duration', ratio: 'ratio', baseUnits: 'amount' };
 
@@ -42,9 +42,10 @@ const types = {
   account: [(text) => (addressBytes(addressNamed(text), chain.prefix) ? addressNamed(text) : null),
     'This is no address of this chain, and no name that this page knows.'],
   asset: [(text) => Number(text || 0)],
-  integer: [parseWhole, 'Write a whole number.'],
-  hash: [(text) => (/^[0-9a-f]{64}$/.test(text) ? text : null), 'Write 64 hexadecimal digits.'],
-  bytes: [(text) => (/^([0-9a-f]{2})*$/.test(text) ? text : null), 'Write bytes like 00ff.'],
+  integer: [matching(/^\d+$/), 'Write a whole number.'],
+  hash: [matching(/^[0-9a-f]{64}$/), 'Write 64 hexadecimal digits.'],
+  bytes: [matching(/^([0-9a-f]{2})*$/), 'Write bytes like 00ff.'],
+  symbol: [matching(/^[a-z][a-z\d]{1,11}$/), 'Write 2 to 12 letters or digits, like gold.'],
   duration: [parseDuration, 'Write it like 2h or 3d.'],
   ratio: [parseRatio, 'Write it like 12% or 1/3.'],
   amount: [(text, { decimals = chain.decimals }) => (text === '0' ? text
@@ -84,7 +85,8 @@ export function read(fields, typed, path, assets, ofParent) {
   const asset = Number(typed.get(`${path}.asset`) || 0);
   // Who creates an asset says how its amounts are written.
   const own = typed.get(`${path}.decimals`);
-  const decimals = ofParent ?? assets.find((each) => each.asset === asset)?.decimals;
+  const decimals = own ? Number(own)
+    : ofParent ?? assets.find((each) => each.asset === asset)?.decimals;
   const values = {};
   for (const field of fields) {
     const { name, type } = field;
@@ -102,6 +104,31 @@ export function read(fields, typed, path, assets, ofParent) {
   // A contract takes its payments in the order of their assets.
   if (values.depositMax) values.payments?.sort((one, other) => one.asset - other.asset);
   return values;
+}
+
+/** A handler of a form that shows each mistake at its field. */
+export const reading = (act) => async (typed, { elements }) => {
+  try {
+    await act(typed);
+  } catch (mistake) {
+    if (!(mistake instanceof Mistake)) throw mistake;
+    const input = elements[mistake.name];
+    input.setCustomValidity(mistake.message);
+    input.oninput = () => input.setCustomValidity('');
+    input.reportValidity();
+  }
+};
+
+/** It stays in this window, so that no link can ask for it. */
+export function handOver(deed, draft) {
+  sessionStorage.setItem(deed, JSON.stringify(draft));
+  location.hash = `#/do/${deed}`;
+}
+
+export function draftOf(deed) {
+  const draft = JSON.parse(sessionStorage.getItem(deed));
+  if (!draft) throw pageProblem('no_draft', 'No form was filled in, in this window.');
+  return draft;
 }
 
 // MARK: Showing
@@ -140,7 +167,7 @@ const isWanted = (field, fields, path, { typed }) => {
 
 /**
  * @param form `typed` has what was written before, `assets` what there is, `counts` how many
- *   items each list shows, and `grow(path, count)` changes that.
+ *   items each list shows, and `redraw` is the page's.
  */
 export function inputs(fields, path, form) {
   return fields.filter((field) => isWanted(field, fields, path, form)).map((field) => {
@@ -150,9 +177,14 @@ export function inputs(fields, path, form) {
     if (field.type === 'object') return group(inputs(field.fields, own, form));
     if (field.type === 'list') {
       const count = form.counts[own] ?? Number(field.min !== '0');
+      const grow = (by) => () => {
+        form.counts[own] = count + by;
+        form.redraw();
+      };
       return group(html`${Array.from({ length: count }, (_, index) =>
         html`<div class="thirds">${inputs(field.fields, `${own}.${index}`, form)}</div>`)}
-        ${count < Number(field.max) && button('One more', () => form.grow(own, count + 1), 'plain slim')}`);
+        ${count < Number(field.max) && button('One more', grow(1), 'plain slim')}
+        ${count > field.min && button('One less', grow(-1), 'plain slim')}`);
     }
     // Where there is one asset alone nobody has to choose it.
     return field.type === 'asset' && form.assets.length < 2 ? '' : input(field, own, form);

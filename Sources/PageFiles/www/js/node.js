@@ -44,6 +44,10 @@ export const get = (path, query = {}) => ask(`v1/${path}`, query);
 export const getBytes = async (path, query = {}) =>
   new Uint8Array(await ask(`v1/${path}`, query, {}, 60_000, 'arrayBuffer'));
 
+/** Waits for several answers, and keeps their names. */
+export const gather = async (asked) => Object.fromEntries(await Promise.all(
+  Object.entries(asked).map(async ([name, answer]) => [name, await answer])));
+
 /** All items of a list, at most `limit`. */
 export async function list(path, query = {}, limit = 500, question = get) {
   const items = [];
@@ -57,8 +61,8 @@ export async function list(path, query = {}, limit = 500, question = get) {
   return items;
 }
 
-export const post = (path, bytes, query = {}) => ask(`v1/${path}`, query, {
-  method: 'POST', headers: { 'Content-Type': 'application/octet-stream' }, body: bytes,
+export const post = (path, body, query = {}, type = 'octet-stream') => ask(`v1/${path}`, query, {
+  method: 'POST', headers: { 'Content-Type': `application/${type}` }, body,
 }, 75_000);
 
 /**

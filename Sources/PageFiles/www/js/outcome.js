@@ -1,7 +1,7 @@
 // Will it pass? The four lines of an open vote, or what became of one.
 
-import { answers, bar, capital, chain, date, duration, html, icon, linesOf, sure, tallyWith,
-  verdict } from './kit.js';
+import { answers, bar, capital, chain, date, duration, html, icon, refund, sure, verdict }
+  from './kit.js';
 import { phases } from './proposals.js';
 
 const gauges = (proposal, lines, votes) => html`<ol class="gauges">
@@ -18,8 +18,8 @@ function waits({ deposit, depositUntilMs }) {
   if (deposit.missing === '0') return ['It waits for a free place',
     'Only so many votes of its kind are open at once. The greatest deposit goes first.'];
   return [`${chain.lacks(deposit.missing)} more open the vote`, `${chain.has(deposit.sum)} of
-    ${chain.exact(deposit.required)} are there. All of it comes back if enough people vote and do
-    not refuse this by far. Without it the proposal ends on ${date(depositUntilMs)}.`];
+    ${chain.exact(deposit.required)} are there. ${refund}
+    Without it the proposal ends on ${date(depositUntilMs)}.`];
 }
 
 function story(proposal) {
@@ -40,15 +40,13 @@ function story(proposal) {
 
 export function outcome({ data: { proposal, weight }, state }) {
   const { status, endsAtMs, totalPower } = proposal;
-  const votes = tallyWith(proposal, weight, state.answer);
-  const lines = linesOf(proposal, votes);
-  const { passes, fact } = verdict(lines, votes);
+  const { votes, lines, passes, fact } = verdict(proposal, weight, state.answer);
   const isOpen = status === 'voting';
   const [head, text] = !isOpen ? story(proposal) : [state.answer
     ? `With your ${state.answer} it would ${passes ? '' : 'not '}pass.` : fact,
   `Every bar must cross the line by ${date(endsAtMs)}.`];
   return html`<section aria-labelledby="passing"><div class="head"><h2 id="passing" class="asks">
       ${isOpen ? 'Will it pass?' : phases[status].name}</h2><p class="fact">${head}</p>
-      ${text ? html`<p>${text}</p>` : ''}</div>
+      ${text && html`<p>${text}</p>`}</div>
     ${status === 'deposit' || !totalPower ? '' : gauges(proposal, lines, votes)}</section>`;
 }

@@ -6,7 +6,8 @@ import { sleep } from './node.js';
 import { isMine, nameOf } from './session.js';
 
 export const icon = (name, tone = '') =>
-  html`<svg class="icon ${tone}" aria-hidden="true"><use href="#i-${name}"/></svg>`;
+  html`<svg class="icon ${tone}" viewBox="0 0 20 20" aria-hidden="true"><use
+    href="#i-${name}"/></svg>`;
 
 export const time = (milliseconds, write = date) =>
   html`<time datetime="${new Date(milliseconds).toISOString()}">${write(milliseconds)}</time>`;
@@ -83,9 +84,9 @@ export const copy = (address) => button(
 
 // MARK: Chapters
 
-export const heading = (title, lead, above = '') =>
+export const heading = (title, lead, above, below) =>
   html`<section class="head">${above && html`<p class="meta">${above}</p>`}
-  <h1>${title}</h1>${lead && html`<p class="lead">${lead}</p>`}</section>`;
+  <h1>${title}</h1>${lead && html`<p class="lead">${lead}</p>`}${below}</section>`;
 
 export const section = (id, title, content, lead = '') => html`<section aria-labelledby="${id}">
   <div class="head"><h2 id="${id}">${title}</h2>${lead}</div>${content}</section>`;
@@ -115,7 +116,7 @@ export const figures = (items) => html`<dl class="figures">${items.map(([name, v
 /** What was, is and comes: `[tone, when, what, remark]`, with the tone `past`, `now` or none. */
 export const times = (steps) => html`<ol class="times">${steps.map(([tone, at, name, remark]) =>
   html`<li class="${tone}"><span class="at">${at}</span><span class="knot"></span>
-    <div>${name}${remark ? html`<p>${remark}</p>` : ''}</div></li>`)}</ol>`;
+    <div>${name}${remark && html`<p>${remark}</p>`}</div></li>`)}</ol>`;
 
 /**
  * A line to write in.

@@ -1,7 +1,7 @@
 // Proposals in a list: what they do, where they stand, and what is one's own part in them.
 
-import { answerText, bdi, chain, effects, html, icon, left, linesOf, link, me, place, quiet, svg,
-  tallyWith, verdict, whoText } from './kit.js';
+import { answerText, bdi, chain, effects, html, icon, left, link, me, place, quiet, svg, verdict,
+  whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -56,9 +56,7 @@ function standing(proposal) {
     return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }
-  const votes = tallyWith(proposal);
-  const lines = linesOf(proposal, votes);
-  const { passes, brief, failing } = verdict(lines, votes);
+  const { lines, passes, brief, failing } = verdict(proposal);
   return html`${glyph(lines)}<div class="verdict small"><b>${brief}</b>
       <p class="soft">${passes ? 'All four reached' : failing.state}</p></div>
     <div class="mine small"><b>${left(endsAtMs)}</b><p class="soft">${mine(proposal)}</p></div>`;

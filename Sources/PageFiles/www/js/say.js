@@ -5,13 +5,16 @@ import { addressBytes } from './address.js';
 import { html } from './dom.js';
 import { date, duration, grouped, inUnits } from './format.js';
 import { learnUnit, units } from './light/seal.js';
-import { bdi, mono, numbered, quiet, who } from './parts.js';
+import { bdi, inFull, mono, numbered, quiet, who } from './parts.js';
 import { chain } from './session.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',
     people: 'Validators and stake', default: 'Everything else',
 };
+
+export const refund = 'It comes back if enough people vote and do not refuse this by far.';
+export const becomesFree = [['It becomes', 'free, to send or to stake']];
 
 const modules = {
   transfers: `Transfers of the chain’s own tokens`, staking: 'Everything about stake',
@@ -30,14 +33,15 @@ export function amountOf(amount, asset = 0) {
 /** `a, b and c`, with at most three of them. */
 export function series(items) {
   const shown = items.length > 4 ? [...items.slice(0, 3), `${items.length - 3} more`] : items;
-  return shown.map((item, index) => {
-    const before = index === 0 ? '' : index === shown.length - 1 ? ' and ' : ', ';
-    return html`${before}${item}`;
-  });
+  return shown.map((item, index) =>
+    [index > 0 && (index === shown.length - 1 ? ' and ' : ', '), item]);
 }
 
 export const plain = (value) => (typeof value === 'object' && value ? JSON.stringify(value)
-  : addressBytes(String(value), chain.prefix) ? who(value) : String(value ?? 'nobody'));
+  : addressBytes(String(value), chain.prefix) ? who(value) : String(value));
+
+/** In full, since a validator may call itself “nobody”. */
+export const holder = (address) => (address ? inFull(address) : 'nobody');
 
 /** How fields of events and actions are written, by their names. */
 const writers = {
@@ -52,7 +56,7 @@ const writers = {
   depositMax: (amount) => amountOf(amount),
   payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
   arguments: (bytes) => bytes && [' with the bytes ', mono(bytes)],
-  name: bdi, code: mono, untilMs: date, duration,
+  keeper: holder, minter: holder, name: bdi, code: mono, untilMs: date, duration,
 };
 
 export const fill = (sentence, fields) => sentence.split(/[{}]/).map((part, index) =>

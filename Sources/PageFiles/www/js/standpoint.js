@@ -1,7 +1,7 @@
 // What the reader can do about a proposal, beside it.
 
-import { answered, answers, capital, chain, goTo, hasCrypto, html, linesOf, link, me, small, sure,
-  tallyWith, terminal, verdict, who, whoText } from './kit.js';
+import { answered, answers, capital, chain, goTo, hasCrypto, html, link, me, refund, small, sure,
+  terminal, verdict, who, whoText } from './kit.js';
 
 const remarks = {
   abstain: 'Counts as taking part, for neither side',
@@ -38,8 +38,7 @@ function ballot(page) {
     page.redraw();
   };
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  const votes = tallyWith(proposal, weight, state.answer);
-  const { passes } = verdict(linesOf(proposal, votes), votes);
+  const { passes } = verdict(proposal, weight, state.answer);
   return html`${weighs('Your vote weighs', sure(null, chain.has(weight.power)))}
     ${weight.ballot ? html`<p class="small">You voted
       ${answered(weight.ballot.weights)}. You
@@ -48,7 +47,7 @@ function ballot(page) {
       answer</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
         name="answer" value="${answer}" required .checked="${state.answer === answer}"
         @change="${choose}"><span>${capital(answer)}</span>
-        ${remarks[answer] ? html`<small>${remarks[answer]}</small>` : ''}</label>`)}</fieldset>
+        ${remarks[answer] && html`<small>${remarks[answer]}</small>`}</label>`)}</fieldset>
       <p class="preview" aria-live="polite">${state.answer
     ? `With your ${state.answer} it would ${passes ? '' : 'not '}pass. The bars show how, if the
         vote ended now. Nothing is sent yet.`
@@ -63,8 +62,7 @@ function deeds({ proposal, ownDeposit }) {
   const asked = ({ needed, power }) =>
     `${chain.lacks(needed)} together do it; ${chain.has(power)} have asked.`;
   return [
-    status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit',
-      'It comes back if enough people vote and do not refuse this by far.'],
+    status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit', refund],
     status === 'queued' && failure && ['Try it again', 'execute', 'You pay the fee for the work.'],
     petitions.reopen.open && ['Ask to reopen the vote', 'petition?kind=reopen',
       asked(petitions.reopen)],

@@ -16,7 +16,7 @@ const split = (power, weights) =>
   byAnswer((answer) => (BigInt(power) * BigInt(weights[answer])) / 10_000n);
 
 /** The tally if an account gave this answer now: its part leaves those who voted with it. */
-export function tallyWith({ tally }, weight, answer) {
+function tallyWith({ tally }, weight, answer) {
   const votes = amounts(tally);
   if (!answer) return votes;
   const before = weight.ballot
@@ -33,7 +33,7 @@ const share = (value, whole) => (whole ? Number((value * 1_000_000n) / whole) / 
  * The four lines: what each is about, where it stands as a part of 1, what it needs, whether that
  * is reached, and what is missing.
  */
-export function linesOf({ totalPower, rules }, votes) {
+function linesOf({ totalPower, rules }, votes) {
   const total = BigInt(totalPower ?? 0);
   const voiced = votes.yes + votes.no + votes.veto;
   const line = (id, name, value, whole, parts) => {
@@ -64,9 +64,11 @@ export function linesOf({ totalPower, rules }, votes) {
 }
 
 /** Whether it would pass, and the first reason why not. */
-export function verdict(lines, votes) {
+export function verdict(proposal, weight, given) {
+  const votes = tallyWith(proposal, weight, given);
+  const lines = linesOf(proposal, votes);
   const failing = lines.find(({ isMet }) => !isMet);
-  if (!failing) return { passes: true, fact: 'Yes, as it stands.', brief: 'Passing' };
+  if (!failing) return { votes, lines, passes: true, fact: 'Yes, as it stands.', brief: 'Passing' };
   const hasVotes = answers.some((answer) => votes[answer]);
   const facts = {
     quorum: hasVotes ? 'Not yet: too few have voted.' : 'Not yet: nobody has voted.',
@@ -74,7 +76,7 @@ export function verdict(lines, votes) {
     minYes: 'Not yet: too little stake says yes.',
     veto: 'No: too many say veto.',
   };
-  return { passes: false, fact: facts[failing.id], brief: hasVotes ? 'Not passing yet'
+  return { votes, lines, fact: facts[failing.id], brief: hasVotes ? 'Not passing yet'
     : 'Nobody has voted', failing };
 }
 

@@ -1,8 +1,8 @@
 // What an account does with what it has.
 
 import { addressBytes } from '../address.js';
-import { amountOf, asTyped, bdi, caution, chain, get, html, inFull, inUnits, learnUnit, pageProblem,
-  quoted, units, whoText } from '../kit.js';
+import { amountOf, asTyped, bdi, becomesFree, caution, chain, get, html, inFull, inUnits,
+  pageProblem, quoted, unitOf, who } from '../kit.js';
 import { amountFrom } from './stake.js';
 
 export async function send({ to = '', amount: text = '', asset = 0, memo }) {
@@ -10,14 +10,12 @@ export async function send({ to = '', amount: text = '', asset = 0, memo }) {
     throw pageProblem('address', `“${to}” is no address of this chain.`,
       'One letter may be wrong. Copy it again.');
   }
-  if (Number(asset)) await learnUnit(Number(asset));
-  const unit = Number(asset) ? units.get(Number(asset)) : chain;
-  if (!unit) throw pageProblem('asset', `This page could not check asset ${asset}.`);
+  const unit = await unitOf(Number(asset));
   const amount = amountFrom({ amount: text }, unit);
   const { exists, authority } = await get(`accounts/${to}`);
   return {
     back: ['send', 'Back to the form'], title: `You send ${inUnits(amount, unit)}`,
-    lead: html`to <bdi>${whoText(to)}</bdi>.`,
+    lead: html`to ${who(to)}.`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">Nobody has used this account yet. Is the address right?</p>`}`],
     authority.module === 'contract' && ['It is a contract',
@@ -36,7 +34,7 @@ export async function claimStream({ id }) {
   return {
     back: [`streams/${id}`, 'Back to the stream'], title: 'You collect a payment',
     lead: html`${amountOf(claimable, asset)} of stream ${id} are due.`,
-    terms: [['It becomes', 'free, to send or to stake']],
+    terms: becomesFree,
     action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
     done: 'It is yours',
   };

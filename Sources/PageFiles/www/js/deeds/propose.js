@@ -1,7 +1,8 @@
 // The moment before a proposal is made: what the chain says to what was written in the form.
 
 import { changes } from '../difference.js';
-import { chain, duration, effects, html, pageProblem, paragraphs, ratioPercent, written }
+import { draftOf } from '../forms.js';
+import { bdi, chain, duration, effects, html, paragraphs, ratioPercent, refund, written }
   from '../kit.js';
 import { plan } from '../transaction.js';
 
@@ -22,15 +23,13 @@ async function tried(draft, me) {
 }
 
 export async function propose(query, me) {
-  const draft = JSON.parse(sessionStorage.getItem('draft') ?? 'null');
-  if (!draft) throw pageProblem('no_draft',
-    'There is no proposal in this window.', 'Begin with “Propose something”.');
+  const draft = draftOf('propose');
   const proposal = await tried(draft, me);
   const { rules, deposit, track, dryRun } = proposal;
   const { title, body, actions, conditions } = draft;
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
-    title: 'You propose', lead: html`“<bdi>${title}</bdi>”.`,
+    title: 'You propose', lead: html`“${bdi(title)}”.`,
     terms: [
       ['If it passes', [paragraphs(effects(proposal)), changes(dryRun)]],
       body && ['You say', written(body)],
@@ -40,7 +39,7 @@ export async function propose(query, me) {
           than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
           “${track}”${/^by|own/.test(draft.rule) ? `: ${draft.rule}` : ''}.`],
       ['You deposit', html`<b>${chain.exact(deposit.required)}</b>`,
-        'It comes back if enough people vote and do not refuse this by far.'],
+        refund],
     ],
     after: [['You cannot change it',
       'Everybody votes on exactly this text. You can withdraw it, and lose the deposit.']],

@@ -1,7 +1,7 @@
 // What a holder does with stake.
 
-import { chain, date, get, html, inFull, monikerOf, pageProblem, parseAmount, quoted, ratioPercent,
-  time, whoText } from '../kit.js';
+import { becomesFree, chain, date, get, html, inFull, monikerOf, pageProblem, parseAmount, quoted,
+  ratioPercent, time, who, whoText } from '../kit.js';
 
 const place = ({ validator, origin, originEpoch }) =>
   ({ validator, ...(origin && { origin: { validator: origin, exitEpoch: originEpoch } }) });
@@ -23,8 +23,8 @@ async function risks(validator) {
   const cut = chain.parameter('staking.equivocationCut');
   return {
     free: time(staking.exit.free.atMs), counts: date(staking.nextElection.expected.atMs),
-    risk: `If ${whoText(validator)} cheats, or did and it is found out now, ${cut
-      ? `at least ${ratioPercent(cut)}` : 'a part'} of it is taken.`,
+    risk: `If ${whoText(validator)} cheats, or did and it is found out now, at least
+      ${ratioPercent(cut)} of it is taken.`,
   };
 }
 
@@ -33,7 +33,7 @@ export async function delegate({ validator, amount: text }) {
   const { free, counts, risk } = await risks(validator);
   return {
     back: ['validators', 'Back to the validators'],
-    title: `You stake ${chain.exact(amount)}`, lead: html`with <bdi>${whoText(validator)}</bdi>.`,
+    title: `You stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
     terms: [['With', inFull(validator)], ['It earns', html`from the election at about
       <b>${counts}</b> on`, 'It votes in all votes that open from now on.']],
     after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
@@ -59,7 +59,7 @@ export async function leave(query) {
 export async function putBack(query) {
   const { validator, epoch } = query;
   return {
-    title: 'You put stake back', lead: html`to <bdi>${whoText(validator)}</bdi>.`,
+    title: 'You put stake back', lead: html`to ${who(validator)}.`,
     terms: [['It earns and votes', 'again from now on']],
     action: { type: 'cancelUnbonding', validator, exitEpoch: epoch,
       origin: place(query).origin, amount: amountFrom(query) },
@@ -72,7 +72,7 @@ export async function move(query) {
   const [amount, { risk, free }] = [amountFrom(query), await risks(to)];
   return {
     title: `You move ${amount === 'all' ? 'all stake' : chain.exact(amount)}`,
-    lead: html`from <bdi>${whoText(validator)}</bdi> to <bdi>${whoText(to)}</bdi>.`,
+    lead: html`from ${who(validator)} to ${who(to)}.`,
     terms: [['To', inFull(to)], ['It goes on', 'earning and voting, without a pause']],
     after: [['You are bound', html`until ${free}`, `Before, it can only go back to
       ${whoText(validator)}, or leave, and a fault of either costs you.`],
@@ -87,7 +87,7 @@ export async function collect(query, me) {
   const { claimable } = await get(`accounts/${me.address}/stake`);
   return {
     title: `You collect ${chain.exact(claimable)}`, lead: 'that your stake has earned.',
-    terms: [['It becomes', 'free, to send or to stake']],
+    terms: becomesFree,
     action: { type: 'claimStake' }, command: 'stake claim', done: 'It is yours',
   };
 }

@@ -2,14 +2,14 @@
 
 import { contentHash } from '../actions.js';
 import { toHex } from '../bytes.js';
-import { answers, ballot, chain, effects, get, html, inFull, pageProblem, paragraphs, series, time,
-  topics, who, whoText } from '../kit.js';
+import { answers, ballot, bdi, becomesFree, chain, effects, get, html, inFull, pageProblem,
+  paragraphs, series, time, topics, who, whoText } from '../kit.js';
 import { titleOf } from '../proposals.js';
 
 const aboutProposal = (proposal) => ({
   back: [`proposals/${proposal.id}`, 'Back to the proposal'],
   next: [`proposals/${proposal.id}`, 'See the proposal'],
-  lead: html`on proposal ${proposal.id}, “<bdi>${titleOf(proposal)}</bdi>”.`,
+  lead: html`on proposal ${proposal.id}, “${bdi(titleOf(proposal))}”.`,
 });
 const sentences = (proposal) => paragraphs(effects(proposal));
 
@@ -65,7 +65,7 @@ export const deposit = simple('addDeposit', ({ id, deposit: { missing } }) => ({
 }));
 
 export const claimDeposit = simple('claimDeposit', ({ id }) => ({
-  title: 'You take your deposit back', terms: [['It becomes', 'free, to send or to stake']],
+  title: 'You take your deposit back', terms: becomesFree,
   command: `gov claim ${id}`, done: 'It is yours',
 }));
 

@@ -146,6 +146,14 @@ export async function validators({ items }, state) {
   }
 }
 
+// MARK: Contracts
+
+export async function contract({ address, code, keeper }, state) {
+  same('code and keeper are', [code, keeper && digits(keeper)],
+    await state.read(`060001${digits(address)}`, partly((reader) =>
+      [addressOf(reader), reader.optional(addressOf)])));
+}
+
 // MARK: Parameters
 
 const readValue = (reader) => (reader.count() === 0 ? String(reader.u64())
@@ -207,8 +215,9 @@ async function content(proposal, state) {
 
 const readChange = (reader) => {
   const form = reader.count();
-  refuseUnless([0, 1, 2, 5].includes(form), 'This dry run has a form that the page does not know.');
+  refuseUnless(form <= 5 && form !== 4, 'This dry run has a form that the page does not know.');
   if (form === 0) return [reader.text(), readValue(reader), readValue(reader)];
+  if (form === 3) return [reader.u8(), reader.raw(8 * reader.u8()), reader.raw(8 * reader.u8())];
   if (form === 5) return [reader.text(), reader.u32()];
   return [form === 1 ? addressOf(reader) : '', reader.u64(), reader.u64(), reader.u64()];
 };

@@ -4,7 +4,7 @@
 import { html } from '../dom.js';
 import { date } from '../format.js';
 import { hasCrypto } from '../hash.js';
-import { Problem, get, getBytes, sleep } from '../node.js';
+import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { caution, icon } from '../parts.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
@@ -133,6 +133,13 @@ export function learnUnit(id) {
     tell();
   }, () => {});
   return found[id];
+}
+
+/** Nobody signs an amount of an asset that is not checked. */
+export async function unitOf(id) {
+  if (id) await learnUnit(id);
+  if (id && !units.has(id)) throw pageProblem('asset', `This page could not check asset ${id}.`);
+  return units.get(id) ?? chain;
 }
 
 // MARK: What is shown

@@ -1,25 +1,25 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { answered, bdi, callIt, chain, check, copy, date, figures, folded, get, happened, html,
-  icon, inUnits, instant, isMine, link, mono, nameOf, nativeOf, paragraphs, proven, quiet, section,
-  series, short, small, sure, table, terminal, time, topics, who } from '../kit.js';
+import { answered, bdi, callIt, chain, check, copy, date, figures, folded, gather, get, happened,
+  heading, html, icon, inUnits, instant, isMine, link, mono, nameOf, nativeOf, paragraphs, proven,
+  quiet, section, series, short, small, sure, table, terminal, topics, who } from '../kit.js';
 import { titled } from '../proposals.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 
-export async function load({ id, query }) {
+export function load({ id, query }) {
   const path = `accounts/${id}`;
   const kind = query.get('kind') ?? 'all';
-  const [account, stake, staking, representation, votes, history] = await Promise.all([
-    proven(path, {}, check.account), proven(`${path}/stake`, { limit: 100 }, check.stake),
-    get('staking'), proven(`${path}/representatives`, {}, check.representatives),
-    get(`${path}/votes`, { limit: 10 }),
-    get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }),
-  ]);
-  return { account, stake, staking, representation, votes, history, kind };
+  return gather({
+    account: proven(path, {}, check.account), staking: get('staking'),
+    stake: proven(`${path}/stake`, { limit: 100 }, check.stake),
+    representation: proven(`${path}/representatives`, {}, check.representatives),
+    votes: get(`${path}/votes`, { limit: 10 }),
+    history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,
+  });
 }
 
-const act = (text, path, about) =>
+export const act = (text, path, about) =>
   link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
 
 // MARK: What it has
@@ -57,8 +57,8 @@ function stakes({ stake, staking }, mine) {
       ? html`<p>${link('validators', 'Choose a validator', 'button plain')}</p>` : '',
       html`<p class="soft">There is none yet. Stake earns, and only stake votes.</p>`);
   }
-  const release = ({ free }) => (free ? free.isFree ? 'Now' : html`On ${time(free.atMs)}`
-    : html`On ${time(staking.exit.free.atMs)}, if it leaves now`);
+  const release = ({ free }) => (free ? free.isFree ? 'Now' : `On ${date(free.atMs)}`
+    : `On ${date(staking.exit.free.atMs)}, if it leaves now`);
   const states = { bucket: ', leaving', lot: ', moved' };
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'Nothing any more'
     : mode === 'paying' ? `Waits to be collected: ${chain.has(claimable)}` : 'Joins the stake');
@@ -131,13 +131,14 @@ const naming = (address, page) => folded('Give it a name',
 export function view(page) {
   const { id: address, data } = page;
   const mine = isMine(address);
-  const { keys, threshold } = data.account.authority;
-  return html`<section class="head"><p class="meta">${mine ? 'Your wallet' : 'Account'}</p>
-      <h1><bdi>${nameOf(address) ?? 'Without a name'}</bdi></h1>
+  const { keys, threshold, module } = data.account.authority;
+  return html`${heading(bdi(nameOf(address) ?? 'Without a name'), '',
+    mine ? 'Your wallet' : 'Account', html`
       <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
+      ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
       ${keys && folded(sure(null, `Keys of weight ${threshold} together sign for it`),
         paragraphs(keys.map(({ publicKey, weight }) => mono(`${weight}: ${publicKey}`))))}
-      ${data.account.exists ? '' : html`<p>${icon('ring')} Nobody has used it yet.</p>`}</section>
+      ${data.account.exists ? '' : html`<p>${icon('ring')} Nobody has used it yet.</p>`}`)}
     ${possessions(data, mine)}${stakes(data, mine)}${representatives(data, mine)}
     ${ballots('Votes', data.votes)}${past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}

@@ -1,6 +1,6 @@
 // Everything that accounts can have here.
 
-import { bdi, check, exact, heading, more, plain, proven, quiet, sure, table, terminal }
+import { bdi, check, exact, heading, holder, link, more, proven, quiet, sure, table, terminal }
   from '../kit.js';
 
 export const load = ({ query }) => proven('assets', { cursor: query.get('cursor') }, check.assets);
@@ -13,9 +13,10 @@ export const columns = [
   ['Name', ({ name }) => bdi(name ?? 'The chain’s own tokens')],
   ['There are', (each) => sure(each, exact(each.supply, each.decimals)), 'n'],
   ['Who can make more', ({ mintAuthority, minter }) =>
-    sure(null, makers[mintAuthority] ?? plain(minter))],
+    sure(null, makers[mintAuthority] ?? holder(minter))],
 ];
 
 export const view = ({ data }) => [
-  heading('Assets', 'Anybody can make a token, of any name. Only its number tells it from others.'),
+  heading('Assets', 'Anybody can make a token, of any name. Only its number tells it from others.',
+    link('token', 'Make a token')),
   table(columns, data.items), more('assets', data), terminal('asset list')];

@@ -7,7 +7,8 @@ export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get(
 
 const places = [
   ['epochs/latest', 'Epoch'], ['parameters', 'Parameters'], ['treasury', 'Treasury'],
-    ['streams', 'Streams'], ['assets', 'Assets'], ['network', 'Network'],
+    ['streams', 'Streams'], ['assets', 'Assets'], ['contracts', 'Contracts'],
+  ['network', 'Network'],
 ];
 
 export function view({ data: { items, next } }) {

@@ -1,6 +1,6 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
-import { chain, common, heading, html, me, mono, section, table, who } from '../kit.js';
+import { bdi, chain, common, heading, html, me, mono, section, table, who } from '../kit.js';
 
 const commands = (...lines) => html`<div class="terminal">${lines.map((line) =>
   html`<code>althing devnet ${line}</code>`)}</div>`;
@@ -11,7 +11,7 @@ export function view() {
       'This is a real chain. Nobody gives tokens away here, or breaks it on purpose.');
   }
   const faucet = `faucet ${me?.address ?? 'ADDRESS'} 1000alt`;
-  return html`${heading('Development', html`<bdi>${chain.chainID}</bdi> is for trying things out.
+  return html`${heading('Development', html`${bdi(chain.chainID)} is for trying things out.
     Its tokens have no value.`)}
     ${section('faucet', 'Tokens for everybody', commands(faucet),
     html`<p>Whoever started the network gives them out.</p>`)}

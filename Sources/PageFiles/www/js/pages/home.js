@@ -1,20 +1,19 @@
 // Is the chain alive, and what can be decided now?
 
-import { bar, chain, check, draw, duration, figures, get, html, learnValidators, link, list, me,
+import { bar, chain, check, draw, duration, figures, gather, get, html, learnValidators, link, list,
   nativeOf, percent, proven, quiet, section, sure } from '../kit.js';
 import { proposalList } from '../proposals.js';
+import { load as newest } from './proposals.js';
 
-export async function load({ recall, state }) {
+export function load({ recall, query, state }) {
   state.beat ??= document.createElement('div');
-  const [status, latest, blocks, validators, proposals, staking, treasury] = await Promise.all([
-    get('status'), get('blocks/latest').catch(() => null),
-    recall('blocks', () => list('blocks', {}, 20)), recall('validators', learnValidators),
-    recall('proposals', () => proven('gov/proposals', { limit: 20, voter: me?.address },
-      check.proposals), 'gov'),
-    recall('staking', () => proven('staking', {}, check.staking)),
-    recall('treasury', () => proven('treasury', {}, check.treasury)),
-  ]);
-  return { status, latest, blocks, validators, proposals: proposals.items, staking, treasury };
+  return gather({
+    status: get('status'), latest: get('blocks/latest').catch(() => null),
+    blocks: recall('blocks', () => list('blocks', {}, 20)),
+    validators: recall('validators', learnValidators), proposals: newest({ recall, query }),
+    staking: recall('staking', () => proven('staking', {}, check.staking)),
+    treasury: recall('treasury', () => proven('treasury', {}, check.treasury)),
+  });
 }
 
 /** The time from one block to the next, in the middle of the last ones. */
@@ -102,7 +101,7 @@ function common({ staking, treasury, validators }) {
 }
 
 export function view(page) {
-  const { proposals } = page.data;
+  const proposals = page.data.proposals.items;
   const open = proposals.filter(({ status }) => ['voting', 'deposit'].includes(status));
   const decided = proposals.filter((proposal) => !open.includes(proposal)).slice(0, 5);
   return html`${alive(page)}

@@ -1,15 +1,12 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
-import { asking, bdi, chain, field, get, goTo, html, learnValidators, select, time, times, whoText }
-  from '../kit.js';
+import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, select, time, times,
+  whoText } from '../kit.js';
 
 const isMove = ({ section }) => section === 'move';
 
-export async function load({ data }) {
-  if (data) return data;
-  const [validators, staking] = await Promise.all([learnValidators(), get('staking')]);
-  return { validators, free: staking.exit.free.atMs };
-}
+export const load = ({ data }) => data ?? gather(
+  { validators: learnValidators(), free: get('staking').then(({ exit }) => exit.free.atMs) });
 
 const steps = (page, name) => times(isMove(page) ? [
   ['now', 'Now', 'It goes on', 'Earning and voting, without a pause.'],

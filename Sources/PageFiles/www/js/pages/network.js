@@ -1,18 +1,15 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { Problem, date, duration, field, form, get, hasCrypto, heading, html, known, list, numbered,
-  section, table, terminal, terms, trust } from '../kit.js';
+import { Problem, bdi, date, duration, field, form, gather, get, hasCrypto, heading, html, known,
+  list, numbered, section, table, terminal, terms, trust } from '../kit.js';
 import { Refusal } from '../light/blocks.js';
 
-export async function load() {
-  const [status, peers, pool, upgrade] = await Promise.all([get('status'), list('peers'),
-    get('mempool'), get('upgrade')]);
-  return { status, peers, pool, upgrade };
-}
+export const load = () => gather(
+  { status: get('status'), peers: list('peers'), pool: get('mempool'), upgrade: get('upgrade') });
 
 function rules({ number, scheduled }) {
   if (!scheduled) return `Version ${number}. No new one waits.`;
-  return html`Version ${number}. “<bdi>${scheduled.name}</bdi>” waits for the validators, by
+  return html`Version ${number}. “${bdi(scheduled.name)}” waits for the validators, by
     ${numbered('proposal', scheduled.proposal)}.`;
 }
 
@@ -43,7 +40,7 @@ function checks(page) {
 export function view(page) {
   const { status, peers, pool, upgrade } = page.data;
   return html`${heading('Network', html`This page comes from a node of
-    <bdi>${status.chainID}</bdi>.`)}
+    ${bdi(status.chainID)}.`)}
     ${terms([
     ['It has', `block ${status.height}${status.networkHeight > status.height
       ? ` of ${status.networkHeight}` : ', the newest'}`],

@@ -1,7 +1,8 @@
 // What holders may change, with what each of it does.
 
-import { chain, check, duration, grouped, heading, html, proven, sure, table, terminal }
+import { chain, check, duration, grouped, heading, html, proven, small, sure, table, terminal }
   from '../kit.js';
+import { act } from './account.js';
 
 export const load = ({ recall }) => recall('parameters', () =>
   proven('gov/params', {}, check.parameters), 'gov');
@@ -15,11 +16,10 @@ export const view = ({ data }) =>
     'The numbers that the chain follows. Holders can change each of them, within its bounds.')}
   ${table([
     ['Name', ({ name, description }) =>
-      html`<div>${name}<p class="small soft">${description}</p></div>`],
+      html`<div>${name}${small(description)}</div>`],
     ['Now', (parameter) => sure(parameter, parameter.text), 'n'],
     ['Bounds', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
       ${Number(max) > 1e18 ? 'any' : bound(max, unit)}</span>`, 'n'],
     ['Rules', ({ track }) => track],
-    ['', ({ name }) => html`<a class="button plain slim"
-      href="#/propose/param?name=${name}">Change<span class="hear"> ${name}</span></a>`],
+    ['', ({ name }) => act('Change', `propose/param?name=${name}`, name)],
   ], data.items)}${terminal('gov params')}`;

@@ -1,8 +1,8 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
 import { changes } from '../difference.js';
-import { answered, chain, check, effects, get, html, icon, instant, left, list, me, numbered,
-  proven, section, sure, times, who, written } from '../kit.js';
+import { answered, bdi, chain, check, effects, get, heading, html, icon, instant, left, list, me,
+  numbered, proven, section, sure, times, who, written } from '../kit.js';
 import { outcome } from '../outcome.js';
 import { phases, titleOf } from '../proposals.js';
 import { stand } from '../standpoint.js';
@@ -26,11 +26,10 @@ export async function load({ id, recall }) {
 
 const isOpen = ({ status }) => ['deposit', 'voting', 'queued'].includes(status);
 
-const heading = ({ proposal }) => html`<section class="head">
-    <p class="meta"><span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
+const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
+  html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
       <span>${phases[proposal.status].name}</span>
-      ${proposal.status === 'voting' ? html`<span>${left(proposal.endsAtMs)}</span>` : ''}</p>
-    <h1><bdi>${titleOf(proposal)}</bdi></h1></section>`;
+      ${proposal.status === 'voting' ? html`<span>${left(proposal.endsAtMs)}</span>` : ''}`);
 
 function tried({ dryRun, status }) {
   if (!dryRun) return '';
@@ -106,9 +105,9 @@ export function view(page) {
   const { weight, votes, proposal } = data;
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
-    <div class="main">${heading(data)}${effect(data)}${outcome(page)}
-      ${canVote ? html`<p class="jump"><a class="button" href="#ballot">Vote with
-        ${chain.has(weight.power)}</a></p>` : ''}</div>
+    <div class="main">${top(data)}${effect(data)}${outcome(page)}
+      ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
+        ${chain.has(weight.power)}</a></p>`}</div>
     <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>
     <div class="main">${when(data)}${why(data)}${votes.length ? section('voices', 'Who has voted',
     html`<ul class="voices">${votes.map(voice)}</ul>`) : ''}</div></div>`;

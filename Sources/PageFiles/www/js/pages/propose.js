@@ -1,6 +1,6 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { Mistake, inputs, read } from '../forms.js';
+import { handOver, inputs, read, reading } from '../forms.js';
 import { chain, field, get, heading, html, link, list, select } from '../kit.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
@@ -11,7 +11,7 @@ export async function load(page) {
   const [kinds, assets, now] = await Promise.all([get('gov/kinds'), list('assets'), get('chain')]);
   Object.assign(chain, now);
   // What one writes stays as long as the window is open, also on the way back from the review.
-  const before = JSON.parse(sessionStorage.getItem('draft') ?? '{}');
+  const before = JSON.parse(sessionStorage.getItem('propose') ?? '{}');
   const { typed, counts } = before.kind === page.id ? before
     : { typed: { '0.name': page.query.get('name') }, counts: {} };
   Object.assign(page.state, { typed, counts });
@@ -29,24 +29,13 @@ function conditionsFrom(typed, { kinds, assets }) {
   return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
 }
 
-function review({ state, data }, kind, typed, form) {
-  try {
-    const actions = kind.fields.length
-      ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [];
-    sessionStorage.setItem('draft', JSON.stringify({
-      kind: kind.kind, typed: Object.fromEntries(typed), counts: state.counts, actions,
-      title: typed.get('title').trim(), body: typed.get('body').trim(),
-      conditions: conditionsFrom(typed, data), rule: kind.trackRule,
-    }));
-    location.hash = '#/do/propose';
-  } catch (mistake) {
-    if (!(mistake instanceof Mistake)) throw mistake;
-    const input = form.elements[mistake.name];
-    input.setCustomValidity(mistake.message);
-    input.addEventListener('input', () => input.setCustomValidity(''), { once: true });
-    input.reportValidity();
-  }
-}
+const review = ({ state, data }, kind) => reading((typed) => handOver('propose', {
+  kind: kind.kind, typed: Object.fromEntries(typed), counts: state.counts,
+  actions: kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }]
+    : [],
+  title: typed.get('title').trim(), body: typed.get('body').trim(),
+  conditions: conditionsFrom(typed, data), rule: kind.trackRule,
+}));
 
 function conditions({ data: { kinds } }, form) {
   const chosen = kinds.conditions.find(({ action }) => action === form.typed['c.kind']);
@@ -60,13 +49,7 @@ export function view(page) {
   const { id, state, data } = page;
   const kind = data.all.find((each) => each.kind === id);
   if (!kind) return choose(data);
-  const form = {
-    typed: state.typed, assets: data.assets, counts: state.counts,
-    grow(path, count) {
-      state.counts[path] = count;
-      page.redraw();
-    },
-  };
+  const form = { ...state, assets: data.assets, redraw: page.redraw };
   // Some fields decide which others there are.
   const change = ({ target }) => {
     state.typed[target.name] = target.value;
@@ -74,7 +57,7 @@ export function view(page) {
   };
   return html`<div class="narrow stack">${heading(kind.summary.replace(/[.;:].*/, ''), '',
     link('propose', 'Something else'))}
-    <form class="stack" @submit="${(...sent) => review(page, kind, ...sent)}" @change="${change}">
+    <form class="stack" @submit="${review(page, kind)}" @change="${change}">
       ${inputs(kind.fields, '0', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}

@@ -43,7 +43,7 @@ async function act(page, typed) {
       page.redraw();
     });
     Object.assign(state, { step: 'done', seconds: duration(Date.now() - start) });
-    if (page.id === 'propose') sessionStorage.removeItem('draft');
+    sessionStorage.removeItem(page.id);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     Object.assign(state, { step: null, problem, isSilent: false });
@@ -99,8 +99,9 @@ function form(page) {
 }
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */
-const tried = ({ simulation }) => simulation && ['The chain tried it',
-  paragraphs(simulation.events.map(eventText)), [icon('seal', 'good'), ' It works now.']];
+const tried = ({ simulation, deed }) => simulation && ['The chain tried it',
+  paragraphs(simulation.events.slice(0, deed.eventsMax).map(eventText)),
+  [icon('seal', 'good'), ' It works now.']];
 
 export function view(page) {
   const { data: { deed, transaction }, state } = page;

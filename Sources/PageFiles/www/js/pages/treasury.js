@@ -1,26 +1,22 @@
 // What holders own together, and where it goes.
 
-import { amountOf, check, get, heading, html, inUnits, instant, link, list, proven, section, sure,
-  table, terminal, terms, who } from '../kit.js';
+import { check, gather, heading, html, inUnits, instant, link, list, proven, section, sure, table,
+  terminal, terms } from '../kit.js';
 import { titled } from '../proposals.js';
+import { streamTable } from './streams.js';
 
-export async function load({ recall }) {
-  const [treasury, streams, proposals] = await Promise.all([
-    proven('treasury', {}, check.treasury), get('streams', { limit: 20 }),
-    recall('proposals', () => list('gov/proposals', { status: 'executed' }, 100), 'gov')]);
-  return { treasury, streams: streams.items, paid: proposals.filter(({ group }) =>
-    group === 'treasury') };
-}
+export const load = ({ recall }) => gather({
+  treasury: proven('treasury', {}, check.treasury), streams: list('streams', {}, 20),
+  paid: recall('proposals', () => list('gov/proposals', { status: 'executed' }, 100), 'gov')
+    .then((all) => all.filter(({ group }) => group === 'treasury')),
+});
 
 export const view = ({ data: { treasury, streams, paid } }) => html`
   ${heading('Treasury', 'It belongs to all holders. Only a vote can spend it.')}
   ${terms(treasury.balances.map((each) =>
     [each.symbol.toUpperCase(), html`<b>${sure(treasury, inUnits(each.amount, each))}</b>`]))}
   <p>${link('propose/spend', 'Propose a payment', 'button plain')}</p>
-  ${streams.length ? section('streams', 'Paid over time', table([
-    ['To', ({ recipient }) => who(recipient)],
-    ['All of it', ({ total, asset }) => amountOf(total, asset), 'n'],
-    ['', ({ id }) => link(`streams/${id}`, 'Details')]], streams)) : ''}
+  ${streams.length ? section('streams', 'Paid over time', streamTable(streams)) : ''}
   ${paid.length ? section('paid', 'Decided', table([
     ['Proposal', titled],
     ['When', ({ result }) => (result ? instant(result.timeMs) : '')]], paid)) : ''}

@@ -1,24 +1,20 @@
 // One validator: who runs it, what it did, and whether stake is safe there.
 
-import { bdi, caution, chain, check, get, html, inFull, instant, link, mono, numbered, paragraphs,
-  percent, proven, small, sure, terminal, terms, time } from '../kit.js';
+import { bdi, caution, chain, check, heading, html, inFull, instant, link, mono, numbered,
+  paragraphs, percent, proven, small, sure, terminal, terms, time } from '../kit.js';
 import { ballots } from './account.js';
-import { strip } from './validators.js';
+import { pastOf, strip } from './validators.js';
 
 export async function load({ id }) {
   const validator = await proven(`validators/${id}`, {}, (answer, state) =>
     check.validators({ items: [answer] }, state));
-  const [past, votes] = await Promise.all([
-    get(`validators/${id}/uptime`, { limit: 30 }),
-    get(`accounts/${validator.operator}/votes`, { limit: 20 }),
-  ]);
-  return { validator: Object.assign(validator, { past }), votes };
+  return Object.assign(validator, await pastOf(validator.operator));
 }
 
 /** Its own site, where that is one that a browser may open. */
 function site(text) {
   if (!URL.canParse(text) || new URL(text).protocol !== 'https:') return bdi(text);
-  return html`<a href="${text}" rel="noopener noreferrer nofollow"><bdi>${text}</bdi></a>`;
+  return html`<a href="${text}" rel="noopener noreferrer nofollow">${bdi(text)}</a>`;
 }
 
 const warnings = ({ absence, jail, offences }) => [
@@ -29,13 +25,12 @@ const warnings = ({ absence, jail, offences }) => [
       ${instant(timeMs)}`))),
 ];
 
-export function view({ data: { validator, votes } }) {
+export function view({ data: validator }) {
   const { moniker, operator, seat, nextSeat, bonded, selfBond, commission, rise, website, contact,
-    publicKey } = validator;
-  return html`<section class="head"><p class="meta">${link('validators', 'All validators')}</p>
-      <h1><bdi>${moniker}</bdi></h1>
+    publicKey, votes } = validator;
+  return html`${heading(bdi(moniker), '', link('validators', 'All validators'), html`
       <p class="row">${link('validators', 'Stake', 'button')}
-        ${link(`accounts/${operator}`, 'Its account', 'button plain')}</p></section>
+        ${link(`accounts/${operator}`, 'Its account', 'button plain')}</p>`)}
     ${warnings(validator)}
     ${terms([
     ['Power', seat ? html`${sure(validator, percent(seat.power, seat.totalPower))} of all`

@@ -1,8 +1,8 @@
 // Who makes the blocks: compared with each other, and a form to stake with one of them.
 
-import { answerText, bdi, button, chain, check, duration, field, form, get, goTo, heading, html,
-  icon, learnValidators, mainAnswer, me, nativeOf, part, percent, proven, quiet, section, select,
-  sure, svg, table, terminal, times } from '../kit.js';
+import { answerText, bdi, button, chain, check, duration, field, form, gather, get, goTo, heading,
+  html, icon, learnValidators, mainAnswer, me, nativeOf, part, percent, proven, quiet, section,
+  select, sure, svg, table, terminal, times } from '../kit.js';
 
 const epochsShown = 30;
 /** Of more than these the page shows this epoch and the last one: each takes two questions. */
@@ -10,14 +10,16 @@ const knownMax = 40;
 
 const power = ({ seat }) => (seat ? part(seat.power, seat.totalPower) : 0);
 
+export const pastOf = (operator) => gather({
+  past: get(`validators/${operator}/uptime`, { limit: epochsShown }),
+  votes: get(`accounts/${operator}/votes`, { limit: 20 }),
+});
+
 /** What validators did in the past changes little, so a visit asks once. */
 async function learnPast(validators, decided) {
   const known = [...validators].sort((one, other) => power(other) - power(one)).slice(0, knownMax);
   return new Map(await Promise.all(known.map(async ({ operator }) => {
-    const [past, votes] = await Promise.all([
-      get(`validators/${operator}/uptime`, { limit: epochsShown }),
-      get(`accounts/${operator}/votes`, { limit: 20 }),
-    ]);
+    const { past, votes } = await pastOf(operator);
     return [operator, { past, answers: decided.map(({ id }) =>
       votes.items.find(({ proposal }) => proposal === id)?.weights) }];
   })));
@@ -112,7 +114,7 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
       100, ${moniker} keeps ${commission / 100}`],
     ['', duration(until(exit.free)), 'To get it back',
       'From the day you leave; you can leave any day'],
-  ])}<p class="note care">${icon('alert')}<span class="small">If <bdi>${moniker}</bdi> cheats, or
+  ])}<p class="note care">${icon('alert')}<span class="small">If ${bdi(moniker)} cheats, or
     did and it is found out now, you lose a part of it.</span></p></aside>`;
 }
 
@@ -125,7 +127,7 @@ function stakeForm({ data: { staking, free }, state, redraw }, rows) {
     redraw();
   };
   return html`<div class="two">${section('stake', html`Stake with
-    <bdi>${chosen.moniker}</bdi>`, form((typed) => goTo('do/delegate', typed), 'Review my stake',
+    ${bdi(chosen.moniker)}`, form((typed) => goTo('do/delegate', typed), 'Review my stake',
       html`<div class="thirds halves">${select('validator', 'Validator',
         rows.map(({ operator, moniker }) => [operator, moniker]), chosen.operator, choose)}
         ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',

@@ -1,7 +1,7 @@
 // The accounts of this browser: a first one in three steps, or what one has.
 
 import { canKeepKeys, forgetKey, renameKey } from '../keys.js';
-import { accounts, actAs, button, caution, hasCrypto, heading, html, link, me, openAccounts,
+import { accounts, actAs, bdi, button, caution, hasCrypto, heading, html, link, me, openAccounts,
   section, short } from '../kit.js';
 import { newWallet } from '../wallet/making.js';
 import * as account from './account.js';
@@ -38,7 +38,7 @@ function settings(page) {
     page.redraw();
   };
   return section('own', 'Wallets in this browser', html`<ul class="voices">${accounts.map(
-    ({ id, name, address }) => html`<li><b><bdi>${name}</bdi></b>
+    ({ id, name, address }) => html`<li><b>${bdi(name)}</b>
       <p class="code">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">In use</span>`
         : button('Use it', () => change(actAs(id)), 'plain slim')}</li>`)}</ul>

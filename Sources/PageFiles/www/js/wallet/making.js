@@ -25,7 +25,7 @@ async function keep(page, name, seed) {
 }
 
 const head = (title, text = '') => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
-  ${text ? html`<p class="soft">${text}</p>` : ''}</div>`;
+  ${text && html`<p class="soft">${text}</p>`}</div>`;
 
 // MARK: Steps
 

@@ -1,0 +1,13 @@
+// All contracts.
+
+import { get, heading, holder, link, more, small, table, who, whoText } from '../kit.js';
+
+export const load = ({ query }) => get('contracts', { cursor: query.get('cursor') });
+
+export const view = ({ data }) => [
+  heading('Contracts', 'Programs that hold tokens. Anybody can put one here.'),
+  data.items.length ? table([
+    ['Contract', ({ address }) => link(`contracts/${address}`, whoText(address))],
+    ['Made by', ({ creator }) => who(creator)],
+    ['Who can change it', ({ keeper }) => holder(keeper)],
+  ], data.items) : small('There are none yet.'), more('contracts', data)];
