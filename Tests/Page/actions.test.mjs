@@ -114,3 +114,7 @@ test('the arguments of a method have their bytes', () => {
   assert.equal(argumentBytes(Object.entries(given).map(([type, value]) => ({ type, value }))),
     `070102010000000000000300000000000000${'22'.repeat(32)}c3a9${'00'.repeat(62)}ff`);
 });
+
+test('a length has seven bits in each byte', () => {
+  assert.equal(toHex(new Writer().count(127).count(128).count(16_385).bytes), '7f8001818001');
+});

@@ -94,11 +94,11 @@ const decision = oneOf({
   resumeContract: [[47], { contract: address }],
 });
 
+const content = { title: text, body: text, actions: list(decision), conditions: list(condition) };
+
 const action = oneOf({
   transfer: [[0], { to: address, asset: u64, amount: u64 }],
-  submitProposal: [[1], {
-    title: text, body: text, actions: list(decision), conditions: list(condition), deposit: u64,
-  }],
+  submitProposal: [[1], { ...content, deposit: u64 }],
   addDeposit: [[2], { proposal: u64, amount: u64 }],
   castBallot: [[3], {
     proposal: u64, contentHash: bytes,
@@ -136,10 +136,7 @@ export function argumentBytes(fields) {
 
 export const writeActions = list(action);
 
-export const writeContent = struct({
-  id: u64, proposer: address, title: text, body: text, actions: list(decision),
-  conditions: list(condition),
-});
+export const writeContent = struct({ id: u64, proposer: address, ...content });
 
 export async function contentHash(proposal) {
   const writer = new Writer();

@@ -22,8 +22,7 @@ export function concat(...parts) {
   return all;
 }
 
-export const isEqual = (one, other) =>
-  one.length === other.length && one.every((byte, index) => byte === other[index]);
+export const isEqual = (one, other) => toHex(one) === toHex(other);
 
 export function integer(value, count) {
   const rest = BigInt(value);
@@ -49,13 +48,7 @@ export class Writer {
   u64(value) { return this.raw(integer(value, 8)); }
 
   count(value) {
-    const bytes = [];
-    let rest = value;
-    while (rest > 127) {
-      bytes.push((rest & 127) | 128);
-      rest >>>= 7;
-    }
-    return this.raw(Uint8Array.of(...bytes, rest));
+    return value > 127 ? this.u8((value & 127) | 128).count(value >>> 7) : this.u8(value);
   }
 
   blob(bytes) { return this.count(bytes.length).raw(bytes); }

@@ -1,7 +1,7 @@
 // What happened, in words: an entry of an account's history, and the events of a transaction.
 
 import { html } from './dom.js';
-import { paragraphs, who } from './parts.js';
+import { paragraphs, small, who } from './parts.js';
 import { fill, keeping, plain } from './say.js';
 
 /** A name in braces is a field of the event. */
@@ -55,7 +55,6 @@ export function happened({ code, actions, events, sender }) {
   if (code !== 'ok') return html`<p>${who(sender)} tried something that failed
     <span class="small soft">${actions.join(', ')}, ${code}</span></p>`;
   if (!events.length) return html`<p class="soft">${actions.join(', ')}</p>`;
-  const shown = paragraphs(events.slice(0, 5).map(eventText));
-  const rest = events.length - shown.length;
-  return rest ? [...shown, html`<p class="soft">and ${rest} more</p>`] : shown;
+  return [paragraphs(events.slice(0, 5).map(eventText)),
+    events.length > 5 && small(`and ${events.length - 5} more`)];
 }

@@ -9,13 +9,12 @@ const envelope = fromHex('302e020100300506032b657004220420');
 const rounds = 1_000_000;
 
 async function keyFrom(seed) {
-  const bytes = concat(envelope, seed);
-  const open = await crypto.subtle.importKey('pkcs8', bytes, 'Ed25519', true, ['sign']);
-  const { x } = await crypto.subtle.exportKey('jwk', open);
+  const key = (isOpen) =>
+    crypto.subtle.importKey('pkcs8', concat(envelope, seed), 'Ed25519', isOpen, ['sign']);
+  const { x } = await crypto.subtle.exportKey('jwk', await key(true));
   const publicKey = Uint8Array.from(atob(x.replace(/-/g, '+').replace(/_/g, '/')), (letter) =>
     letter.charCodeAt(0));
-  return { publicKey, privateKey: await crypto.subtle.importKey('pkcs8', bytes, 'Ed25519', false,
-    ['sign']) };
+  return { publicKey, privateKey: await key(false) };
 }
 
 /** Whether this browser knows Ed25519 and keeps keys; some do neither in private windows. */

@@ -76,7 +76,7 @@ const book = () => JSON.parse(localStorage.getItem('names') ?? '{}');
 /** Remembers what the person at this browser calls an account. */
 export function callIt(address, name) {
   const names = book();
-  if (name) names[address] = name; else delete names[address];
+  names[address] = name || undefined;
   localStorage.setItem('names', JSON.stringify(names));
   return openAccounts();
 }

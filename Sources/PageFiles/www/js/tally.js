@@ -2,7 +2,7 @@
 // given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
 
 import { html } from './dom.js';
-import { percent, ratioPercent } from './format.js';
+import { part, percent, ratioPercent } from './format.js';
 import { chain } from './session.js';
 
 export const answers = ['yes', 'no', 'abstain', 'veto'];
@@ -27,8 +27,6 @@ function tallyWith({ tally }, weight, answer) {
   return votes;
 }
 
-const share = (value, whole) => (whole ? Number((value * 1_000_000n) / whole) / 1_000_000 : 0);
-
 /**
  * The four lines: what each is about, where it stands as a part of 1, what it needs, whether that
  * is reached, and what is missing.
@@ -44,7 +42,7 @@ function linesOf({ totalPower, rules }, votes) {
     const lacks = () => `${chain.lacks((whole * n + d - 1n) / d - value)} missing`;
     return {
       id, name, isMet, needed: numerator / denominator,
-      parts: parts.map((answer) => [answer, share(votes[answer], whole)]),
+      parts: parts.map((answer) => [answer, part(votes[answer], whole)]),
       text: `${percent(value, whole)} of ${isApproval ? 'answers' : 'all stake'}, ${
         ratioPercent(rules[id])} needed`,
       state: isMet ? '' : !isApproval ? lacks()
@@ -57,7 +55,7 @@ function linesOf({ totalPower, rules }, votes) {
     line('minYes', 'Yes has real weight', votes.yes, total, ['yes']),
     {
       id: 'veto', name: 'Few say veto', isMet: 3n * votes.veto <= voiced, needed: 2 / 3,
-      parts: [['soft', voiced ? 1 - share(votes.veto, voiced) : 1]], metState: 'Not stopped',
+      parts: [['soft', 1 - part(votes.veto, voiced)]], metState: 'Not stopped',
       text: `${percent(votes.veto, voiced)} veto; above 33.3% it fails`, state: 'Stopped',
     },
   ];

@@ -2,7 +2,7 @@
 
 import { changes } from '../difference.js';
 import { draftOf } from '../forms.js';
-import { bdi, chain, duration, effects, html, paragraphs, ratioPercent, refund, written }
+import { bdi, chain, duration, effects, html, me, paragraphs, ratioPercent, refund, written }
   from '../kit.js';
 import { plan } from '../transaction.js';
 
@@ -10,21 +10,18 @@ const submission = ({ title, body, actions, conditions }, deposit) =>
   ({ type: 'submitProposal', title, body, actions, conditions, deposit });
 
 /** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
-async function tried(draft, me) {
-  let deposit = '1';
-  try {
-    await plan(chain, me.address, [submission(draft, deposit)]);
-  } catch (problem) {
+async function tried(draft) {
+  const trial = (deposit) => plan(chain, me.address, [submission(draft, deposit)]);
+  const { simulation } = await trial('1').catch((problem) => {
     if (problem.code !== 'gov.deposit_too_low') throw problem;
-    deposit = problem.facts.minimum.value;
-  }
-  const { simulation } = await plan(chain, me.address, [submission(draft, deposit)]);
+    return trial(problem.facts.minimum.value);
+  });
   return simulation.proposals[0];
 }
 
-export async function propose(query, me) {
+export async function propose() {
   const draft = draftOf('propose');
-  const proposal = await tried(draft, me);
+  const proposal = await tried(draft);
   const { rules, deposit, track, dryRun } = proposal;
   const { title, body, actions, conditions } = draft;
   return {

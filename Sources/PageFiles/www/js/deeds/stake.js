@@ -1,7 +1,7 @@
 // What a holder does with stake.
 
-import { becomesFree, chain, date, get, html, inFull, monikerOf, pageProblem, parseAmount, quoted,
-  ratioPercent, time, who, whoText } from '../kit.js';
+import { becomesFree, chain, date, get, html, inFull, me, monikerOf, pageProblem, parseAmount,
+  quoted, ratioPercent, time, who, whoText } from '../kit.js';
 
 const place = ({ validator, origin, originEpoch }) =>
   ({ validator, ...(origin && { origin: { validator: origin, exitEpoch: originEpoch } }) });
@@ -83,7 +83,7 @@ export async function move(query) {
   };
 }
 
-export async function collect(query, me) {
+export async function collect() {
   const { claimable } = await get(`accounts/${me.address}/stake`);
   return {
     title: `You collect ${chain.exact(claimable)}`, lead: 'that your stake has earned.',

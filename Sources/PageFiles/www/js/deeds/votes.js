@@ -2,7 +2,7 @@
 
 import { contentHash } from '../actions.js';
 import { toHex } from '../bytes.js';
-import { answers, ballot, bdi, becomesFree, chain, effects, get, html, inFull, pageProblem,
+import { answers, ballot, bdi, becomesFree, chain, effects, get, html, inFull, me, pageProblem,
   paragraphs, series, time, topics, who, whoText } from '../kit.js';
 import { titleOf } from '../proposals.js';
 
@@ -17,7 +17,7 @@ const followers = ({ lent }) => lent.length > 0 && html`The part of
   ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
   proposal only: ${series(lent.map((part) => chain.exact(part.power)))}.`;
 
-export async function vote({ id, answer }, me) {
+export async function vote({ id, answer }) {
   const [proposal, weight] = await Promise.all([get(`gov/proposals/${id}`),
     get(`gov/proposals/${id}/votes/${me.address}`)]);
   if (!answers.includes(answer)) throw pageProblem('no_answer',
@@ -89,7 +89,7 @@ export const petition = simple('signPetition', ({ id, petitions }, { kind }) => 
   command: `gov petition ${kind} ${id}`, done: 'You have asked',
 }));
 
-export async function represent({ topic, account = '', weight = '' }, me) {
+export async function represent({ topic, account = '', weight = '' }) {
   const { topics: present } = await get(`accounts/${me.address}/representatives`);
   const hasSome = present.some((part) => part.topic === topic && part.representatives.length);
   const chosen = account.split(',').filter(Boolean).map((each, index) =>

@@ -9,6 +9,7 @@ import { whoText } from '../parts.js';
 import { chain } from '../session.js';
 import { answers, byAnswer } from '../tally.js';
 import { refuseUnless } from './blocks.js';
+import { readParameters, readValue } from './genesis.js';
 
 /** Something that a node says otherwise than the validators have signed it. */
 export class Lie extends Error {
@@ -156,16 +157,12 @@ export async function contract({ address, code, keeper }, state) {
 
 // MARK: Parameters
 
-const readValue = (reader) => (reader.count() === 0 ? String(reader.u64())
-  : `${reader.u32()}/${reader.u32()}`);
-
 /** Both lists have one order. */
 export async function parameters({ items }, state) {
-  const signed = await state.read('030000', (reader) => [reader.u8(),
-    reader.list(() => [reader.u16(), readValue(reader)])][1]);
+  const signed = [...(await state.read('030000', readParameters)).values()];
   same('there are so many parameters:', items.length, signed.length);
   items.forEach(({ name, value }, index) => same(`${name} is`, value.denominator
-    ? `${value.numerator}/${value.denominator}` : value, signed[index][1]));
+    ? `${value.numerator}/${value.denominator}` : value, signed[index]));
 }
 
 // MARK: Proposals

@@ -3,8 +3,8 @@
 // only what led to a final block is kept.
 
 import { fromHex } from '../bytes.js';
-import { Refusal, decode, hashOfHeader, hashOfSet, instanceOf, readFinalization, readHeader,
-  readSet, refuseUnless, signersOf } from './blocks.js';
+import { decode, hashOfHeader, hashOfSet, instanceOf, readFinalization, readHeader, readSet,
+  refuseUnless, signersOf } from './blocks.js';
 import { readGenesis } from './genesis.js';
 
 /** Blocks may be so much ahead of a clock, in milliseconds. */
@@ -94,7 +94,7 @@ export async function check(known, proof, now) {
   refuseUnless(last.genesisHash === known.genesisHash, 'This is another chain.');
   refuseUnless(last.time <= now + drift, 'The block is from the future. Is this clock right?');
   const epoch = known.epochs.find((each) => each.epoch === last.epoch);
-  if (!epoch) throw new Refusal('The validators of this block are not known.');
+  refuseUnless(epoch, 'The validators of this block are not known.');
   const finalization = decode(fromHex(proof.finalization), readFinalization);
   const signed = await signersOf(last, finalization, epoch);
   const [header] = headers;

@@ -7,11 +7,13 @@ import { decode } from './blocks.js';
 
 const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
 
-/** Number and value of each parameter; ratios are left out. */
+export const readValue = (reader) =>
+  (reader.count() ? `${reader.u32()}/${reader.u32()}` : reader.u64());
+
+/** Number and value of each parameter. */
 export function readParameters(reader) {
   reader.u8();
-  return new Map(reader.list(() =>
-    [reader.u16(), reader.count() === 0 ? reader.u64() : void reader.raw(8)]));
+  return new Map(reader.list(() => [reader.u16(), readValue(reader)]));
 }
 
 const readAccount = (reader) => {

@@ -1,11 +1,39 @@
 // One contract, with a form for each method that it describes.
 
+import { Reader, fromHex } from '../bytes.js';
 import { handOver, inputs, read, reading } from '../forms.js';
 import { chain, check, date, form, gather, heading, holder, html, inFull, link, list, me, mono,
-  plain, post, proven, section, select, small, sure, terms, trouble } from '../kit.js';
+  part, plain, post, proven, section, select, small, sure, terms, trouble, unitOf }
+  from '../kit.js';
+
+const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');
+
+/** The prices of a pool, from its last events. */
+async function chart(id) {
+  const past = await list(`accounts/${id}/history`, {}, 100);
+  const points = past.reverse().flatMap(({ timeMs, events }) =>
+    events.filter(({ name }) => name === 'reserves').map(({ data }) => {
+      const reader = new Reader(fromHex(data));
+      return [timeMs, 1 / part(reader.u64(), reader.u64())];
+    }));
+  if (points.length < 2) return '';
+  const { values } = await ask(id, { method: 'terms' });
+  const [x, y] = await Promise.all(values.map(({ value }) => unitOf(Number(value))));
+  const text = (price) => (price * 10 ** (x.decimals - y.decimals)).toPrecision(4);
+  const prices = points.map(([, price]) => price);
+  const [low, high, [start]] = [Math.min(...prices), Math.max(...prices), points[0]];
+  const steps = points.map(([at, price]) =>
+    [95 * part(at - start, points.at(-1)[0] - start), 100 * part(high - price, high - low)]);
+  return section('price', `1 ${x.symbol} = ${text(prices.at(-1))} ${y.symbol}`.toUpperCase(),
+    html`<svg class="chart" viewBox="0 -5 100 110" preserveAspectRatio="none" aria-hidden="true">
+      <path d="M${steps[0]}H${steps.map((step) => step.join('V')).join('H')}H100"/></svg>`,
+    small(`Between ${text(low)} and ${text(high)} since ${date(start)}. Not checked.`));
+}
 
 export const load = ({ id, recall }) => gather({
   contract: recall('contract', () => proven(`contracts/${id}`, {}, check.contract), 'gov'),
+  // Any contract may call an event `reserves`.
+  prices: recall('prices', () => chart(id).catch(() => '')),
   assets: me ? list(`accounts/${me.address}/balances`) : [],
 });
 
@@ -31,8 +59,8 @@ function methodForm({ data: { contract: { address, code }, assets }, state, redr
     if (!typed.has('ask')) {
       return handOver('call', { ...values, ...call, contract: address, code, given });
     }
-    state.answer = await post(`contracts/${address}/query`, JSON.stringify({ ...call,
-      caller: me?.address, arguments: given.map(({ value }) => value) }), {}, 'json').then(
+    state.answer = await ask(address,
+      { ...call, caller: me?.address, arguments: given.map(({ value }) => value) }).then(
       ({ failure, result, values: all = [{ value: result }] }) => (failure ? trouble(failure)
         : terms([['It works', 'Nothing was sent.'], ...all.map(({ label, value }) =>
           [label || 'Answer', sure(null, plain(value))])])), trouble);
@@ -57,7 +85,7 @@ export function view(page) {
   return [heading('Contract', inFull(address), link(`accounts/${address}`, 'What it has and did')),
     terms([['Code', sure(contract, mono(code))], ['Who can change it',
       sure(contract, holder(keeper)), keeper && 'And so take all that it holds.'],
-    pausedUntilMs && ['Stopped until', date(pausedUntilMs)]]),
+    pausedUntilMs && ['Stopped until', date(pausedUntilMs)]]), page.data.prices,
     open.length > 0 && section('use', 'Use it', [html`<div class="narrow">${select('method',
       'Method', open.map(({ name }, index) => [index, name]), chosen, choose)}</div>`,
     methodForm(page, open[chosen])], small(`Nobody has checked what its author calls

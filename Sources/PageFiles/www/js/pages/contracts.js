@@ -1,6 +1,6 @@
 // All contracts.
 
-import { get, heading, holder, link, more, small, table, who, whoText } from '../kit.js';
+import { get, heading, link, more, small, table, who, whoText } from '../kit.js';
 
 export const load = ({ query }) => get('contracts', { cursor: query.get('cursor') });
 
@@ -9,5 +9,5 @@ export const view = ({ data }) => [
   data.items.length ? table([
     ['Contract', ({ address }) => link(`contracts/${address}`, whoText(address))],
     ['Made by', ({ creator }) => who(creator)],
-    ['Who can change it', ({ keeper }) => holder(keeper)],
+    ['Code', ({ keeper }) => (keeper ? 'Can change' : 'Fixed')],
   ], data.items) : small('There are none yet.'), more('contracts', data)];

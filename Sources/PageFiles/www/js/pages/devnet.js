@@ -10,10 +10,10 @@ export function view() {
     return heading('Development',
       'This is a real chain. Nobody gives tokens away here, or breaks it on purpose.');
   }
-  const faucet = `faucet ${me?.address ?? 'ADDRESS'} 1000alt`;
   return html`${heading('Development', html`${bdi(chain.chainID)} is for trying things out.
     Its tokens have no value.`)}
-    ${section('faucet', 'Tokens for everybody', commands(faucet),
+    ${section('faucet', 'Tokens for everybody',
+    commands(`faucet ${me?.address ?? 'ADDRESS'} 1000alt`),
     html`<p>Whoever started the network gives them out.</p>`)}
     ${section('people', 'Accounts for everybody', table([['Name', ([address]) => who(address)],
     ['Address', ([address]) => mono(address)]], [...common]),

@@ -6,8 +6,8 @@ export const load = ({ id }) => get(`epochs/${id}`);
 
 export const view = ({ data: { epoch, firstHeight, lastHeight, endTime, instance } }) => html`
   ${heading(`Epoch ${epoch}`, 'At its end validators are elected and rewards are paid.',
-    html`${epoch ? link(`epochs/${epoch - 1}`, 'Before') : ''}
-    ${endTime ? link(`epochs/${epoch + 1}`, 'After') : ''}`)}
+    html`${epoch > 0 && link(`epochs/${epoch - 1}`, 'Before')}
+    ${endTime && link(`epochs/${epoch + 1}`, 'After')}`)}
   ${terms([
     ['Blocks', html`${link(`blocks/${firstHeight}`, firstHeight)} to
       ${endTime ? link(`blocks/${lastHeight}`, lastHeight) : lastHeight}`],

@@ -1,8 +1,8 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
 import { changes } from '../difference.js';
-import { answered, bdi, chain, check, effects, get, heading, html, icon, instant, left, list, me,
-  numbered, proven, section, sure, times, who, written } from '../kit.js';
+import { answered, bdi, caution, chain, check, effects, get, heading, html, icon, instant, left,
+  list, me, numbered, proven, section, sure, times, who, written } from '../kit.js';
 import { outcome } from '../outcome.js';
 import { phases, titleOf } from '../proposals.js';
 import { stand } from '../standpoint.js';
@@ -50,9 +50,8 @@ function effect({ proposal }) {
     <div class="head"><h2 id="effect" class="asks">${head}</h2>
       ${effects(proposal).map((line) => html`<p class="fact">${line}</p>`)}</div>
     ${changes(dryRun)}<p class="meta"><span>${tried(proposal)}</span></p>
-    ${dryRun?.unknownRecipients.length ? html`<p class="meta"><span>${icon('alert', 'care')} Nobody
-      has used the account ${dryRun.unknownRecipients.map(who)} yet. Is the address
-      right?</span></p>` : ''}</section>`;
+    ${dryRun?.unknownRecipients.length ? caution('care', html`Nobody has used the account
+      ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?') : ''}</section>`;
 }
 
 // MARK: When

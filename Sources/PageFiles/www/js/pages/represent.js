@@ -2,15 +2,14 @@
 
 import { addressNamed, asking, field, get, goTo, html, me, nameOf, topics } from '../kit.js';
 
-export const load = async () => (me ? get(`accounts/${me.address}/representatives`)
-  : { topics: [] });
+export const load = () => me && get(`accounts/${me.address}/representatives`);
 
 /** An account may name so many. */
 const places = [0, 1, 2, 3];
 
 export function view({ data, query }) {
   const topic = query.get('topic') in topics ? query.get('topic') : 'treasury';
-  const named = data.topics.find((part) => part.topic === topic)?.representatives ?? [];
+  const named = data?.topics.find((part) => part.topic === topic)?.representatives ?? [];
   const review = (typed) => {
     const chosen = places.map((place) =>
       [typed.get(`who${place}`).trim(), Number(typed.get(`part${place}`))])

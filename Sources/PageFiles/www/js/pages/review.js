@@ -17,7 +17,7 @@ export async function load(page) {
     'This page knows no such thing to sign.');
   if (!me) return {};
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
-    ...await make(Object.fromEntries(page.query), me) };
+    ...await make(Object.fromEntries(page.query)) };
   // The cost is that of the longest reason, so that none makes it higher.
   const trial = await planOf(deed, ' '.repeat(deed.reason ?? 0)).catch((problem) => ({ problem }));
   return { deed, ...trial };

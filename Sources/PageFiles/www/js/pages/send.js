@@ -2,7 +2,7 @@
 
 import { addressNamed, asking, field, get, goTo, inUnits, me, select } from '../kit.js';
 
-export const load = async () => (me ? get(`accounts/${me.address}`) : null);
+export const load = () => me && get(`accounts/${me.address}`);
 
 export function view({ data: account, query }) {
   const assets = account?.balances.map((each) =>

@@ -22,5 +22,4 @@ export const view = ({ id, data }) =>
     ['Decided by', numbered('proposal', data.proposal)],
   ])}
   ${isMine(data.recipient) && data.claimable !== '0'
-    ? html`<p><a class="button" href="#/do/claim-stream?id=${id}">Collect it</a></p>`
-      : ''}${terminal(`stream show ${id}`)}`;
+    && link(`do/claim-stream?id=${id}`, 'Collect it', 'button')}${terminal(`stream show ${id}`)}`;

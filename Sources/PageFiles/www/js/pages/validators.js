@@ -1,7 +1,7 @@
 // Who makes the blocks: compared with each other, and a form to stake with one of them.
 
 import { answerText, bdi, button, chain, check, duration, field, form, gather, get, goTo, heading,
-  html, icon, learnValidators, mainAnswer, me, nativeOf, part, percent, proven, quiet, section,
+  html, learnValidators, mainAnswer, me, nativeOf, note, part, percent, proven, quiet, section,
   select, sure, svg, table, terminal, times } from '../kit.js';
 
 const epochsShown = 30;
@@ -114,8 +114,8 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
       100, ${moniker} keeps ${commission / 100}`],
     ['', duration(until(exit.free)), 'To get it back',
       'From the day you leave; you can leave any day'],
-  ])}<p class="note care">${icon('alert')}<span class="small">If ${bdi(moniker)} cheats, or
-    did and it is found out now, you lose a part of it.</span></p></aside>`;
+  ])}${note('care small', 'alert', html`If ${bdi(moniker)} cheats, or
+    did and it is found out now, you lose a part of it.`)}</aside>`;
 }
 
 function stakeForm({ data: { staking, free }, state, redraw }, rows) {

@@ -3,8 +3,8 @@
 
 import { fromHex } from '../bytes.js';
 import { keepKey, sealed, unsealed } from '../keys.js';
-import { accounts, actAs, button, copy, field, folded, form, html, icon, me, note, small }
-  from '../kit.js';
+import { accounts, actAs, button, caution, copy, field, folded, form, heading, html, icon, me,
+  small } from '../kit.js';
 import { complaint, newWords, seedOf } from '../mnemonic.js';
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
@@ -34,11 +34,10 @@ function trust(page) {
   const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
   return html`${isOwnMachine
     ? html`<p>${icon('check')} This page comes from a program on this very machine.</p>`
-    : note('care', 'alert', html`<p><b>Whoever runs ${location.host} could change this page and take
-      your words.</b></p>
-      <p>No page protects from the node that serves it. If you do not know these people, keep your
-        key in a program of your own:</p>
-      <p class="terminal"><code>althing keys new wallet</code></p>`)}
+    : caution('care', `Whoever runs ${location.host} could change this page and take your words.`,
+      `No page protects from the node that serves it. If you do not know these people, keep your
+      key in a program of your own:`,
+      html`<p class="terminal"><code>althing keys new wallet</code></p>`)}
     <p class="row">${button('Make a new wallet', start, '')}
       ${button('I have 24 words already', () => go(page, 'open'))}</p>`;
 }
@@ -169,11 +168,11 @@ const advice = [
 export function newWallet(page) {
   const { step } = page.state;
   const show = { write, compare, ready, open: reopen }[step] ?? trust;
-  return html`<div class="two"><div class="main"><section class="head"><h1>Make a wallet</h1>
-      <p class="lead">You need three minutes, paper and a pen. The wallet is empty at first, so
-        nothing can go wrong yet.</p>
+  return html`<div class="two"><div class="main">${heading('Make a wallet',
+      `You need three minutes, paper and a pen. The wallet is empty at first, so
+        nothing can go wrong yet.`, '', html`
       <ol class="steps">${Object.entries(steps).map(([id, name]) =>
-        html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol></section>
+        html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol>`)}
     <section>${show(page)}</section></div>
     <aside class="stack"><h2 class="small soft">Good to know</h2>${advice.map(([title, text]) =>
       html`<div><h3>${title}</h3>${small(text)}</div>`)}</aside></div>`;
