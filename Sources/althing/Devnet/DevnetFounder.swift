@@ -21,6 +21,8 @@ struct DevnetFounder {
     ]
     /// Its key is in a home of its own, so that it is none of `@accounts`.
     static let faucet = "faucet"
+    /// Everybody knows it, so that the page can pay from the faucet without a terminal.
+    private static let faucetSeed = [UInt8](repeating: 0xFA, count: 32)
     private static let token: UInt64 = 1_000_000
 
     /// - Throws: with nothing left of it, if it cannot be finished.
@@ -119,7 +121,8 @@ struct DevnetFounder {
     private func account(
         _ name: String, _ tokens: UInt64, in keystore: Keystore
     ) throws -> GenesisAccount {
-        let key = SigningKey(seed: SecureRandom.bytes(count: 32))
+        let isFaucet = name == Self.faucet
+        let key = SigningKey(seed: isFaucet ? Self.faucetSeed : SecureRandom.bytes(count: 32))
         let entry = try keystore.create(name, key: key, password: nil)
         return GenesisAccount(address: entry.address, balances: [balance(tokens)], name: name)
     }
