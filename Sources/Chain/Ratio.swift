@@ -40,10 +40,5 @@ public struct Ratio: CanonicalCodable, Hashable, Sendable, CustomStringConvertib
         UInt128(a) * UInt128(denominator) >= UInt128(numerator) * UInt128(b)
     }
 
-    /// Whether `a > r·b`.
-    public func isExceeded(by a: UInt64, of b: UInt64) -> Bool {
-        UInt128(a) * UInt128(denominator) > UInt128(numerator) * UInt128(b)
-    }
-
     public var description: String { "\(numerator)/\(denominator)" }
 }

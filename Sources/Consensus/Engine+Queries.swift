@@ -35,7 +35,6 @@ extension Engine {
     /// Whether votes are withheld until it shows that nobody else casts them.
     public var isWatching: Bool { abstention.watchEnd != nil }
     public var isHalted: Bool { mode == .halted }
-    public var isDiverged: Bool { mode == .diverged }
     /// Whether the boundary block is final and told: nothing is cast, proposed or waited for here
     /// any more, and `finalizedHead` is what ended the epoch (<doc:EpochChange#End>).
     public var isFinished: Bool { mode == .finished }

@@ -30,13 +30,6 @@ public struct AgreementKey: ~Copyable, Sendable {
         return AgreementKey(secret: bytes)
     }
 
-    /// The secret's 32 bytes, for the file that keeps a node's network key.
-    public func withSecret<Result>(_ body: ([UInt8]) throws -> Result) rethrows -> Result {
-        var bytes = unsafe secret.withBytes { unsafe Array($0) }
-        defer { unsafe sodium_memzero(&bytes, bytes.count) }
-        return try body(bytes)
-    }
-
     /// The 32 bytes that both sides compute; nil for a key of another length and where the result
     /// is all zeros, which a point of small order forces whatever our secret is.
     public func sharedSecret(with publicKey: [UInt8]) -> [UInt8]? {

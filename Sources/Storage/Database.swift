@@ -21,7 +21,6 @@ public final class Database: @unchecked Sendable {
     /// search. By itself RocksDB makes them as small as 512 KiB.
     static let cacheShardBits: Int32 = 2
     static let memtableBytesMax = 32 << 20
-    private static let openFilesMax: Int32 = 256
 
     public let path: String
     let failure: StorageFailureHandler

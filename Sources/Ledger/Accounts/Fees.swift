@@ -22,10 +22,4 @@ public enum Fees {
         multiplyDividingUp(gasLimit, UInt64(floor.numerator), by: UInt64(floor.denominator))
             .map { Amount($0) }
     }
-
-    /// Whether `a` pays more for each gas than `b`.
-    public static func isDearer(_ a: Transaction, than b: Transaction) -> Bool {
-        UInt128(a.maxFee.value) * UInt128(b.gasLimit)
-            > UInt128(b.maxFee.value) * UInt128(a.gasLimit)
-    }
 }

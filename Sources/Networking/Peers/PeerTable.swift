@@ -69,9 +69,6 @@ struct PeerTable: Sendable {
 
     // MARK: Arrivals
 
-    /// Inbound handshakes that have not finished.
-    var pendingHandshakes: Int { handshakes.count }
-
     /// Whether a stranger may begin a handshake. `host` is nil for this machine's own addresses.
     ///
     /// - Returns: `refused` for a host that began one just before, and where only hosts of reserved

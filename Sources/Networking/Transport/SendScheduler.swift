@@ -30,10 +30,6 @@ struct SendScheduler: Sendable {
 
     var isEmpty: Bool { messageCount == 0 }
 
-    func queuedMessages(on channel: Channel) -> Int {
-        lanes[Int(channel.rawValue)].messages.count
-    }
-
     /// Whether any message of the channel would be queued without the loss of another.
     func hasRoom(on channel: Channel) -> Bool {
         let limits = channels[channel]
