@@ -5,10 +5,8 @@ import { addressBytes } from './address.js';
 import { Writer, fromHex, toHex, utf8 } from './bytes.js';
 import { digest } from './hash.js';
 
-const u8 = (writer, value) => writer.u8(value);
-const u16 = (writer, value) => writer.u16(value);
-const u64 = (writer, value) => writer.u64(value);
-const text = (writer, value) => writer.text(value);
+const [u8, u16, u64, text] = ['u8', 'u16', 'u64', 'text'].map((type) => (writer, value) =>
+  writer[type](value));
 const bytes = (writer, value) => writer.raw(fromHex(value));
 const blob = (writer, value = '') => writer.blob(fromHex(value));
 const optional = (type) => (writer, value) => writer.optional(value, type);

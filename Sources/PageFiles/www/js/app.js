@@ -7,29 +7,18 @@ import { Problem, begin, beginSeal, caution, chain, contact, date, draw, duratio
 /** The first part of the path behind `#/`, with the modules of its page and of the page of one. */
 const pages = {
   '': ['home'],
-  proposals: ['proposals', 'proposal'],
   propose: ['propose', 'propose'],
   do: ['review', 'review'],
-  validators: ['validators', 'validator'],
   move: ['leave'],
-  leave: ['leave'],
-  wallet: ['wallet'],
   accounts: ['missing', 'account'],
-  send: ['send'],
-  represent: ['represent'],
-  blocks: ['blocks', 'block'],
   txs: ['missing', 'transaction'],
   epochs: ['missing', 'epoch'],
-  parameters: ['parameters'],
-  treasury: ['treasury'],
-  streams: ['streams', 'stream'],
-  assets: ['assets', 'asset'],
-  token: ['token'],
-  contracts: ['contracts', 'contract'],
-  network: ['network'],
-  devnet: ['devnet'],
-  search: ['search'],
 };
+for (const one of ['proposal', 'validator', 'block', 'stream', 'asset', 'contract']) {
+  pages[`${one}s`] = [`${one}s`, one];
+}
+for (const name of ['leave', 'wallet', 'send', 'represent', 'parameters', 'treasury', 'token',
+  'network', 'devnet', 'search']) pages[name] = [name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse'].map((id) =>
   [id, document.getElementById(id)]));
@@ -65,6 +54,10 @@ function visitOf(place) {
   return Object.assign(own, {
     recall: memory(own), isOpen: () => own === visit, redraw: () => show(own),
     reload: () => refresh(own),
+    set(change) {
+      Object.assign(own.state, change);
+      show(own);
+    },
   });
 }
 

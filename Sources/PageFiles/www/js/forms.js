@@ -1,10 +1,8 @@
 // Forms made of what the node says about each kind of action: its fields with types and bounds. The
 // path of a field, such as `0.payments.1.amount`, is the name of its input.
 
-import { addressBytes } from './address.js';
-import { utf8 } from './bytes.js';
-import { addressNamed, button, capital, chain, field as line, html, pageProblem, parseAmount,
-  select } from './kit.js';
+import { addressBytes, addressNamed, button, capital, chain, field as line, html, pageProblem,
+  parseAmount, select, utf8 } from './kit.js';
 
 class Mistake extends Error {
   constructor(name, message) {

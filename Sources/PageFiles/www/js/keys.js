@@ -52,14 +52,13 @@ export const storedKeys = () => store('readonly', (keys) => keys.getAll());
 export async function keepKey(name, seed) {
   const key = await keyFrom(seed);
   const id = toHex(await addressOfKey(key.publicKey));
-  await store('readwrite', (keys) => keys.put({ id, name, ...key }));
+  await renameKey({ id, ...key }, name);
   // A browser may delete what pages store when its disk is full, unless it is asked not to.
   await navigator.storage?.persist?.();
   return id;
 }
 
-export const renameKey = async (key, name) => store('readwrite', (keys) =>
-  keys.put({ ...key, name }));
+export const renameKey = (key, name) => store('readwrite', (keys) => keys.put({ ...key, name }));
 export const forgetKey = (id) => store('readwrite', (keys) => keys.delete(id));
 
 export const sign = async (key, bytes) =>

@@ -1,5 +1,7 @@
 // What pages are made of, under one name.
 
+export * from './address.js';
+export * from './bytes.js';
 export * from './dom.js';
 export * from './events.js';
 export * from './format.js';

@@ -28,22 +28,21 @@ export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)
 
 /** An account by its name, or else by the beginning and the end of its address. */
 export function who(address) {
-  const name = nameOf(address);
-  return html`<a class="${name ? 'quiet' : 'quiet code'}" href="#/accounts/${address}"
-    title="${address}"><bdi>${name ?? short(address)}</bdi></a>`;
+  return html`<a class="quiet ${nameOf(address) ? '' : 'code'}" href="#/accounts/${address}"
+    title="${address}">${bdi(whoText(address))}</a>`;
 }
 
 export const whoText = (address) => nameOf(address) ?? short(address);
 
 /** An account in the moment of signing: all of its address. */
-export const inFull = (address) => html`<b><bdi>${nameOf(address) ?? ''}</bdi></b>
-  <span class="code">${address}</span>
+export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(address)}
   ${isMine(address) ? html`<span class="soft">(yours)</span>` : ''}`;
 
 // MARK: Texts
 
 export const bdi = (text) => html`<bdi>${text}</bdi>`;
 export const mono = (text) => html`<span class="code">${text}</span>`;
+export const soft = (text) => text && html`<p class="soft">${text}</p>`;
 export const small = (text) => text && html`<p class="small soft">${text}</p>`;
 export const paragraphs = (lines) => lines.map((line) => line && html`<p>${line}</p>`);
 

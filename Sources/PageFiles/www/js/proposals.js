@@ -1,7 +1,7 @@
 // Proposals in a list: what they do, where they stand, and what is one's own part in them.
 
-import { answerText, bdi, chain, effects, html, icon, left, link, me, place, quiet, svg, verdict,
-  whoText } from './kit.js';
+import { answerText, bdi, chain, effects, html, icon, left, link, me, place, quiet, soft, svg,
+  verdict, whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -58,10 +58,10 @@ function standing(proposal) {
   }
   const { lines, passes, brief, failing } = verdict(proposal);
   return html`${glyph(lines)}<div class="verdict small"><b>${brief}</b>
-      <p class="soft">${passes ? 'All four reached' : failing.state}</p></div>
-    <div class="mine small"><b>${left(endsAtMs)}</b><p class="soft">${mine(proposal)}</p></div>`;
+      ${soft(passes ? 'All four reached' : failing.state)}</div>
+    <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
 }
 
 export const proposalList = (proposals) => html`<ul class="list">${proposals.map((proposal) =>
   html`<li><div><h3>${link(`proposals/${proposal.id}`, bdi(titleOf(proposal)))}</h3>
-    <p class="soft">${effects(proposal)[0]}</p></div>${standing(proposal)}</li>`)}</ul>`;
+    ${soft(effects(proposal)[0])}</div>${standing(proposal)}</li>`)}</ul>`;

@@ -29,14 +29,11 @@ const lent = ({ lent: parts }) => (parts.length ? html`<ul class="lent">${parts.
   ({ representative, power, votes }) => html`<li><span><b>${who(representative)}</b>
     ${votes ? html`voted ${answered(votes)} with`
     : 'has not voted with'}</span><span>${chain.has(power)} of it</span></li>`)}</ul>
-  <p class="small soft">Vote yourself, and all of it follows your answer.</p>` : '');
+  ${small('Vote yourself, and all of it follows your answer.')}` : '');
 
 function ballot(page) {
   const { data: { proposal, weight }, state, id } = page;
-  const choose = ({ target }) => {
-    state.answer = target.value;
-    page.redraw();
-  };
+  const choose = ({ target }) => page.set({ answer: target.value });
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
   const { passes } = verdict(proposal, weight, state.answer);
   return html`${weighs('Your vote weighs', sure(null, chain.has(weight.power)))}

@@ -1,12 +1,9 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
 import { writeActions } from './actions.js';
-import { addressBytes } from './address.js';
-import { Writer, concat, fromHex, toHex, utf8 } from './bytes.js';
-import { digest } from './hash.js';
 import { sign } from './keys.js';
-import { Problem, get, pageProblem, post, sleep } from './node.js';
-import { me } from './session.js';
+import { Problem, Writer, addressBytes, chain, concat, digest, fromHex, get, pageProblem, post,
+  sleep, toHex, utf8 } from './kit.js';
 
 /** What a signature adds to the gas of a dry run without one. */
 const signatureGas = 10_000 + 96 * 10;
@@ -32,10 +29,10 @@ const atPrice = (gas, { numerator, denominator }) =>
  * @returns `{ transaction, simulation }`
  * @throws the problem that sending it would meet.
  */
-export async function plan(chain, sender, actions, memo) {
+export async function plan({ address: sender, publicKey: own }, actions, memo) {
   const [account, { height }] = await Promise.all([get(`accounts/${sender}`), get('status')]);
   const { publicKey, keys = [{ publicKey, weight: 1 }], threshold = 1 } = account.authority;
-  const signs = (key) => key.publicKey === toHex(me.publicKey) && key.weight >= threshold;
+  const signs = (key) => key.publicKey === toHex(own) && key.weight >= threshold;
   if (keys[0].publicKey && !keys.some(signs)) {
     throw pageProblem('other_keys', 'This account has changed its keys.',
       'The one in this browser is not enough. Sign in a terminal.');
@@ -67,12 +64,11 @@ export async function plan(chain, sender, actions, memo) {
   return { transaction: { ...transaction, gasLimit, maxFee }, simulation };
 }
 
-/** @returns the bytes to send, and the hash by which everybody knows them. */
-export async function signed(chain, transaction, key) {
+/** @returns the bytes to send. */
+export async function signed(transaction, key) {
   const plain = bytesOf(transaction);
   const signature = await sign(key, await digest('alt.tx.v1', fromHex(chain.genesisHash), plain));
-  const bytes = concat(plain, [1], key.publicKey, signature);
-  return { bytes, hash: toHex(await digest('alt.txid.v1', bytes)) };
+  return concat(plain, [1], key.publicKey, signature);
 }
 
 /**
@@ -85,14 +81,14 @@ export async function signed(chain, transaction, key) {
  * @returns the transaction with its receipt.
  * @throws the problem of a transaction that did not happen and will not.
  */
-export async function send({ bytes }, onSilence) {
+export async function send(bytes, onSilence) {
   for (;;) {
     try {
       return await post('txs', bytes, { wait: 'final', timeout: 10_000 });
     } catch (problem) {
       const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
       if (!isOpen) throw problem;
-      onSilence(problem);
+      onSilence?.();
       await sleep(1_500);
     }
   }

@@ -1,8 +1,7 @@
 // What an account does with what it has.
 
-import { addressBytes } from '../address.js';
-import { amountOf, asTyped, bdi, becomesFree, caution, chain, get, html, inFull, inUnits,
-  pageProblem, quoted, unitOf, who } from '../kit.js';
+import { addressBytes, amountOf, asTyped, bdi, becomesFree, caution, chain, get, html, inFull,
+  inUnits, pageProblem, quoted, unitOf, who } from '../kit.js';
 import { amountFrom } from './stake.js';
 
 export async function send({ to = '', amount: text = '', asset = 0, memo }) {

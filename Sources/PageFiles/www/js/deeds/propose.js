@@ -11,7 +11,7 @@ const submission = ({ title, body, actions, conditions }, deposit) =>
 
 /** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
 async function tried(draft) {
-  const trial = (deposit) => plan(chain, me.address, [submission(draft, deposit)]);
+  const trial = (deposit) => plan(me, [submission(draft, deposit)]);
   const { simulation } = await trial('1').catch((problem) => {
     if (problem.code !== 'gov.deposit_too_low') throw problem;
     return trial(problem.facts.minimum.value);

@@ -1,9 +1,8 @@
 // What a holder does about proposals.
 
 import { contentHash } from '../actions.js';
-import { toHex } from '../bytes.js';
 import { answers, ballot, bdi, becomesFree, chain, effects, get, html, inFull, me, pageProblem,
-  paragraphs, series, time, topics, who, whoText } from '../kit.js';
+  paragraphs, series, time, toHex, topics, who, whoText } from '../kit.js';
 import { titleOf } from '../proposals.js';
 
 const aboutProposal = (proposal) => ({

@@ -2,7 +2,7 @@
 
 import { answered, bdi, callIt, chain, check, copy, date, figures, folded, gather, get, happened,
   heading, html, icon, inUnits, instant, isMine, link, mono, nameOf, nativeOf, paragraphs, proven,
-  quiet, section, series, short, small, sure, table, terminal, topics, who } from '../kit.js';
+  quiet, section, series, short, small, soft, sure, table, terminal, topics, who } from '../kit.js';
 import { titled } from '../proposals.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
@@ -55,7 +55,7 @@ function stakes({ stake, staking }, mine) {
   if (!items.length) {
     return section('stake', 'Stake', mine
       ? html`<p>${link('validators', 'Choose a validator', 'button plain')}</p>` : '',
-      html`<p class="soft">There is none yet. Stake earns, and only stake votes.</p>`);
+      soft('There is none yet. Stake earns, and only stake votes.'));
   }
   const release = ({ free }) => (free ? free.isFree ? 'Now' : `On ${date(free.atMs)}`
     : `On ${date(staking.exit.free.atMs)}, if it leaves now`);
@@ -68,8 +68,8 @@ function stakes({ stake, staking }, mine) {
     ['Worth', ({ value }) => sure(stake, chain.has(value)), 'n'],
     ['What it earns', earns], ['Yours again', release],
     ...(mine ? [['', deedsOf]] : []),
-  ], items)}<p class="small soft">If a validator cheated while stake stood behind it, a part of that
-    stake is taken. The wait is there to find out.</p>`);
+  ], items)}${small(`If a validator cheated while stake stood behind it, a part of that
+    stake is taken. The wait is there to find out.`)}`);
 }
 
 // MARK: Who votes
@@ -88,8 +88,8 @@ function representatives({ representation }, mine) {
       ...(mine ? [['', ([topic, name]) => act(lentFor(topic).length ? 'Change' : 'Choose',
         `represent?topic=${topic}`, `who votes on: ${name}`)]] : []),
     ], Object.entries(topics)),
-    html`<p class="soft">They use the weight and cannot pass it on. The stake stays where it is, and
-      one’s own vote always wins.</p>`);
+    soft(`They use the weight and cannot pass it on. The stake stays where it is, and
+      one’s own vote always wins.`));
 }
 
 // MARK: What happened
@@ -105,13 +105,13 @@ function past({ history, kind }, address) {
       html`<li><span class="small">${instant(item.timeMs)}</span><div>${happened(item)}</div>
       <span class="small">${item.tx ? link(`txs/${item.tx}`, 'Details')
         : link(`blocks/${item.height}`, 'Block')}</span></li>`)}</ul>`
-      : html`<p class="soft">Nothing yet.</p>`}
+      : soft('Nothing yet.')}
     ${next ? html`<p>${link(`${page(kind)}&cursor=${next}`, 'Older')}</p>` : ''}`,
   html`<p class="meta">${Object.entries(kinds).map(([id, name]) =>
     html`<a aria-current="${id === kind ? 'true' : null}"
       href="#/${page(id)}">${name}</a>`)}</p>
-    <p class="small soft">By the word of this node, since block ${completeFrom}. The validators sign
-      no lists.</p>`);
+    ${small(`By the word of this node, since block ${completeFrom}. The validators sign
+      no lists.`)}`);
 }
 
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,

@@ -1,6 +1,6 @@
 // The newest blocks, and the way to everything else that an explorer shows.
 
-import { chain, get, goTo, grouped, heading, html, instant, link, more, quiet, table }
+import { chain, get, goTo, grouped, heading, html, instant, link, mono, more, quiet, table }
   from '../kit.js';
 
 export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get('cursor') });
@@ -25,6 +25,6 @@ export function view({ data: { items, next } }) {
     ['Time', ({ timeMs }) => instant(timeMs)],
     ['Transactions', ({ transactions }) => transactions, 'n'],
     ['Work', ({ gasUsed }) => grouped(gasUsed), 'n'],
-    ['Hash', ({ hash }) => html`<span class="code">${hash.slice(0, 16)}…</span>`],
+    ['Hash', ({ hash }) => mono(`${hash.slice(0, 16)}…`)],
   ], items)}${more('blocks', { next }, 'Older ones')}</section>`;
 }

@@ -1,9 +1,8 @@
 // One contract, with a form for each method that it describes.
 
-import { Reader, fromHex } from '../bytes.js';
 import { handOver, inputs, read, reading } from '../forms.js';
-import { chain, check, date, form, gather, heading, holder, html, inFull, link, list, me, mono,
-  part, plain, post, proven, section, select, small, sure, terms, trouble, unitOf }
+import { Reader, chain, check, date, form, fromHex, gather, heading, holder, html, inFull, link,
+  list, me, mono, part, plain, post, proven, section, select, small, sure, terms, trouble, unitOf }
   from '../kit.js';
 
 const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');

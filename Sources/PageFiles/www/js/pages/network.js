@@ -1,7 +1,7 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
 import { Problem, bdi, date, duration, field, form, gather, get, hasCrypto, heading, html, known,
-  list, numbered, section, table, terminal, terms, trust } from '../kit.js';
+  list, mono, numbered, section, table, terminal, terms, trust } from '../kit.js';
 import { Refusal } from '../light/blocks.js';
 
 export const load = () => gather(
@@ -16,18 +16,18 @@ function rules({ number, scheduled }) {
 // MARK: What the page checks
 
 function begin(page, typed) {
-  trust(typed.get('checkpoint').trim()).then(() => { page.state.wrong = null; }, (error) => {
+  trust(typed.get('checkpoint').trim()).then(() => page.set({ wrong: null }), (error) => {
     if (!(error instanceof Refusal || error instanceof Problem)) throw error;
-    page.state.wrong = error.message;
-  }).finally(page.reload);
+    page.set({ wrong: error.message });
+  });
 }
 
 function checks(page) {
   if (!hasCrypto) return '';
   const { wrong } = page.state;
   return section('checks', 'What this page checks', html`${known ? terms([
-    ['It began with', known.origin ? html`the checkpoint <span class="code">${known.origin}</span>`
-      : html`the genesis <span class="code">${known.genesisHash}</span>`],
+    ['It began with', known.origin ? html`the checkpoint ${mono(known.origin)}`
+      : html`the genesis ${mono(known.genesisHash)}`],
     ['It has checked', `block ${known.height}, of ${date(known.time)}`],
   ]) : ''}${form((typed) => begin(page, typed), 'Begin anew', field({
     name: 'checkpoint', label: 'Begin with a checkpoint', wrong, required: true,
@@ -50,7 +50,7 @@ export function view(page) {
     ['Rules', rules(upgrade)],
   ])}${checks(page)}
     ${section('peers', 'Connected to', peers.length ? table([
-    ['Node', ({ nodeID }) => html`<span class="code">${nodeID.slice(0, 16)}…</span>`],
+    ['Node', ({ nodeID }) => mono(`${nodeID.slice(0, 16)}…`)],
     ['Address', ({ address }) => address], ['Block', ({ height }) => height, 'n'],
   ], peers) : html`<p>Nobody.</p>`)}${terminal('node status', 'node peers')}`;
 }

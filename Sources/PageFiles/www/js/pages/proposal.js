@@ -2,7 +2,7 @@
 
 import { changes } from '../difference.js';
 import { answered, bdi, caution, chain, check, effects, get, heading, html, icon, instant, left,
-  list, me, numbered, proven, section, sure, times, who, written } from '../kit.js';
+  list, me, numbered, proven, section, soft, sure, times, who, written } from '../kit.js';
 import { outcome } from '../outcome.js';
 import { phases, titleOf } from '../proposals.js';
 import { stand } from '../standpoint.js';
@@ -95,7 +95,7 @@ function voice(vote) {
   const { voter, weights, reason, power } = vote;
   return html`<li><span>${who(voter)}
       ${answered(weights)}</span>
-    ${reason ? html`<p dir="auto">${reason}</p>` : html`<p class="soft">No reason given</p>`}
+    ${reason ? html`<p dir="auto">${reason}</p>` : soft('No reason given')}
     <span>${sure(vote, chain.has(power))}</span></li>`;
 }
 

@@ -1,7 +1,7 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
 import { handOver, inputs, read, reading } from '../forms.js';
-import { chain, field, get, heading, html, link, list, select } from '../kit.js';
+import { chain, field, get, heading, html, link, list, select, small } from '../kit.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
   fields: [] };
@@ -66,6 +66,6 @@ export function view(page) {
         <span class="hint">Everybody reads it before they vote.</span></div>
       ${conditions(page, form)}
       <button class="button">Review my proposal</button></form>
-    ${chain.kind === 'main' ? '' : html`<p class="small soft">This is a
-      ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.</p>`}</div>`;
+    ${chain.kind === 'main' ? '' : small(`This is a
+      ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.`)}</div>`;
 }

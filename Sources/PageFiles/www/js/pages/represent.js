@@ -1,6 +1,6 @@
 // A form to choose who votes with one's stake on a topic.
 
-import { addressNamed, asking, field, get, goTo, html, me, nameOf, topics } from '../kit.js';
+import { addressNamed, asking, field, get, goTo, html, me, nameOf, small, topics } from '../kit.js';
 
 export const load = () => me && get(`accounts/${me.address}/representatives`);
 
@@ -28,6 +28,6 @@ export function view({ data, query }) {
       label: place ? 'And' : 'Who', value: account ? nameOf(account) ?? account : '' })}
       ${field({ name: `part${place}`, label: 'with how much of your stake', unit: '%',
       mode: 'decimal', value: weight ? weight / 100 : place ? '' : 100 })}</div>`;
-  })}<p class="small soft">An address, the name of a validator, or a name that you gave an account.
-      Empty it to take your votes back.</p>`);
+  })}${small(`An address, the name of a validator, or a name that you gave an account.
+      Empty it to take your votes back.`)}`);
 }

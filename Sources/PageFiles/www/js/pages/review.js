@@ -7,7 +7,7 @@ import { Problem, accounts, actAs, caution, chain, contact, duration, eventText,
   quoted, select, small, terminal, terms, trouble } from '../kit.js';
 import { plan, send, signed } from '../transaction.js';
 
-const planOf = ({ action, memo }, reason) => plan(chain, me.address, [{ ...action, reason }], memo);
+const planOf = ({ action, memo }, reason) => plan(me, [{ ...action, reason }], memo);
 
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
@@ -24,10 +24,9 @@ export async function load(page) {
 }
 
 async function act(page, typed) {
-  const { state, data: { deed, transaction } } = page;
+  const { deed, transaction } = page.data;
   const reason = typed.get('reason')?.trim() ?? '';
-  Object.assign(state, { step: 'sending', problem: null });
-  page.redraw();
+  page.set({ step: 'sending', problem: null });
   try {
     // Anew: the reason is known now, and the account may have sent something else meanwhile.
     const fresh = await planOf(deed, reason);
@@ -36,19 +35,15 @@ async function act(page, typed) {
       throw pageProblem('fee_rose', 'It has become dearer.',
         'Look at the cost above, then sign if you still want to.');
     }
-    const bytes = await signed(chain, fresh.transaction, me);
+    const bytes = await signed(fresh.transaction, me);
     const start = Date.now();
-    state.result = await send(bytes, () => {
-      state.isSilent = true;
-      page.redraw();
-    });
-    Object.assign(state, { step: 'done', seconds: duration(Date.now() - start) });
+    const result = await send(bytes, () => page.set({ isSilent: true }));
+    page.set({ step: 'done', result, seconds: duration(Date.now() - start) });
     sessionStorage.removeItem(page.id);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
-    Object.assign(state, { step: null, problem, isSilent: false });
+    page.set({ step: null, problem, isSilent: false });
   }
-  page.redraw();
   document.getElementById('result')?.focus();
 }
 
@@ -95,7 +90,7 @@ function form(page) {
     ${state.isSilent && caution('care', 'Nobody knows yet whether it arrived.', `The node does not
       answer. This page sends the same again and again; it happens once, however often it
       arrives.`)}
-    <p class="small soft">The key signs in this browser and never leaves it.</p></form>`;
+    ${small('The key signs in this browser and never leaves it.')}</form>`;
 }
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */

@@ -13,7 +13,7 @@ const verdicts = {
 
 /** An action as it was sent, field by field. */
 const plain = ({ type, ...fields }) => html`<li><b>${type}</b>
-  <span class="code">${JSON.stringify(fields)}</span></li>`;
+  ${mono(JSON.stringify(fields))}</li>`;
 
 export function view({ data: transaction }) {
   const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,

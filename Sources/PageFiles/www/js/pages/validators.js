@@ -2,7 +2,7 @@
 
 import { answerText, bdi, button, chain, check, duration, field, form, gather, get, goTo, heading,
   html, learnValidators, mainAnswer, me, nativeOf, note, part, percent, proven, quiet, section,
-  select, sure, svg, table, terminal, times } from '../kit.js';
+  select, small, soft, sure, svg, table, terminal, times } from '../kit.js';
 
 const epochsShown = 30;
 /** Of more than these the page shows this epoch and the last one: each takes two questions. */
@@ -77,15 +77,10 @@ const measures = {
   'Keeps of earnings': ({ commission }) => commission, 'Was there': (row) => presence(row).value,
 };
 
-function columns({ state, redraw }, most) {
-  const sort = (name) => {
-    state.isDown = state.column !== name || !state.isDown;
-    state.column = name;
-    redraw();
-  };
+function columns({ state, set }, most) {
+  const sort = (column) => set({ column, isDown: state.column !== column || !state.isDown });
   const choose = (operator) => {
-    state.chosen = operator;
-    redraw();
+    set({ chosen: operator });
     document.getElementById('amount').focus();
   };
   return [
@@ -118,14 +113,11 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
     did and it is found out now, you lose a part of it.`)}</aside>`;
 }
 
-function stakeForm({ data: { staking, free }, state, redraw }, rows) {
+function stakeForm({ data: { staking, free }, state, set }, rows) {
   const chosen = rows.find(({ operator }) => operator === state.chosen)
     ?? rows.find(({ status }) => status === 'active') ?? rows[0];
   if (!chosen) return '';
-  const choose = ({ target }) => {
-    state.chosen = target.value;
-    redraw();
-  };
+  const choose = ({ target }) => set({ chosen: target.value });
   return html`<div class="two">${section('stake', html`Stake with
     ${bdi(chosen.moniker)}`, form((typed) => goTo('do/delegate', typed), 'Review my stake',
       html`<div class="thirds halves">${select('validator', 'Validator',
@@ -133,7 +125,7 @@ function stakeForm({ data: { staking, free }, state, redraw }, rows) {
         ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
     required: true,
     hint: me ? `${chain.has(free)} are free` : 'You need a wallet first' })}</div>`),
-  html`<p class="soft">Your ${chain.symbol} stay yours. They earn, and give you a vote.</p>`)}
+  soft(`Your ${chain.symbol} stay yours. They earn, and give you a vote.`))}
     ${consequences(staking, chosen)}</div>`;
 }
 
@@ -149,8 +141,8 @@ export function view(page) {
     'They make the blocks. Your stake decides who does, and earns with them.')}
     <section aria-label="Compare">${table(columns(page, most), sorted,
       html`<caption>${rows.length} validators, and what they did in the last epochs</caption>`)}
-      <p class="small soft">Power: its part of the signatures on blocks. Keeps: the part of your
+      ${small(`Power: its part of the signatures on blocks. Keeps: the part of your
         earnings that goes to whoever runs it. Presence and votes are by the word of this
-        node.</p></section>
+        node.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
 }

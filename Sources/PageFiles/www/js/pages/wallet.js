@@ -33,10 +33,7 @@ function settings(page) {
     page.state.isForgetting = false;
     await page.reload();
   };
-  const ask = () => {
-    page.state.isForgetting = true;
-    page.redraw();
-  };
+  const ask = () => page.set({ isForgetting: true });
   return section('own', 'Wallets in this browser', html`<ul class="voices">${accounts.map(
     ({ id, name, address }) => html`<li><b>${bdi(name)}</b>
       <p class="code">${short(address)}</p>

@@ -1,18 +1,16 @@
 // The first visit: who could cheat, the words, the comparison with the paper, and the wallet is
 // there. Words and seed live in the visit alone and are gone when one leaves the page.
 
-import { fromHex } from '../bytes.js';
 import { keepKey, sealed, unsealed } from '../keys.js';
-import { accounts, actAs, button, caution, copy, field, folded, form, heading, html, icon, me,
-  small } from '../kit.js';
+import { accounts, actAs, button, caution, copy, field, folded, form, fromHex, heading, html, icon,
+  me, small, soft } from '../kit.js';
 import { complaint, newWords, seedOf } from '../mnemonic.js';
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
 
 function go(page, step, change = {}) {
-  Object.assign(page.state, { step, wrong: {}, ...change });
-  page.redraw();
+  page.set({ step, wrong: {}, ...change });
   document.getElementById('step')?.focus();
 }
 
@@ -24,8 +22,11 @@ async function keep(page, name, seed) {
   go(page, 'ready', { seed, words: null });
 }
 
-const head = (title, text = '') => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
-  ${text && html`<p class="soft">${text}</p>`}</div>`;
+const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
+  ${soft(text)}</div>`;
+
+const naming = (value) =>
+  field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.', value });
 
 // MARK: Steps
 
@@ -44,10 +45,7 @@ function trust(page) {
 
 function write(page) {
   const { words, isHidden } = page.state;
-  const hide = () => {
-    page.state.isHidden = !isHidden;
-    page.redraw();
-  };
+  const hide = () => page.set({ isHidden: !isHidden });
   return html`${head('Write down these 24 words, in this order', `They are your wallet. With them
     you can open it on any device, with this page or without it.`)}
     <ol class="${isHidden ? 'words veil' : 'words'}">${words.map((word) =>
@@ -68,16 +66,14 @@ function compare(page) {
       await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
       return;
     }
-    page.state.wrong = Object.fromEntries(mistakes);
-    page.redraw();
+    page.set({ wrong: Object.fromEntries(mistakes) });
     document.querySelector('[aria-invalid="true"]').focus();
   };
   return html`${head('Compare three of them with your paper',
     'A wrong letter is found now, not in a year.')}
     <form class="stack" @submit="${check}"><div class="thirds">${places.map((place) =>
       field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>
-      ${field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.',
-    value: accounts.length ? `wallet${accounts.length + 1}` : 'wallet' })}
+      ${naming(accounts.length ? `wallet${accounts.length + 1}` : 'wallet')}
       <p class="row"><button class="button">Compare</button>
         ${button('Show the words again', () => go(page, 'write'))}</p></form>`;
 }
@@ -87,9 +83,8 @@ function backup(page) {
   const { seed, wrong } = page.state;
   const save = async (typed) => {
     const password = typed.get('password');
-    page.state.wrong = password.length < 10
-      ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {};
-    page.redraw();
+    page.set({ wrong: password.length < 10
+      ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {} });
     if (page.state.wrong.password) return;
     const file = new Blob([await sealed(me.name, seed, password)], { type: 'application/json' });
     const link = Object.assign(document.createElement('a'),
@@ -135,12 +130,8 @@ function reopen(page) {
   const { wrong } = page.state;
   const open = async (typed) => {
     const { seed, name, wrong: mistakes } = await secretFrom(typed);
-    if (seed) {
-      await keep(page, typed.get('name').trim() || name || 'wallet', seed);
-      return;
-    }
-    page.state.wrong = mistakes;
-    page.redraw();
+    if (seed) await keep(page, typed.get('name').trim() || name || 'wallet', seed);
+    else page.set({ wrong: mistakes });
   };
   return html`${head('Open your wallet')}<form class="stack" @submit="${open}">
       <div class="field"><label for="phrase">Its 24 words</label><textarea id="phrase" name="phrase"
@@ -151,7 +142,7 @@ function reopen(page) {
       ${folded('I have a backup file', html`<div class="thirds halves">
         ${field({ label: 'The file', name: 'file', type: 'file', wrong: wrong.file })}
         ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div>`)}
-      ${field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.' })}
+      ${naming()}
       <p class="row"><button class="button">Open it</button>
         ${button('Back', () => go(page, null))}</p></form>`;
 }
