@@ -72,8 +72,12 @@ def sign(browser, result):
 
 def make_wallet(browser, net):
     browser.open(net.page, "The chain is alive")
+    # As in Firefox, while its question stands unanswered.
+    browser.run("navigator.storage.persist = () => new Promise(() => {})")
     browser.press("Wallet")
+    browser.wait("Make a new wallet")
     browser.press("Make a new wallet")
+    browser.wait("Write down these 24 words")
     words = browser.run("return [...document.querySelectorAll('.words li')].map((e) => e.innerText)")
     assert len(words) == 24, words
     browser.press("I wrote them down")

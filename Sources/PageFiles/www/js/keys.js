@@ -54,7 +54,8 @@ export async function keepKey(name, seed) {
   const id = toHex(await addressOfKey(key.publicKey));
   await renameKey({ id, ...key }, name);
   // A browser may delete what pages store when its disk is full, unless it is asked not to.
-  await navigator.storage?.persist?.();
+  // Firefox answers only when the person does, so nothing waits for it.
+  navigator.storage?.persist?.();
   return id;
 }
 
