@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { complaint, newWords, seedOf } from '../../Sources/PageFiles/www/js/mnemonic.js';
+import { complaint, newWords, seedOf, wordsIn } from '../../Sources/PageFiles/www/js/mnemonic.js';
 import { wordList } from '../../Sources/PageFiles/www/js/wordlist.js';
 
 const vectors = JSON.parse(readFileSync(
@@ -22,6 +22,12 @@ test('words that belong together are taken', async () => {
   const words = await newWords();
   assert.equal(words.length, 24);
   assert.equal(await complaint(words), null);
+});
+
+test('numbers before the words are left out', () => {
+  assert.deepEqual(wordsIn(' 1 crowd       2 spring  \n10 sorry 11. dash'),
+    ['crowd', 'spring', 'sorry', 'dash']);
+  assert.deepEqual(wordsIn(' '), []);
 });
 
 test('a wrong word is told', async () => {

@@ -18,6 +18,9 @@ async function wordsFor(secret) {
     wordList[parseInt(part, 2)]);
 }
 
+/** `althing keys new` shows a number before each word. */
+export const wordsIn = (text) => text.match(/\p{L}+/gu) ?? [];
+
 /** @returns what is wrong with words that somebody typed; nothing if they belong together. */
 export async function complaint(words) {
   if (words.length % 3 || words.length < 12 || words.length > 24) {

@@ -4,7 +4,7 @@
 import { keepKey, sealed, unsealed } from '../keys.js';
 import { accounts, actAs, button, caution, copy, field, folded, form, fromHex, heading, html, icon,
   me, small, soft } from '../kit.js';
-import { complaint, newWords, seedOf } from '../mnemonic.js';
+import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
@@ -121,7 +121,7 @@ async function secretFrom(typed) {
   }
   const text = typed.get('phrase').trim().toLowerCase();
   if (/^[0-9a-f]{64}$/.test(text)) return { seed: fromHex(text) };
-  const words = text.split(/\s+/).filter(Boolean);
+  const words = wordsIn(text);
   const phrase = await complaint(words);
   return phrase ? { wrong: { phrase } } : { seed: await seedOf(words) };
 }
