@@ -72,6 +72,8 @@ def sign(browser, result):
 
 def make_wallet(browser, net):
     browser.open(net.page, "The chain is alive")
+    browser.wait("enough validators signed", "footer")
+    assert "of 4 validators" not in browser.text("body")
     # As in Firefox, while its question stands unanswered.
     browser.run("navigator.storage.persist = () => new Promise(() => {})")
     browser.press("Wallet")

@@ -162,8 +162,8 @@ export function seal() {
   if (lie) return html`${icon('alert', 'bad')} This node does not tell the truth.`;
   const marks = hasMarks ? ' A dashed line marks what it could not check.' : '';
   if (block) {
-    return html`${icon('seal', 'good')} This page checked its numbers: ${block.signers} of
-      ${block.seats} validators signed block ${block.height}.${marks}
+    return html`${icon('seal', 'good')} This page checked its numbers: enough
+      validators signed block ${block.height}.${marks}
       ${known?.isForgeable && chain.kind !== 'dev' ? html`What it began with is too old to be
         certain. <a href="#/network">Compare a checkpoint</a>.` : ''}`;
   }

@@ -36,7 +36,7 @@ function signed({ latest, validators }) {
   const rank = ({ index, power }) => (signers.has(index) ? 2 ** 64 : 0) + Number(power);
   seats.sort((one, other) => rank(other) - rank(one));
   return {
-    text: `Block ${latest.height}: ${signers.size} of ${seats.length} validators signed`,
+    text: `Block ${latest.height}: enough validators signed`,
     parts: seats.map(({ index, power, totalPower }) =>
       [signers.has(index) ? 'seat' : 'seat off', Number(power) / Number(totalPower)]),
   };
@@ -61,7 +61,7 @@ function drawBeat({ state, data }, view) {
     ${finalityMs == null ? '' : html`<span>Final after ${duration(finalityMs)}</span>`}</p>
     ${bar(beat.parts, toScale)}
     <figcaption class="legend"><span>Past the line, two thirds of the power, a block can never be
-      undone.</span></figcaption></figure>`);
+      undone. It waits for no more signatures.</span></figcaption></figure>`);
 }
 
 const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -71,16 +71,13 @@ export function hear(page, view) {
 }
 
 function alive(page) {
-  const { status, latest, blocks, validators } = page.data;
-  const seats = validators.filter(({ seat }) => seat).length;
+  const { status, blocks } = page.data;
   drawBeat(page);
   return html`<section class="alive" aria-labelledby="alive"><div class="head">
       <h1 id="alive">${status.standstill ? 'The chain stands still' : 'The chain is alive'}</h1>
       <p class="lead">Block <b>${status.height}</b> is final.
         ${blocks.length > 1 ? `A new one comes every ${duration(pace(blocks)).replace(/^1 /, '')}.`
-          : ''}
-        ${latest?.finalization ? `${latest.finalization.signers.length} of ${seats} validators took
-          part.` : ''}</p>
+          : ''}</p>
     </div>${page.state.beat}</section>`;
 }
 
