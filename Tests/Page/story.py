@@ -258,7 +258,7 @@ def come_by_name(browser, net, folder):
     nginx = subprocess.Popen(["nginx", "-c", folder / "nginx"], stderr=subprocess.DEVNULL)
     try:
         browser.allowed |= {f"{NAME}:{secure}", f"{NAME}:{plain}"}
-        browser.open(f"https://{NAME}:{secure}/#/wallet", f"Whoever runs {NAME}")
+        browser.open(f"https://{NAME}:{secure}/#/wallet", f"The operator of {NAME}")
         browser.go("#/", "The chain is alive")
         browser.wait("validators signed block", "footer")
         browser.open(f"http://{NAME}:{plain}/#/wallet", "This page cannot hold a wallet")

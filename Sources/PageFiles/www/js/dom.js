@@ -1,4 +1,4 @@
-// Templates of markup: what stands in one is markup, what is put into it is text, whoever wrote it.
+// Templates of markup: what stands in one is markup, what is put into it is always text.
 //
 //     html`<a href="${path}" ?hidden="${isEmpty}" @click="${act}">${text}</a>`
 //

@@ -67,7 +67,7 @@ export const post = (path, body, query = {}, type = 'octet-stream') => ask(`v1/$
 
 /**
  * Calls `tell(event, data)` for all that happens, for as long as somebody looks at the page: a
- * browser has six connections to a node for all of its windows. Whoever comes back is told `gap`.
+ * browser has six connections to a node for all of its windows. One that returns is told `gap`.
  */
 export function follow(topics, tell) {
   let source;

@@ -86,7 +86,7 @@ const decisions = {
   recallStream: 'The {stream} ends. What is due is paid, the rest goes back to the treasury.',
   createAsset: 'There is a new asset, {name}, in short {symbol}.',
   mint: '{recipient} gets {amount}, newly made.',
-  returnStake: 'Whoever lost stake in case {escrow} can take it back.',
+  returnStake: 'Holders who lost stake in case {escrow} can take it back.',
   upgrade: `The chain takes the new rules “{name}” between the epochs {firstEpoch} and {lastEpoch},
     as soon as validators with four fifths of the power are ready.`,
   cancelUpgrade: 'The new rules that wait for the validators are dropped.',

@@ -21,7 +21,7 @@ export async function send({ to = '', amount: text = '', asset = 0, memo }) {
       caution('care', 'What it gets without a call may be lost for good.')],
     memo && ['Everybody reads', bdi(memo)]],
     costRemark: unit !== chain && 'And a small deposit, if they have none of this asset yet.',
-    after: [['You cannot undo it', 'Only whoever gets it can send it back.']],
+    after: [['You cannot undo it', 'Only the recipient can send it back.']],
     action: { type: 'transfer', to, asset, amount }, memo,
     command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
     done: 'It has arrived',

@@ -80,7 +80,7 @@ export const isAhead = (known, proof) => {
 /**
  * Checks that the block of a proof is final.
  *
- * @param now the time of whoever asks.
+ * @param now the reader's time.
  * @returns what is known then, the block's header, and who signed.
  */
 export async function check(known, proof, now) {
@@ -98,7 +98,7 @@ export async function check(known, proof, now) {
   const finalization = decode(fromHex(proof.finalization), readFinalization);
   const signed = await signersOf(last, finalization, epoch);
   const [header] = headers;
-  // Whoever signs for stake that is free by then has nothing to lose.
+  // A validator whose stake is free by then has nothing to lose.
   const isForgeable = known.isForgeable || now > known.time + (known.unbonding / 3) * 2;
   const newest = header.height > known.height ? { height: header.height, time: header.time } : {};
   return { known: { ...known, isForgeable, ...newest }, header, signed };

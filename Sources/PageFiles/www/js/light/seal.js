@@ -103,7 +103,7 @@ async function judge(answer, compare, page) {
   }
 }
 
-/** Whoever comes for the first time has all epochs to follow, which nobody should wait for. */
+/** A new visitor has all epochs to follow, which nobody should wait for. */
 const patience = 800;
 
 /**

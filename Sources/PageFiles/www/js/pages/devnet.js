@@ -14,7 +14,7 @@ export function view() {
     Its tokens have no value.`)}
     ${section('faucet', 'Tokens for everybody',
     commands(`faucet ${me?.address ?? 'ADDRESS'} 1000alt`),
-    html`<p>Whoever started the network gives them out.</p>`)}
+    html`<p>The network’s operator gives them out.</p>`)}
     ${section('people', 'Accounts for everybody', table([['Name', ([address]) => who(address)],
     ['Address', ([address]) => mono(address)]], [...common]),
   html`<p>Their keys are in the network’s folder: <code>--from alice</code> signs with one.</p>`)}

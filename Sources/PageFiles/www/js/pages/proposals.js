@@ -7,7 +7,7 @@ export const load = ({ query, recall }) => recall('proposals', () => proven('gov
   { limit: 20, cursor: query.get('cursor'), voter: me?.address }, check.proposals), 'gov');
 
 export const view = ({ data: { items, next } }) => html`${heading('Proposals',
-  'Whoever has stake decides. What passes happens by itself.')}
+  'Holders with stake decide. What passes happens by itself.')}
   <p>${link('propose', 'Propose something', 'button')}</p>
   <section aria-label="All proposals">${items.length ? proposalList(items)
     : html`<p>There are none yet.</p>`}

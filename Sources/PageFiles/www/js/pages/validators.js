@@ -142,7 +142,7 @@ export function view(page) {
     <section aria-label="Compare">${table(columns(page, most), sorted,
       html`<caption>${rows.length} validators, and what they did in the last epochs</caption>`)}
       ${small(`Power: its part of the signatures on blocks. Keeps: the part of your
-        earnings that goes to whoever runs it. Presence and votes are by the word of this
+        earnings that goes to its operator. Presence and votes are by the word of this
         node.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
 }

@@ -35,7 +35,8 @@ function trust(page) {
   const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
   return html`${isOwnMachine
     ? html`<p>${icon('check')} This page comes from a program on this very machine.</p>`
-    : caution('care', `Whoever runs ${location.host} could change this page and take your words.`,
+    : caution('care', `The operator of ${location.host} could change this page and take your
+      words.`,
       `No page protects from the node that serves it. If you do not know these people, keep your
       key in a program of your own:`,
       html`<p class="terminal"><code>althing keys new wallet</code></p>`)}
@@ -78,7 +79,7 @@ function compare(page) {
         ${button('Show the words again', () => go(page, 'write'))}</p></form>`;
 }
 
-/** Whoever keeps the file apart from the password has a second paper. */
+/** A file kept apart from its password is a second paper. */
 function backup(page) {
   const { seed, wrong } = page.state;
   const save = async (typed) => {
@@ -104,7 +105,7 @@ function ready(page) {
     page.reload();
   };
   return html`${head('Your wallet is ready', 'Put the paper where you keep your passport.')}
-    <div><p class="soft small">Your address: whoever knows it can send you tokens, and nothing
+    <div><p class="soft small">Your address: with it people can send you tokens, and nothing
       else</p><p class="code">${me.address}</p></div>
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
     ${backup(page)}`;
