@@ -219,6 +219,22 @@ def meet_liar(browser, net, address):
         browser.check()
 
 
+def follow_link(browser, net):
+    """The checkpoint of a link counts only if the person says so, and if the chain has it."""
+    end = time.time() + 900
+    while not (checkpoint := json.loads(net.run("node", "status", "-o", "json"))["checkpoint"]):
+        assert time.time() < end, "The first epoch does not end"
+        time.sleep(1)
+    origin = "return JSON.parse(localStorage.chain).origin"
+    for offered, result in (f"0:{'0' * 64}", "ends with another block"), (checkpoint, checkpoint):
+        browser.open(f"{net.page}/?checkpoint={offered}", "Your link brings a checkpoint")
+        assert browser.run(origin) is None
+        browser.press("Begin anew")
+        browser.wait(result)
+    assert browser.run(origin) == checkpoint
+    browser.check()
+
+
 NGINX = """
 daemon off; user root; pid {folder}/pid; error_log {folder}/log;
 events {{}}
@@ -293,6 +309,8 @@ def tell(folder):
             look_at_all(browser, net)
             step("a node that lies")
             meet_liar(browser, net, address)
+            step("a link with a checkpoint")
+            follow_link(browser, net)
             if shutil.which("nginx"):
                 step("https, under a name")
                 come_by_name(browser, net, folder)

@@ -189,6 +189,10 @@ document.addEventListener('click', (event) => {
   (target?.querySelector('input, button, select') ?? target)?.focus({ preventScroll: true });
 });
 
+// Anybody can send a link, so its checkpoint only fills in the form.
+if (new URLSearchParams(location.search).has('checkpoint')) {
+  history.replaceState(null, '', `${location.pathname}#/network${location.search}`);
+}
 addEventListener('hashchange', open);
 await open();
 keepFresh();

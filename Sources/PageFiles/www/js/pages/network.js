@@ -1,7 +1,7 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { Problem, bdi, date, duration, field, form, gather, get, hasCrypto, heading, html, known,
-  list, mono, numbered, section, table, terminal, terms, trust } from '../kit.js';
+import { Problem, bdi, caution, date, duration, field, form, gather, get, hasCrypto, heading, html,
+  known, list, mono, numbered, section, table, terminal, terms, trust } from '../kit.js';
 import { Refusal } from '../light/blocks.js';
 
 export const load = () => gather(
@@ -25,12 +25,15 @@ function begin(page, typed) {
 function checks(page) {
   if (!hasCrypto) return '';
   const { wrong } = page.state;
+  const value = page.query.get('checkpoint');
   return section('checks', 'What this page checks', html`${known ? terms([
     ['It began with', known.origin ? html`the checkpoint ${mono(known.origin)}`
       : html`the genesis ${mono(known.genesisHash)}`],
     ['It has checked', `block ${known.height}, of ${date(known.time)}`],
-  ]) : ''}${form((typed) => begin(page, typed), 'Begin anew', field({
-    name: 'checkpoint', label: 'Begin with a checkpoint', wrong, required: true,
+  ]) : ''}${value && value !== known?.origin && caution('care', 'Your link brings a checkpoint.',
+    'It would replace what this browser trusts. Begin anew only if you trust its sender.')}
+  ${form((typed) => begin(page, typed), 'Begin anew', field({
+    name: 'checkpoint', label: 'Begin with a checkpoint', value, wrong, required: true,
     pattern: '\\d+:[0-9a-f]{64}', hint: html`Of somebody whom you trust:
       <code>althing node status</code> prints it.` }), 'plain')}`,
   html`<p>It follows the validators from a beginning, and then believes their signatures instead of
@@ -40,7 +43,7 @@ function checks(page) {
 export function view(page) {
   const { status, peers, pool, upgrade } = page.data;
   return html`${heading('Network', html`This page comes from a node of
-    ${bdi(status.chainID)}.`)}
+    ${bdi(status.chainID)}.`)}${checks(page)}
     ${terms([
     ['It has', `block ${status.height}${status.networkHeight > status.height
       ? ` of ${status.networkHeight}` : ', the newest'}`],
@@ -48,7 +51,7 @@ export function view(page) {
     ['It runs', `version ${status.version}, for ${duration(status.uptimeSeconds * 1_000)}`],
     ['Waiting', `${pool.size} transactions`],
     ['Rules', rules(upgrade)],
-  ])}${checks(page)}
+  ])}
     ${section('peers', 'Connected to', peers.length ? table([
     ['Node', ({ nodeID }) => mono(`${nodeID.slice(0, 16)}…`)],
     ['Address', ({ address }) => address], ['Block', ({ height }) => height, 'n'],
