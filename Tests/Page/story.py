@@ -99,9 +99,12 @@ def make_wallet(browser, net):
     return address
 
 
-def stake(browser, net, address):
-    net.run("devnet", "faucet", address, "5000alt")
-    browser.wait("5,000 ALT")
+def stake(browser, net):
+    for _ in range(5):
+        browser.open(f"{net.page}/#/devnet", "Get 1,000 ALT")
+        browser.press("Get 1,000 ALT")
+        browser.wait("They are in your wallet")
+    browser.go("#/wallet", "5,000 ALT")
     browser.wait("validators signed block", "footer")
     browser.press("Validators")
     browser.wait("What follows")
@@ -296,7 +299,7 @@ def tell(folder):
             step("a wallet")
             address = make_wallet(browser, net)
             step("tokens, stake, a representative")
-            stake(browser, net, address)
+            stake(browser, net)
             name_representative(browser)
             step("a proposal, from the form to its execution")
             decide(browser, net, "6s")

@@ -8,7 +8,7 @@ import { concat, fromHex, toHex, utf8 } from './bytes.js';
 const envelope = fromHex('302e020100300506032b657004220420');
 const rounds = 1_000_000;
 
-async function keyFrom(seed) {
+export async function keyFrom(seed) {
   const key = (isOpen) =>
     crypto.subtle.importKey('pkcs8', concat(envelope, seed), 'Ed25519', isOpen, ['sign']);
   const { x } = await crypto.subtle.exportKey('jwk', await key(true));

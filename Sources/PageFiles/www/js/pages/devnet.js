@@ -1,11 +1,36 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
-import { bdi, chain, common, heading, html, me, mono, section, table, who } from '../kit.js';
+import { keyFrom } from '../keys.js';
+import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, link, me, mono,
+  nativeOf, section, table, trouble, who } from '../kit.js';
+import { plan, send, signed } from '../transaction.js';
+
+/** The faucet of `althing devnet up`, whose key is public; nothing if it cannot pay. */
+export async function load() {
+  if (!me || chain.kind !== 'dev') return null;
+  const key = await keyFrom(new Uint8Array(32).fill(0xfa));
+  const address = addressText(await addressOfKey(key.publicKey), chain.prefix);
+  return nativeOf(await get(`accounts/${address}`)) > gift() && { ...key, address };
+}
+
+const gift = () => 1000n * 10n ** BigInt(chain.decimals);
+
+async function give({ data: faucet, set }) {
+  set({ result: 'Sending …' });
+  try {
+    const { transaction } = await plan(faucet,
+      [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }]);
+    const { error } = await send(await signed(transaction, faucet));
+    set({ result: error ?? 'They are in your wallet.' });
+  } catch (problem) {
+    set({ result: trouble(problem) });
+  }
+}
 
 const commands = (...lines) => html`<div class="terminal">${lines.map((line) =>
   html`<code>althing devnet ${line}</code>`)}</div>`;
 
-export function view() {
+export function view(page) {
   if (chain.kind !== 'dev') {
     return heading('Development',
       'This is a real chain. Nobody gives tokens away here, or breaks it on purpose.');
@@ -14,7 +39,8 @@ export function view() {
     Its tokens have no value.`)}
     ${section('faucet', 'Tokens for everybody',
     commands(`faucet ${me?.address ?? 'ADDRESS'} 1000alt`),
-    html`<p>The network’s operator gives them out.</p>`)}
+    page.data ? html`${button(`Get ${chain.exact(gift())}`, () => give(page), '')}
+      <div role="status">${page.state.result}</div>` : !me && link('wallet', 'Make a wallet'))}
     ${section('people', 'Accounts for everybody', table([['Name', ([address]) => who(address)],
     ['Address', ([address]) => mono(address)]], [...common]),
   html`<p>Their keys are in the network’s folder: <code>--from alice</code> signs with one.</p>`)}
