@@ -18,7 +18,7 @@ function checksum(prefix, digits) {
   return sum;
 }
 
-function regroup(values, from, to) {
+export function regroup(values, from, to) {
   const all = values.reduce((bits, value) => bits + value.toString(2).padStart(from, '0'), '');
   return (all.match(new RegExp(`.{1,${to}}`, 'g')) ?? []).map((bits) =>
     parseInt(bits.padEnd(to, '0'), 2));

@@ -1,8 +1,6 @@
 // Bytes and their canonical encoding (BCS), as transactions and proofs have them.
 
-const encoder = new TextEncoder();
-
-export const utf8 = (text) => encoder.encode(text);
+export const utf8 = (text) => new TextEncoder().encode(text);
 export const toHex = (bytes) => Array.from(bytes, (byte) =>
   byte.toString(16).padStart(2, '0')).join('');
 

@@ -25,6 +25,6 @@ function row({ type, account, asset, old, new: now, key, oldAmount, newAmount },
 /** Records that the chain keeps for itself are of no use to a reader. */
 export function changes(dryRun) {
   const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
-  return html`${shown.length ? html`<dl class="changes">${shown.map(row)}</dl>` : ''}
-    ${dryRun?.changesOmitted ? small(`And ${dryRun.changesOmitted} changes more.`) : ''}`;
+  return [shown.length > 0 && html`<dl class="changes">${shown.map(row)}</dl>`,
+    dryRun?.changesOmitted > 0 && small(`And ${dryRun.changesOmitted} changes more.`)];
 }

@@ -1,7 +1,7 @@
 // What happened, in words: an entry of an account's history, and the events of a transaction.
 
 import { html } from './dom.js';
-import { paragraphs, small, who } from './parts.js';
+import { paragraphs, small, soft, who } from './parts.js';
 import { fill, keeping, plain } from './say.js';
 
 /** A name in braces is a field of the event. */
@@ -54,7 +54,7 @@ export const eventText = (event) =>
 export function happened({ code, actions, events, sender }) {
   if (code !== 'ok') return html`<p>${who(sender)} tried something that failed
     <span class="small soft">${actions.join(', ')}, ${code}</span></p>`;
-  if (!events.length) return html`<p class="soft">${actions.join(', ')}</p>`;
+  if (!events.length) return soft(actions.join(', '));
   return [paragraphs(events.slice(0, 5).map(eventText)),
     events.length > 5 && small(`and ${events.length - 5} more`)];
 }

@@ -51,22 +51,19 @@ export const part = (value, whole) => (Number(whole) ? Number(value) / Number(wh
 
 // MARK: Time
 
-const year = (options) => new Intl.DateTimeFormat('en-GB', options);
-const minutes = { day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit',
-  hourCycle: 'h23' };
-const near = year(minutes);
-const far = year({ ...minutes, year: 'numeric' });
-const withSeconds = year({ ...minutes, second: '2-digit' });
+function writer(more) {
+  const { format } = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long',
+    hour: '2-digit', minute: '2-digit', hourCycle: 'h23', ...more });
+  return (time) => format(time).replace(' at ', ', ');
+}
+const [near, far, withSeconds] = [{}, { year: 'numeric' }, { second: '2-digit' }].map(writer);
+const away = (time) => Math.abs(time - Date.now());
 
 /** `28 December, 02:52`; with its year if that is half a year away. */
-export function date(milliseconds) {
-  const format = Math.abs(milliseconds - Date.now()) > 180 * 86_400_000 ? far : near;
-  return format.format(milliseconds).replace(' at ', ', ');
-}
+export const date = (time) => (away(time) > 180 * 86_400_000 ? far : near)(time);
 
 /** What is soon over needs its seconds. */
-export const moment = (milliseconds) => (Math.abs(milliseconds - Date.now()) > 3_600_000
-  ? date(milliseconds) : withSeconds.format(milliseconds).replace(' at ', ', '));
+export const moment = (time) => (away(time) > 3_600_000 ? date : withSeconds)(time);
 
 const units = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1_000]];
 const count = (number, name) => `${number} ${name}${number === 1 ? '' : 's'}`;

@@ -8,5 +8,5 @@ export const sha256 = async (...parts) =>
   new Uint8Array(await crypto.subtle.digest('SHA-256', concat(...parts)));
 
 /** Each purpose has a tag of its own, so that bytes of one never pass for bytes of another. */
-export const digest = (tag, ...parts) => sha256(concat(utf8(tag), new Uint8Array(16 - tag.length)),
-  ...parts);
+export const digest = (tag, ...parts) =>
+  sha256(utf8(tag), new Uint8Array(16 - tag.length), ...parts);

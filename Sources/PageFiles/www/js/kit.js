@@ -6,6 +6,7 @@ export * from './dom.js';
 export * from './events.js';
 export * from './format.js';
 export * from './hash.js';
+export * from './keys.js';
 export * as check from './light/answers.js';
 export * from './light/seal.js';
 export * from './node.js';

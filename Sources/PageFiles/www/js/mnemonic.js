@@ -1,6 +1,7 @@
 // A key as 24 words (BIP-39), and the tree of keys that grows from them (SLIP-10). The same words
 // give the same account in `althing keys import`.
 
+import { regroup } from './address.js';
 import { concat, utf8 } from './bytes.js';
 import { sha256 } from './hash.js';
 import { wordList } from './wordlist.js';
@@ -13,9 +14,7 @@ export const newWords = () => wordsFor(crypto.getRandomValues(new Uint8Array(32)
 /** One word for 11 bits of the secret and, behind it, the first bits of its hash. */
 async function wordsFor(secret) {
   const bytes = [...secret, (await sha256(secret))[0]];
-  const bits = bytes.map((byte) => byte.toString(2).padStart(8, '0')).join('');
-  return bits.slice(0, (secret.length * 33) / 4).match(/.{11}/g).map((part) =>
-    wordList[parseInt(part, 2)]);
+  return regroup(bytes, 8, 11).slice(0, (secret.length * 3) / 4).map((index) => wordList[index]);
 }
 
 /** `althing keys new` shows a number before each word. */
@@ -26,12 +25,11 @@ export async function complaint(words) {
   if (words.length % 3 || words.length < 12 || words.length > 24) {
     return `A wallet has 24 words; these are ${words.length}.`;
   }
-  const unknown = words.findIndex((word) => !wordList.includes(word));
+  const indices = words.map((word) => wordList.indexOf(word));
+  const unknown = indices.indexOf(-1);
   if (unknown >= 0) return `Word ${unknown
     + 1}, “${words[unknown]}”, is none of those that wallets use.`;
-  const bits = words.map((word) => wordList.indexOf(word).toString(2).padStart(11, '0')).join('');
-  const secret = bits.slice(0, (words.length * 32) / 3).match(/.{8}/g).map((part) =>
-    parseInt(part, 2));
+  const secret = regroup(indices, 11, 8).slice(0, (words.length * 4) / 3);
   const isRight = (await wordsFor(Uint8Array.from(secret))).join() === words.join();
   return isRight ? null
     : 'These words do not fit together: one is wrong, or two have changed places.';

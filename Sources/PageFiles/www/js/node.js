@@ -1,7 +1,7 @@
 // The node that this page came from: questions, answers, and its stream of events.
 
 /** The page works behind any path; the API stands beside it. */
-const base = new URL('.', document.baseURI);
+const base = new URL('v1/', document.baseURI);
 
 /** An answer that is no success (RFC 9457), or none at all: then the code is `node.unreachable`. */
 export class Problem extends Error {
@@ -19,7 +19,7 @@ export const sleep = (milliseconds) => new Promise((done) => { setTimeout(done, 
 /** When the node last answered; the page tells how old it is from that. */
 export const contact = { at: Date.now(), isLost: false };
 
-async function ask(path, query, options, patience = 15_000, read = 'json') {
+async function ask(path, query = {}, options, patience = 15_000, read = 'json') {
   const url = new URL(path, base);
   for (const [name, value] of Object.entries(query)) if (value != null) url.searchParams.set(name,
     value);
@@ -39,17 +39,17 @@ async function ask(path, query, options, patience = 15_000, read = 'json') {
   return answer;
 }
 
-export const get = (path, query = {}) => ask(`v1/${path}`, query);
+export const get = (path, query) => ask(path, query);
 
-export const getBytes = async (path, query = {}) =>
-  new Uint8Array(await ask(`v1/${path}`, query, {}, 60_000, 'arrayBuffer'));
+export const getBytes = async (path, query) =>
+  new Uint8Array(await ask(path, query, {}, 60_000, 'arrayBuffer'));
 
 /** Waits for several answers, and keeps their names. */
 export const gather = async (asked) => Object.fromEntries(await Promise.all(
   Object.entries(asked).map(async ([name, answer]) => [name, await answer])));
 
 /** All items of a list, at most `limit`. */
-export async function list(path, query = {}, limit = 500, question = get) {
+export async function list(path, query, limit = 500, question = get) {
   const items = [];
   let cursor;
   do {
@@ -61,7 +61,7 @@ export async function list(path, query = {}, limit = 500, question = get) {
   return items;
 }
 
-export const post = (path, body, query = {}, type = 'octet-stream') => ask(`v1/${path}`, query, {
+export const post = (path, body, query, type = 'octet-stream') => ask(path, query, {
   method: 'POST', headers: { 'Content-Type': `application/${type}` }, body,
 }, 75_000);
 
@@ -72,7 +72,7 @@ export const post = (path, body, query = {}, type = 'octet-stream') => ask(`v1/$
 export function follow(topics, tell) {
   let source;
   const open = () => {
-    source = new EventSource(new URL(`v1/stream?topics=${topics.join()}`, base));
+    source = new EventSource(new URL(`stream?topics=${topics.join()}`, base));
     for (const event of [...topics, 'gap']) {
       source.addEventListener(event, ({ data }) => tell(event, JSON.parse(data)));
     }

@@ -5,7 +5,7 @@ import { date, moment } from './format.js';
 import { sleep } from './node.js';
 import { isMine, nameOf } from './session.js';
 
-export const icon = (name, tone = '') =>
+export const icon = (name, tone) =>
   html`<svg class="icon ${tone}" viewBox="0 0 20 20" aria-hidden="true"><use
     href="#i-${name}"/></svg>`;
 
@@ -14,7 +14,7 @@ export const time = (milliseconds, write = date) =>
 export const instant = (milliseconds) => time(milliseconds, moment);
 
 /** A link to another page, by what stands behind `#/`. */
-export const link = (path, text, tone = null) =>
+export const link = (path, text, tone) =>
   html`<a class="${tone}" href="#/${path}">${text}</a>`;
 export const quiet = (path, text) => link(path, text, 'quiet');
 export const numbered = (kind, id) => link(`${kind}s/${id}`, `${kind} ${id}`);
@@ -87,7 +87,7 @@ export const heading = (title, lead, above, below) =>
   html`<section class="head">${above && html`<p class="meta">${above}</p>`}
   <h1>${title}</h1>${lead && html`<p class="lead">${lead}</p>`}${below}</section>`;
 
-export const section = (id, title, content, lead = '') => html`<section aria-labelledby="${id}">
+export const section = (id, title, content, lead) => html`<section aria-labelledby="${id}">
   <div class="head"><h2 id="${id}">${title}</h2>${lead}</div>${content}</section>`;
 
 /**
@@ -101,7 +101,7 @@ export const table = (columns, items, caption) => html`<table class="cards" role
     html`<th role="columnheader" scope="col" class="${tone}" aria-sort="${order}">${head
       || html`<span class="hear">Actions</span>`}</th>`)}</tr></thead>
   <tbody role="rowgroup">${items.map((item) =>
-    html`<tr role="row">${columns.map(([name, cell, tone = null], index) => (index
+    html`<tr role="row">${columns.map(([name, cell, tone], index) => (index
     ? html`<td role="cell" data-name="${name || null}" class="${tone}">${cell(item)}</td>`
     : html`<th role="rowheader" scope="row">${cell(item)}</th>`))}</tr>`)}</tbody></table>`;
 
@@ -122,13 +122,13 @@ export const times = (steps) => html`<ol class="times">${steps.map(([tone, at, n
  *
  * @param wrong what is the matter with what was written; without it `hint` says what can be.
  */
-export const field = ({ name, label, value = '', hint = '', wrong, unit = '', isProse, ...rest }) =>
+export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...rest }) =>
   html`<div class="field"><label for="${name}">${label}</label><span class="unit">
     <input id="${name}" name="${name}" value="${value}" type="${rest.type ?? 'text'}"
       inputmode="${rest.mode}" maxlength="${rest.max}" pattern="${rest.pattern}"
       ?required="${rest.required}" ?disabled="${rest.disabled}" autocomplete="off"
       autocapitalize="${isProse ? null : 'none'}" spellcheck="${String(Boolean(isProse))}"
-      aria-invalid="${String(Boolean(wrong))}" aria-describedby="${name}-more">${unit}</span>
+      aria-invalid="${Boolean(wrong)}" aria-describedby="${name}-more">${unit}</span>
     <span id="${name}-more" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;
 
 /** @param options `[value, text]` each. */

@@ -52,7 +52,7 @@ function remark({ status, etaMs, failure, deposit }) {
 function standing(proposal) {
   const { status, endsAtMs } = proposal;
   if (status !== 'voting') {
-    const { name, icon: symbol, tone = '' } = phases[status];
+    const { name, icon: symbol, tone } = phases[status];
     return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }

@@ -13,7 +13,7 @@ export let chain;
 export let accounts = [];
 export let me = null;
 
-const given = new Map();
+let given = new Map();
 let monikers = new Map();
 /** Names of the accounts that everybody may use on a development chain. */
 export const common = new Map();
@@ -59,8 +59,7 @@ export async function openAccounts() {
   accounts = keys.map((key) => ({ ...key, address: addressText(fromHex(key.id), chain.prefix) }));
   const chosen = localStorage.getItem('account');
   me = accounts.find(({ id }) => id === chosen) ?? accounts[0] ?? null;
-  given.clear();
-  for (const [address, name] of Object.entries(book())) given.set(address, name);
+  given = new Map(Object.entries(book()));
   for (const { address, name } of accounts) given.set(address, name);
 }
 

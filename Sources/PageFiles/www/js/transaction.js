@@ -1,9 +1,8 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
 import { writeActions } from './actions.js';
-import { sign } from './keys.js';
 import { Problem, Writer, addressBytes, chain, concat, digest, fromHex, get, pageProblem, post,
-  sleep, toHex, utf8 } from './kit.js';
+  sign, sleep, toHex, utf8 } from './kit.js';
 
 /** What a signature adds to the gas of a dry run without one. */
 const signatureGas = 10_000 + 96 * 10;

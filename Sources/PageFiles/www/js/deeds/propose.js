@@ -6,8 +6,7 @@ import { bdi, chain, duration, effects, html, me, paragraphs, ratioPercent, refu
   from '../kit.js';
 import { plan } from '../transaction.js';
 
-const submission = ({ title, body, actions, conditions }, deposit) =>
-  ({ type: 'submitProposal', title, body, actions, conditions, deposit });
+const submission = (draft, deposit) => ({ ...draft, type: 'submitProposal', deposit });
 
 /** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
 async function tried(draft) {

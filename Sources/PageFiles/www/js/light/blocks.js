@@ -18,7 +18,7 @@ export function decode(bytes, read) {
   return value;
 }
 
-const hashOf = (tag, ...parts) => digest(tag, ...parts).then(toHex);
+export const hashOf = (tag, ...parts) => digest(tag, ...parts).then(toHex);
 
 // MARK: Headers
 

@@ -2,8 +2,7 @@
 
 import { addressOfKey } from '../address.js';
 import { toHex } from '../bytes.js';
-import { digest } from '../hash.js';
-import { decode } from './blocks.js';
+import { decode, hashOf } from './blocks.js';
 
 const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
 
@@ -61,6 +60,6 @@ export async function readGenesis(bytes) {
     return { key, power: delegations.reduce((total, [, validator, amount]) =>
       total + (validator === operator ? amount : 0n), power) };
   }));
-  return { ...genesis, hash: toHex(await digest('alt.genesis.v1', bytes)),
+  return { ...genesis, hash: await hashOf('alt.genesis.v1', bytes),
     validators: validators.sort(order) };
 }

@@ -93,7 +93,7 @@ async function judge(answer, compare, page) {
   try {
     refuseUnless(answer.proof, 'The node proves nothing.');
     const { header, signed } = await blockOf(answer.proof);
-    page.block = { height: header.height, signers: signed.signers, seats: signed.seats };
+    page.block = { height: header.height, ...signed };
     await compare(answer, new ProvenState(header.stateRoot, answer.proof.records));
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...page.block };

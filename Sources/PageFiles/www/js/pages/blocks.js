@@ -11,10 +11,10 @@ const places = [
   ['network', 'Network'],
 ];
 
-export function view({ data: { items, next } }) {
-  const find = (typed) => goTo('search', typed);
+export function view({ data }) {
   return html`${heading('Blocks', 'Each one is final. It can never be undone.')}
-    <form class="row" role="search" @submit="${find}"><label for="q" class="hear">Search</label>
+    <form class="row" role="search" @submit="${(typed) => goTo('search', typed)}">
+      <label for="q" class="hear">Search</label>
       <span class="field wide"><input id="q" name="q" type="search" required
         placeholder="Height, hash, address, name, title" autocomplete="off"></span><button
           class="button plain">Search</button></form>
@@ -26,5 +26,5 @@ export function view({ data: { items, next } }) {
     ['Transactions', ({ transactions }) => transactions, 'n'],
     ['Work', ({ gasUsed }) => grouped(gasUsed), 'n'],
     ['Hash', ({ hash }) => mono(`${hash.slice(0, 16)}…`)],
-  ], items)}${more('blocks', { next }, 'Older ones')}</section>`;
+  ], data.items)}${more('blocks', data, 'Older ones')}</section>`;
 }

@@ -1,8 +1,7 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
-import { keyFrom } from '../keys.js';
-import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, link, me, mono,
-  nativeOf, section, table, trouble, who } from '../kit.js';
+import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, keyFrom, link,
+  me, mono, nativeOf, section, table, trouble, who } from '../kit.js';
 import { plan, send, signed } from '../transaction.js';
 
 /** The faucet of `althing devnet up`, whose key is public; nothing if it cannot pay. */

@@ -84,10 +84,10 @@ function alive(page) {
 // MARK: What holders do
 
 function common({ staking, treasury, validators }) {
-  const native = nativeOf(treasury);
   const { bonded, supply, inflationRate } = staking;
   return section('common', 'What holders own together', figures([
-    ['Treasury', quiet('treasury', sure(treasury, chain.has(native))), 'Only a vote can spend it'],
+    ['Treasury', quiet('treasury', sure(treasury, chain.has(nativeOf(treasury)))),
+      'Only a vote can spend it'],
     ['Staked', sure(staking, chain.has(bonded)),
       `${percent(bonded, supply)} of all ${chain.symbol}; it votes`],
     [`New ${chain.symbol} a year`, sure(staking, percent(inflationRate, 10n ** 12n)),

@@ -39,7 +39,7 @@ const review = ({ state, data }, kind) => reading((typed) => handOver('propose',
 
 function conditions({ data: { kinds } }, form) {
   const chosen = kinds.conditions.find(({ action }) => action === form.typed['c.kind']);
-  return html`<details class="terminal" ?open="${Boolean(chosen)}"><summary>Only if something else
+  return html`<details class="terminal" ?open="${chosen}"><summary>Only if something else
     is true then</summary><div class="stack">${select('c.kind', 'Condition', [['', 'None'],
       ...kinds.conditions.map(({ action, summary }) => [action, summary])], chosen?.action)}
     ${chosen ? inputs(chosen.fields, `c.${chosen.action}`, form) : ''}</div></details>`;

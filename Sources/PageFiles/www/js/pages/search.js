@@ -1,6 +1,6 @@
 // What a search found.
 
-import { bdi, get, heading, html, link } from '../kit.js';
+import { bdi, get, heading, html, link, soft } from '../kit.js';
 
 export const load = async ({ query }) => (await get('search', { q: query.get('q') })).items;
 
@@ -11,7 +11,7 @@ export const view = ({ data, query }) =>
   html`${heading('Search', html`for “<bdi>${query.get('q')}</bdi>”`,
     link('blocks', 'Search again'))}
   ${data.length ? html`<ul class="list">${data.map((found) =>
-    html`<li><div><h3>${link(place(found), bdi(found.title))}</h3><p
-      class="soft">${found.type}</p></div></li>`)}</ul>`
+    html`<li><div><h3>${link(place(found), bdi(found.title))}</h3>
+      ${soft(found.type)}</div></li>`)}</ul>`
     : html`<p>Nothing was found. Try a height, a hash, an address, or the beginning of a
       name.</p>`}`;

@@ -1,8 +1,7 @@
 // The accounts of this browser: a first one in three steps, or what one has.
 
-import { canKeepKeys, forgetKey, renameKey } from '../keys.js';
-import { accounts, actAs, bdi, button, caution, hasCrypto, heading, html, link, me, openAccounts,
-  section, short } from '../kit.js';
+import { accounts, actAs, bdi, button, canKeepKeys, caution, forgetKey, hasCrypto, heading, html,
+  link, me, openAccounts, renameKey, section, short } from '../kit.js';
 import { newWallet } from '../wallet/making.js';
 import * as account from './account.js';
 
@@ -33,7 +32,6 @@ function settings(page) {
     page.state.isForgetting = false;
     await page.reload();
   };
-  const ask = () => page.set({ isForgetting: true });
   return section('own', 'Wallets in this browser', html`<ul class="voices">${accounts.map(
     ({ id, name, address }) => html`<li><b>${bdi(name)}</b>
       <p class="code">${short(address)}</p>
@@ -41,7 +39,7 @@ function settings(page) {
         : button('Use it', () => change(actAs(id)), 'plain slim')}</li>`)}</ul>
     ${account.nameForm(me.name, 'Rename', (name) => change(renameKey(me, name || me.name)))}
     <p class="row">${link('wallet?new', 'Add another', 'button plain slim')}
-      ${button('Remove this one', ask, 'plain slim')}</p>
+      ${button('Remove this one', () => page.set({ isForgetting: true }), 'plain slim')}</p>
     ${page.state.isForgetting && caution('care', 'Are its 24 words on paper?',
       `Without them or a backup file nobody can ever use ${me.name} again.`,
       button('Remove it from this browser', () => change(forgetKey(me.id)), 'slim'))}`);
@@ -51,5 +49,5 @@ export function view(page) {
   const { canKeep, isMaking, own } = page.data;
   if (!canKeep) return cannot();
   if (isMaking) return newWallet(page);
-  return html`${account.view({ ...page, id: me.address, data: own })}${settings(page)}`;
+  return [account.view({ ...page, id: me.address, data: own }), settings(page)];
 }

@@ -1,15 +1,14 @@
 // The first visit: who could cheat, the words, the comparison with the paper, and the wallet is
 // there. Words and seed live in the visit alone and are gone when one leaves the page.
 
-import { keepKey, sealed, unsealed } from '../keys.js';
 import { accounts, actAs, button, caution, copy, field, folded, form, fromHex, heading, html, icon,
-  me, small, soft } from '../kit.js';
+  keepKey, me, sealed, small, soft, unsealed } from '../kit.js';
 import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
 
-function go(page, step, change = {}) {
+function go(page, step, change) {
   page.set({ step, wrong: {}, ...change });
   document.getElementById('step')?.focus();
 }
@@ -137,7 +136,7 @@ function reopen(page) {
   return html`${head('Open your wallet')}<form class="stack" @submit="${open}">
       <div class="field"><label for="phrase">Its 24 words</label><textarea id="phrase" name="phrase"
         rows="4" autocomplete="off" autocapitalize="none" spellcheck="false"
-        aria-invalid="${String(Boolean(wrong.phrase))}" aria-describedby="phrase-more"></textarea>
+        aria-invalid="${Boolean(wrong.phrase)}" aria-describedby="phrase-more"></textarea>
         <span id="phrase-more" class="${wrong.phrase ? 'wrong' : 'hint'}">${wrong.phrase
           ?? 'With spaces between them'}</span></div>
       ${folded('I have a backup file', html`<div class="thirds halves">
