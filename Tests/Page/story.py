@@ -186,6 +186,33 @@ def trade(browser, net):
     browser.check()
 
 
+def borrow(browser, net):
+    """A market shows its offers; a vault and a loan show the reader's position."""
+    def contract(*words, sender="alice"):
+        return net.run("contract", *words, "--from", sender, "-y", "-q")
+
+    def look(address, *texts):
+        browser.open(f"{net.page}/#/contracts/{address}")
+        for text in texts:
+            browser.wait(text)
+
+    market = contract("deploy", "market")
+    contract("call", market, "list", "native", "gold-1", 7000000, "--pay", "3alt")
+    look(market, "alice", "3 ALT", "7 GOLD-1")
+    prices = contract("deploy", "prices")
+    contract("call", prices, "feeder", "alice", "true")
+    contract("call", prices, "post", 1, 10**9)
+    coin = contract("deploy", "coin", "native", prices, 1)
+    lending = contract("deploy", "lending", "gold-1", "native", prices, 1)
+    for words in ((coin, "open", "--pay", "20alt"), (coin, "draw", 10**7),
+                  (lending, "pledge", "--pay", "30alt")):
+        contract("call", *words, "--home", net.home.parent / "paper", sender="paper")
+    look(coin, "20 ALT", "10 COIN-", "0.65 COIN-")
+    look(lending, "30 ALT", "0 GOLD-1")
+    assert "Liquidated" not in browser.text()
+    browser.check()
+
+
 PAGES = ["", "proposals", "proposals/1", "propose", "propose/stream", "validators", "wallet", "send",
          "represent", "blocks", "blocks/2", "epochs/latest", "parameters", "treasury", "streams",
          "assets", "assets/0", "token", "contracts", "network", "devnet", "search?q=1", "nowhere"]
@@ -308,6 +335,8 @@ def tell(folder):
             decide(browser, net, "7s")
             step("a token and a pool")
             trade(browser, net)
+            step("offers and positions")
+            borrow(browser, net)
             step("all pages on a phone, in light and dark")
             look_at_all(browser, net)
             step("a node that lies")

@@ -1,11 +1,38 @@
 // One contract, with a form for each method that it describes.
 
 import { handOver, inputs, read, reading } from '../forms.js';
-import { Reader, chain, check, date, form, fromHex, gather, heading, holder, html, inFull, link,
-  list, me, mono, part, plain, post, proven, section, select, small, sure, terms, trouble, unitOf }
-  from '../kit.js';
+import { Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, heading, holder,
+  html, inFull, inUnits, link, list, me, mono, part, plain, post, proven, section, select, small,
+  sure, terms, trouble, unitOf, who } from '../kit.js';
 
 const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');
+
+const resultOf = async (id, method, ...given) => Object.fromEntries(
+  (await ask(id, { method, arguments: given })).values.map(({ label, value }) => [label, value]));
+
+async function offers(id) {
+  const rows = (await list(`contracts/${id}/tables/1`, {}, 100)).map(({ key, value }) => {
+    const reader = new Reader(fromHex(key + value));
+    const [number, seller] = [reader.u64(), reader.raw(64).slice(0, 32)];
+    const [asset, left, , , want, price] = Array.from({ length: 6 }, () => reader.u64());
+    return () => left && [`Offer ${number}`, html`${who(addressText(seller, chain.prefix))} gives
+      ${amountOf(left, Number(asset))} for
+      ${price ? amountOf(price, Number(want)) : 'money outside the chain'}`];
+  });
+  return () => section('offers', 'Offers', terms(rows.map((row) => row())),
+    small('At most 100. Not checked.'));
+}
+
+async function position(id) {
+  const { collateral, debt } = await resultOf(id, 'position', me.address);
+  const { collateral: pledge, coin, loan = coin } = await resultOf(id, 'terms');
+  const [x, y] = await Promise.all([pledge, loan].map(Number).map(unitOf));
+  const limit = part(13 * debt * 10 ** x.decimals, 10 * collateral);
+  return () => section('position', 'Your position', terms([['Collateral', inUnits(collateral, x)],
+    ['Debt', inUnits(debt, y)], limit && ['Liquidated below',
+      `${inUnits(BigInt(Math.ceil(limit)), y)} for 1 ${x.symbol.toUpperCase()}`],
+  ]), small('If it needs 130% of the debt, as the standard contracts do. Not checked.'));
+}
 
 /** The prices of a pool, from its last events. */
 async function chart(id) {
@@ -15,7 +42,7 @@ async function chart(id) {
       const reader = new Reader(fromHex(data));
       return [timeMs, 1 / part(reader.u64(), reader.u64())];
     }));
-  if (points.length < 2) return '';
+  if (points.length < 2) return null;
   const { values } = await ask(id, { method: 'terms' });
   const [x, y] = await Promise.all(values.map(({ value }) => unitOf(Number(value))));
   const text = (price) => (price * 10 ** (x.decimals - y.decimals)).toPrecision(4);
@@ -23,18 +50,22 @@ async function chart(id) {
   const [low, high, [start]] = [Math.min(...prices), Math.max(...prices), points[0]];
   const steps = points.map(([at, price]) =>
     [95 * part(at - start, points.at(-1)[0] - start), 100 * part(high - price, high - low)]);
-  return section('price', `1 ${x.symbol} = ${text(prices.at(-1))} ${y.symbol}`.toUpperCase(),
+  return () => section('price', `1 ${x.symbol} = ${text(prices.at(-1))} ${y.symbol}`.toUpperCase(),
     html`<svg class="chart" viewBox="0 -5 100 110" preserveAspectRatio="none" aria-hidden="true">
       <path d="M${steps[0]}H${steps.map((step) => step.join('V')).join('H')}H100"/></svg>`,
     small(`Between ${text(low)} and ${text(high)} since ${date(start)}. Not checked.`));
 }
 
-export const load = ({ id, recall }) => gather({
-  contract: recall('contract', () => proven(`contracts/${id}`, {}, check.contract), 'gov'),
-  // Any contract may call an event `reserves`.
-  prices: recall('prices', () => chart(id).catch(() => '')),
-  assets: me ? list(`accounts/${me.address}/balances`) : [],
-});
+/** By a method that tells the kind of a contract, though any may have one of that name. */
+const summaries = new Map([['reserves', chart], ['offerOf', offers], ['position', position]]);
+
+export async function load({ id, recall }) {
+  const contract = await recall('contract', () =>
+    proven(`contracts/${id}`, {}, check.contract), 'gov');
+  const make = contract.methods?.map(({ name }) => summaries.get(name)).find(Boolean);
+  return gather({ contract, summary: make && recall('summary', () => make(id).catch(() => null)),
+    assets: me ? list(`accounts/${me.address}/balances`) : [] });
+}
 
 const whole = { type: 'integer', min: 0, max: 2n ** 64n - 1n };
 const types = {
@@ -84,7 +115,7 @@ export function view(page) {
   return [heading('Contract', inFull(address), link(`accounts/${address}`, 'What it has and did')),
     terms([['Code', sure(contract, mono(code))], ['Who can change it',
       sure(contract, holder(keeper)), keeper && 'And so take all that it holds.'],
-    pausedUntilMs && ['Stopped until', date(pausedUntilMs)]]), page.data.prices,
+    pausedUntilMs && ['Stopped until', date(pausedUntilMs)]]), page.data.summary?.(),
     open.length > 0 && section('use', 'Use it', [html`<div class="narrow">${select('method',
       'Method', open.map(({ name }, index) => [index, name]), chosen, choose)}</div>`,
     methodForm(page, open[chosen])], small(`Nobody has checked what its author calls
