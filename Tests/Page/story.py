@@ -251,6 +251,9 @@ def meet_liar(browser, net, address):
 
 def follow_link(browser, net):
     """The checkpoint of a link counts only if the person says so, and if the chain has it."""
+    # The last page has lost its proxy, and may have complained since.
+    browser.driver.get("about:blank")
+    browser.driver.get_log("browser")
     end = time.time() + 900
     while not (checkpoint := json.loads(net.run("node", "status", "-o", "json"))["checkpoint"]):
         assert time.time() < end, "The first epoch does not end"
@@ -341,13 +344,13 @@ def tell(folder):
             look_at_all(browser, net)
             step("a node that lies")
             meet_liar(browser, net, address)
-            step("a link with a checkpoint")
-            follow_link(browser, net)
             if shutil.which("nginx"):
                 step("https, under a name")
                 come_by_name(browser, net, folder)
             else:
                 print("skipped: https under a name, since nginx is missing (apt-get install nginx)")
+            step("a link with a checkpoint")
+            follow_link(browser, net)
         except BaseException:
             browser.driver.save_screenshot(os.environ.get("SCREENSHOT", "/tmp/althing-page.png"))
             raise
