@@ -208,7 +208,9 @@ struct KindRoutesTests {
         let parsed = try JSONSerialization.jsonObject(with: Data(bytes.readableBytesView))
         let object = try #require(parsed as? [String: Any])
         #expect(object["type"] as? String == kind.action)
-        let said: Set = ["type", "text", "expected", "expectedText"]
+        var said: Set = ["type", "text", "expected", "expectedText"]
+        // The ledger writes this guard too.
+        if case .contract(.call) = action { said.insert("code") }
         #expect(Set(object.keys).subtracting(said) == Set(kind.fields.map(\.name)))
         for field in kind.fields {
             guard let items = field.fields, let list = object[field.name] as? [[String: Any]]
