@@ -67,7 +67,7 @@ struct Query {
 
     /// A parameter that is none of these.
     func firstName(notIn names: [String]) -> String? {
-        values.first { !$0.name.isEmpty && !names.contains($0.name) }?.name
+        values.first { !($0.name + $0.value).isEmpty && !names.contains($0.name) }?.name
     }
 
     func text(_ name: String) -> String? {

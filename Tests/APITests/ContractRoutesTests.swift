@@ -73,6 +73,7 @@ struct ContractRoutesTests {
     @Test(arguments: [
         (#"{"method":"quote"}"#, 400), (#"{"method":"quote","arguments":["0","-1"]}"#, 400),
         (#"{"method":"reserves","args":[]}"#, 400), (#"{"method":"reserves","caller":"x"}"#, 400),
+        (#"{"method":"reserves","caller":null}"#, 400),
         ("[", 400), (#"{"method":""}"#, 404), (#"{"method":"steal"}"#, 404),
     ])
     func `a query that is not understood is refused`(body: String, status: Int) async throws {

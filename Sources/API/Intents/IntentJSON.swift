@@ -139,6 +139,9 @@ extension AnyJSON {
             throw IntentProblem(
                 name, "there is no such field; there are \(known.joined(separator: ", "))")
         }
+        if let name = known.first(where: { fields[$0] == .null }) {
+            throw IntentProblem(name, "it is null; give it a value, or leave it out")
+        }
         return fields
     }
 

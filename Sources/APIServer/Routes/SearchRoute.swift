@@ -10,10 +10,10 @@ extension Handlers {
 
     func addSearchRoute(to table: inout RouteTable) {
         table.answer(Routes.search) { request, _ in
-            let text = (request.query.text("q") ?? "").trimmingPrefix { $0.isWhitespace }
-            guard (1...RequestLimits.queryMax).contains(text.count),
-                text.utf8.count <= 4 * RequestLimits.queryMax
-            else {
+            let given = request.query.text("q") ?? ""
+            let text = given.trimmingPrefix { $0.isWhitespace }
+            // JSON Schema counts Unicode scalars.
+            guard !text.isEmpty, given.unicodeScalars.count <= RequestLimits.queryMax else {
                 throw Problem.badParameter(
                     "q", "q is what to look for, in 1 to \(RequestLimits.queryMax) characters.")
             }

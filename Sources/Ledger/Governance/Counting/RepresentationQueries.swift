@@ -81,10 +81,12 @@ extension GovernanceQueries {
                 lent: lent,
                 ballot: state.read(.ballot(id, lent.representative.account)))
         }
+        // After a vote the state forgets the stake of its snapshot long before what owners took
+        // back, and a representative had received at least that.
+        let takenBack = Governance.retracted(from: account, id, in: state)
         return WeightView(
             voter: account, snapshot: snapshot, own: held.own, parts: parts,
-            received: received,
-            takenBack: Governance.retracted(from: account, id, in: state),
+            received: max(received, takenBack), takenBack: takenBack,
             ballot: state.read(.ballot(id, account)))
     }
 
