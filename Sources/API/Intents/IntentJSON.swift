@@ -171,7 +171,6 @@ extension AnyJSON {
     /// What may be left out of actions, wherever it belongs.
     private static let usual: [String: AnyJSON] = [
         "asset": 0, "text": "", "time": "", "start": "", "cliff": "", "end": "", "supply": [],
-        "arguments": "", "payments": [],
     ]
 
     /// With what may be left out; a decoder passes over fields that a type does not have.
