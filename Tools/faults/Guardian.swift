@@ -84,10 +84,8 @@ enum Guardian {
         let signal = isolation.missing == nil ? SIGKILL : SIGTERM
         let signals = Cleanup.shared.catchSignals()
         defer { signals.forEach { $0.cancel() } }
-        let status = try await Command.wait(for: process) {
-            Cleanup.shared.add(process: $0, signal: signal)
-        }
-        Cleanup.shared.remove(process: process.processIdentifier)
+        try Command.launch(process, endedBy: signal)
+        let status = await Command.wait(for: process) ?? 1
         Cleanup.shared.run()
         return status
     }

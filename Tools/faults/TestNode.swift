@@ -91,9 +91,8 @@ final class TestNode {
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output
         process.standardError = output
-        try process.run()
+        try Command.launch(process)
         try output.close()
-        Cleanup.shared.add(process: process.processIdentifier)
         self.process = process
     }
 

@@ -43,7 +43,11 @@ final class Transfers: Sendable {
                 group.addTask { try await self.send(from: index) }
             }
             defer { state.withLock { $0.isOver = true } }
-            return try await body()
+            let value = try await body()
+            state.withLock { $0.isOver = true }
+            // A `send` that did not end is a failure too.
+            try await group.waitForAll()
+            return value
         }
     }
 
