@@ -136,8 +136,9 @@ struct HomeCheck {
             [home.path + "/signer", home.path + "/keys"] + NodeHome.Key.allCases.map(home.file)
             + [home.signedVotes] + keyFiles
         let open = secrets.filter { file in
-            var facts = stat()
-            return stat(file, &facts) == 0 && facts.st_mode & 0o077 != 0
+            let target = URL(fileURLWithPath: file).resolvingSymlinksInPath().path
+            let facts = try? FileManager.default.attributesOfItem(atPath: target)
+            return (facts?[.posixPermissions] as? Int ?? 0) & 0o077 != 0
         }
         guard open.isEmpty else {
             checkup.wrong(
