@@ -11,7 +11,6 @@ let package = Package(
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
         .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
-        .package(url: "https://github.com/apple/swift-crypto", from: "4.5.2"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
         .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1"),
@@ -22,17 +21,14 @@ let package = Package(
         // Libraries of the system.
         .systemLibrary(
             name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
+        .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
 
         // The pure core: no I/O, no clock, no chance, no tasks, no Foundation.
         .target(name: "Mutants"),
         .target(name: "Codec"),
         .target(name: "Machine"),
-        .target(
-            name: "Cryptography",
-            dependencies: [
-                "Mutants", "Codec", "CSodium", .product(name: "Crypto", package: "swift-crypto"),
-            ]),
+        .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
         .target(name: "StateTree", dependencies: ["Codec", "Cryptography"]),
         .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
         .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),

@@ -1,5 +1,5 @@
+import COpenSSL
 import Codec
-import Crypto
 
 /// A SHA-256 digest. `Digest.zero`, 32 zero bytes, is the root of an empty list or tree.
 public struct Digest: Bytes32 {
@@ -30,59 +30,63 @@ public struct Digest: Bytes32 {
 }
 
 /// `H(tag, x)` for an `x` that comes in pieces.
+///
+/// OpenSSL hashes: it uses the processor's instructions for SHA-256, which libsodium does not.
 public struct TaggedHasher {
-    private var state: SHA256
+    private var state = SHA256_CTX()
 
     public init(_ domain: Domain) {
-        state = SHA256()
-        let words = domain.words
+        self.init()
         // Safe because two words are 16 plain bytes.
-        unsafe withUnsafeBytes(of: words) { unsafe state.update(bufferPointer: $0) }
+        unsafe withUnsafeBytes(of: domain.words) { unsafe update(raw: $0) }
+    }
+
+    fileprivate init() {
+        // Safe because OpenSSL keeps no pointer to the state.
+        unsafe SHA256_Init(&state)
     }
 
     public mutating func update(_ bytes: [UInt8]) {
         // Safe because the pointer is used within the call only.
-        unsafe bytes.withUnsafeBytes { unsafe state.update(bufferPointer: $0) }
+        unsafe bytes.withUnsafeBytes { unsafe update(raw: $0) }
     }
 
     public mutating func update(_ value: some Bytes32) {
-        unsafe value.withBytes { unsafe state.update(bufferPointer: $0) }
-    }
-
-    /// `H(tag, a ‖ b)` in one piece, which is a fifth faster than in three.
-    static func hash(_ domain: Domain, _ a: Words32, _ b: Words32) -> Digest {
-        var hasher = TaggedHasher()
-        // Safe because ten words without padding are the 80 bytes in order.
-        unsafe withUnsafeBytes(of: (domain.words, a, b)) {
-            unsafe hasher.state.update(bufferPointer: $0)
-        }
-        return hasher.finalize()
-    }
-
-    private init() {
-        state = SHA256()
+        unsafe value.withBytes { unsafe update(raw: $0) }
     }
 
     /// A fixed-width integer, little-endian.
     public mutating func update(_ value: some FixedWidthInteger) {
         // Safe because an integer has no padding.
-        unsafe withUnsafeBytes(of: value.littleEndian) { unsafe state.update(bufferPointer: $0) }
+        unsafe withUnsafeBytes(of: value.littleEndian) { unsafe update(raw: $0) }
+    }
+
+    private mutating func update(raw bytes: UnsafeRawBufferPointer) {
+        // Safe because OpenSSL reads `count` bytes, and none of an empty buffer.
+        unsafe SHA256_Update(&state, bytes.baseAddress, bytes.count)
+    }
+
+    /// `H(tag, a ‖ b)` in one piece, which is faster than in three.
+    static func hash(_ domain: Domain, _ a: Words32, _ b: Words32) -> Digest {
+        var hasher = TaggedHasher()
+        // Safe because ten words without padding are the 80 bytes in order.
+        unsafe withUnsafeBytes(of: (domain.words, a, b)) { unsafe hasher.update(raw: $0) }
+        return hasher.finalize()
     }
 
     public consuming func finalize() -> Digest {
-        // Safe because SHA-256 has 32 bytes.
-        unsafe state.finalize().withUnsafeBytes { raw in
-            unsafe Digest(
-                words: Words32(
-                    raw.loadUnaligned(fromByteOffset: 0, as: UInt64.self),
-                    raw.loadUnaligned(fromByteOffset: 8, as: UInt64.self),
-                    raw.loadUnaligned(fromByteOffset: 16, as: UInt64.self),
-                    raw.loadUnaligned(fromByteOffset: 24, as: UInt64.self)))
+        var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
+        // Safe because SHA-256 has 32 bytes, as four words have.
+        unsafe withUnsafeMutableBytes(of: &words) {
+            _ = unsafe SHA256_Final($0.baseAddress?.assumingMemoryBound(to: UInt8.self), &state)
         }
+        return Digest(words: Words32(words.0, words.1, words.2, words.3))
     }
 }
 
 /// SHA-256 without a tag, for formats that others defined (BIP-39, Noise).
 public func sha256(_ bytes: [UInt8]) -> [UInt8] {
-    Array(SHA256.hash(data: bytes))
+    var hasher = TaggedHasher()
+    hasher.update(bytes)
+    return hasher.finalize().bytes
 }

@@ -1,4 +1,4 @@
-import Crypto
+import CSodium
 
 /// Keys from keys, for formats that others defined.
 public enum KeyDerivation {
@@ -10,12 +10,24 @@ public enum KeyDerivation {
 
     /// HMAC-SHA-256 (RFC 2104).
     public static func hmacSHA256(key: [UInt8], message: [UInt8]) -> [UInt8] {
-        Array(HMAC<SHA256>.authenticationCode(for: message, using: SymmetricKey(data: key)))
+        var state = crypto_auth_hmacsha256_state()
+        var code = [UInt8](repeating: 0, count: crypto_auth_hmacsha256_bytes())
+        // Safe because each array is passed with its length, or has the one that libsodium names.
+        unsafe crypto_auth_hmacsha256_init(&state, key, key.count)
+        unsafe crypto_auth_hmacsha256_update(&state, message, UInt64(message.count))
+        unsafe crypto_auth_hmacsha256_final(&state, &code)
+        return code
     }
 
     /// HMAC-SHA-512 (RFC 2104).
     public static func hmacSHA512(key: [UInt8], message: [UInt8]) -> [UInt8] {
-        Array(HMAC<SHA512>.authenticationCode(for: message, using: SymmetricKey(data: key)))
+        var state = crypto_auth_hmacsha512_state()
+        var code = [UInt8](repeating: 0, count: crypto_auth_hmacsha512_bytes())
+        // Safe because each array is passed with its length, or has the one that libsodium names.
+        unsafe crypto_auth_hmacsha512_init(&state, key, key.count)
+        unsafe crypto_auth_hmacsha512_update(&state, message, UInt64(message.count))
+        unsafe crypto_auth_hmacsha512_final(&state, &code)
+        return code
     }
 
     /// The two or three keys of 32 bytes that Noise's HKDF makes (revision 34, section 4.3).
@@ -36,12 +48,11 @@ public enum KeyDerivation {
     /// - Precondition: at least one round.
     static func pbkdf2SHA512(password: [UInt8], salt: [UInt8], rounds: Int) -> [UInt8] {
         precondition(rounds >= 1, "a derivation has at least one round")
-        let key = SymmetricKey(data: password)
         let firstBlock: [UInt8] = [0, 0, 0, 1]
-        var block = Array(HMAC<SHA512>.authenticationCode(for: salt + firstBlock, using: key))
+        var block = hmacSHA512(key: password, message: salt + firstBlock)
         var result = block
         for _ in 1..<rounds {
-            block = Array(HMAC<SHA512>.authenticationCode(for: block, using: key))
+            block = hmacSHA512(key: password, message: block)
             for index in result.indices {
                 result[index] ^= block[index]
             }

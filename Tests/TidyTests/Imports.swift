@@ -11,7 +11,7 @@ enum Imports {
         "Sources/Mutants": [],
         "Sources/Codec": [],
         "Sources/Machine": [],
-        "Sources/Cryptography": ["Codec", "CSodium", "Crypto", "Mutants"],
+        "Sources/Cryptography": ["Codec", "COpenSSL", "CSodium", "Mutants"],
         "Sources/StateTree": pure,
         "Sources/Chain": pure,
         "Sources/Texts": pure.union(["Chain"]),
