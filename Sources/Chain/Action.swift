@@ -40,7 +40,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
             self = .transfer(
                 to: try reader.read(), asset: try reader.read(), amount: try reader.read())
         case Action.submitProposalTag: self = .submitProposal(try reader.read())
-        case 2: self = .addDeposit(proposal: try reader.read(), amount: try reader.read())
+        case 2: self = try reader.read(Self.addDeposit)
         case 3: self = .castBallot(try reader.read())
         case 4: self = .cancelProposal(try reader.read())
         case 5: self = .claimDeposit(try reader.read())

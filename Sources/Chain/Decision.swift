@@ -59,7 +59,7 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
         case 43: self = .upgrade(try reader.read())
         case 44: self = .cancelUpgrade(try reader.read())
         case 45: self = .contract(try reader.read())
-        case 46: self = .pauseContract(try reader.read(), duration: try reader.read())
+        case 46: self = try reader.read(Self.pauseContract)
         case 47: self = .resumeContract(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }

@@ -17,12 +17,9 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
             self = .transferred(
                 from: try Address(from: &reader), to: try Address(from: &reader),
                 asset: try AssetID(from: &reader), amount: try Amount(from: &reader))
-        case 16:
-            self = .validators(try ValidatorEvent(from: &reader))
-        case 17:
-            self = .staking(try StakingEvent(from: &reader))
-        case 32:
-            self = .governance(try GovernanceEvent(from: &reader))
+        case 16: self = .validators(try reader.read())
+        case 17: self = .staking(try reader.read())
+        case 32: self = .governance(try reader.read())
         case 48: self = .contract(try reader.read())
         case 49: self = .token(try reader.read())
         case 50: self = .account(try reader.read())

@@ -37,6 +37,14 @@ extension ByteReader {
     >() throws(DecodeError) -> (A, B, C, D, E, F) {
         (try read(), try read(), try read(), try read(), try read(), try read())
     }
+
+    /// The case of an enumeration that `make` makes of the next fields. What every transfer reads
+    /// uses the functions above.
+    public mutating func read<Value, each Field: CanonicalField>(
+        _ make: (repeat each Field) -> Value
+    ) throws(DecodeError) -> Value {
+        make(repeat try (each Field)(from: &self))
+    }
 }
 
 extension ByteWriter {
@@ -90,6 +98,21 @@ public struct Tag: CanonicalCodable, Hashable, Sendable {
 
     public func encode(into writer: inout ByteWriter) {
         writer.writeULEB128(value)
+    }
+}
+
+/// An enumeration without values in its cases is one byte.
+extension CanonicalCodable where Self: RawRepresentable<UInt8> {
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        let tag = try reader.readUInt8()
+        guard let value = Self(rawValue: tag) else {
+            throw .unknownTag(type: "\(Self.self)", tag: UInt64(tag))
+        }
+        self = value
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(rawValue)
     }
 }
 

@@ -38,14 +38,12 @@ public enum Authority: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0:
-            self = .key(try PublicKey(from: &reader))
+        case 0: self = .key(try reader.read())
         case 1:
             let keys = try reader.readList(
                 of: WeightedKey.self, limit: Authority.keysMax, minimumElementSize: 36)
             self = .threshold(keys: keys, threshold: try reader.readUInt32())
-        case 2:
-            self = .module(try reader.readUInt16())
+        case 2: self = .module(try reader.read())
         case 3: self = .rights
         case let tag:
             throw .unknownTag(type: "Authority", tag: UInt64(tag))

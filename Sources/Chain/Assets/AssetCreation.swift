@@ -33,18 +33,6 @@ public enum MintAuthority: UInt8, CanonicalCodable, Hashable, Sendable {
         case .governance: "governance"
         }
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let authority = MintAuthority(rawValue: tag) else {
-            throw .unknownTag(type: "MintAuthority", tag: UInt64(tag))
-        }
-        self = authority
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// A new asset with its first supply.

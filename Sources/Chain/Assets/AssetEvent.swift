@@ -10,12 +10,8 @@ public enum AssetEvent: Hashable, Sendable {
 
     init(tag: UInt32, from reader: inout ByteReader) throws(DecodeError) {
         switch tag {
-        case 35:
-            self = .assetCreated(
-                try reader.read(), try reader.read(), supply: try reader.read())
-        default:
-            self = .minted(
-                try reader.read(), recipient: try reader.read(), amount: try reader.read())
+        case 35: self = try reader.read(Self.assetCreated)
+        default: self = try reader.read(Self.minted)
         }
     }
 

@@ -16,9 +16,9 @@ public enum TokenAction: CanonicalCodable, Hashable, Sendable {
             self = .create(
                 name: try reader.readString(limit: AssetCreation.nameBytesMax), try reader.read(),
                 minter: try reader.read(), supply: try reader.read())
-        case 1: self = .mint(try reader.read(), try reader.read(), to: try reader.read())
-        case 2: self = .burn(try reader.read(), try reader.read())
-        case 3: self = .setMinter(try reader.read(), try reader.read())
+        case 1: self = try reader.read(Self.mint)
+        case 2: self = try reader.read(Self.burn)
+        case 3: self = try reader.read(Self.setMinter)
         case let tag: throw .unknownTag(type: "TokenAction", tag: UInt64(tag))
         }
     }
@@ -83,10 +83,10 @@ public enum TokenEvent: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0: self = .created(try reader.read(), try reader.read(), creator: try reader.read())
-        case 1: self = .minted(try reader.read(), try reader.read(), to: try reader.read())
-        case 2: self = .burned(try reader.read(), try reader.read(), by: try reader.read())
-        case 3: self = .minterChanged(try reader.read(), minter: try reader.read())
+        case 0: self = try reader.read(Self.created)
+        case 1: self = try reader.read(Self.minted)
+        case 2: self = try reader.read(Self.burned)
+        case 3: self = try reader.read(Self.minterChanged)
         case 4: self = .closed(try reader.read())
         case let tag: throw .unknownTag(type: "TokenEvent", tag: UInt64(tag))
         }

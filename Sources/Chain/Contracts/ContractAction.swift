@@ -16,8 +16,7 @@ public enum ContractAction: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
         case 0: self = .store(image: try reader.readByteVector(limit: Limits.transactionBytesMax))
-        case 1:
-            self = .create(code: try reader.read(), keeper: try reader.read(), try reader.read())
+        case 1: self = try reader.read(Self.create)
         case 2:
             self = .call(
                 try reader.read(), code: try reader.read(),
@@ -28,7 +27,7 @@ public enum ContractAction: CanonicalCodable, Hashable, Sendable {
                 try reader.read(), code: try reader.read(),
                 arguments: try reader.readByteVector(limit: Limits.Contract.inputBytesMax),
                 depositMax: try reader.read())
-        case 4: self = .setKeeper(try reader.read(), try reader.read())
+        case 4: self = try reader.read(Self.setKeeper)
         case let tag: throw .unknownTag(type: "ContractAction", tag: UInt64(tag))
         }
     }

@@ -15,9 +15,8 @@ public enum ContractEvent: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0: self = .stored(code: try reader.read(), by: try reader.read())
-        case 1:
-            self = .created(try reader.read(), code: try reader.read(), creator: try reader.read())
+        case 0: self = try reader.read(Self.stored)
+        case 1: self = try reader.read(Self.created)
         case 2:
             self = .called(
                 try reader.read(), caller: try reader.read(),
@@ -27,9 +26,9 @@ public enum ContractEvent: CanonicalCodable, Hashable, Sendable {
             self = .emitted(
                 try reader.read(), name: try reader.readString(limit: Limits.Contract.nameBytesMax),
                 data: try reader.readByteVector(limit: Limits.Contract.eventBytesMax))
-        case 4: self = .migrated(try reader.read(), code: try reader.read())
-        case 5: self = .keeperChanged(try reader.read(), keeper: try reader.read())
-        case 6: self = .paused(try reader.read(), until: try reader.read())
+        case 4: self = try reader.read(Self.migrated)
+        case 5: self = try reader.read(Self.keeperChanged)
+        case 6: self = try reader.read(Self.paused)
         case 7: self = .resumed(try reader.read())
         case let tag: throw .unknownTag(type: "ContractEvent", tag: UInt64(tag))
         }

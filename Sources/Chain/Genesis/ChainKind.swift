@@ -19,16 +19,4 @@ public enum ChainKind: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable
         guard let kind = ChainKind.allCases.first(where: { $0.name == name }) else { return nil }
         self = kind
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let kind = ChainKind(rawValue: tag) else {
-            throw .unknownTag(type: "ChainKind", tag: UInt64(tag))
-        }
-        self = kind
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }

@@ -55,28 +55,15 @@ public enum DryRunChange: CanonicalCodable, Hashable, Sendable {
             self = .parameter(
                 name: try reader.readString(limit: ParameterChange.nameBytesMax),
                 from: try ParameterValue(from: &reader), to: try ParameterValue(from: &reader))
-        case 1:
-            self = .balance(
-                try Address(from: &reader), asset: try AssetID(from: &reader),
-                from: try Amount(from: &reader), to: try Amount(from: &reader))
-        case 2:
-            self = .supply(
-                asset: try AssetID(from: &reader), from: try Amount(from: &reader),
-                to: try Amount(from: &reader))
-        case 3:
-            self = .pause(
-                try PausableModule(from: &reader), from: try reader.readOptional(),
-                to: try reader.readOptional())
-        case 4:
-            self = .proposal(
-                try ProposalID(from: &reader), from: try ProposalStatus(from: &reader),
-                to: try ProposalStatus(from: &reader))
+        case 1: self = try reader.read(Self.balance)
+        case 2: self = try reader.read(Self.supply)
+        case 3: self = try reader.read(Self.pause)
+        case 4: self = try reader.read(Self.proposal)
         case 5:
             self = .other(
                 part: try reader.readString(limit: DryRunChange.partBytesMax),
                 records: try reader.readUInt32())
-        case 6:
-            self = .upgrade(from: try reader.readOptional(), to: try reader.readOptional())
+        case 6: self = try reader.read(Self.upgrade)
         case let tag:
             throw .unknownTag(type: "DryRunChange", tag: UInt64(tag))
         }

@@ -22,18 +22,6 @@ public enum PetitionKind: UInt8, CanonicalCodable, CaseIterable, Hashable, Senda
         case .cancel: Ratio(1, 3)
         }
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let kind = PetitionKind(rawValue: tag) else {
-            throw .unknownTag(type: "PetitionKind", tag: UInt64(tag))
-        }
-        self = kind
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// A signature under a petition about a queued proposal.

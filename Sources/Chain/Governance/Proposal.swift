@@ -42,18 +42,6 @@ public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled: true
         }
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let status = ProposalStatus(rawValue: tag) else {
-            throw .unknownTag(type: "ProposalStatus", tag: UInt64(tag))
-        }
-        self = status
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// What the decisions of a proposal are about; a proposal has one group.
@@ -70,18 +58,6 @@ public enum TopicGroup: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendabl
         case .protocol: "protocol"
         case .people: "people"
         }
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let group = TopicGroup(rawValue: tag) else {
-            throw .unknownTag(type: "TopicGroup", tag: UInt64(tag))
-        }
-        self = group
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
     }
 }
 
@@ -154,11 +130,11 @@ public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0: self = .collecting(until: try Timestamp(from: &reader))
-        case 1: self = .waiting(until: try Timestamp(from: &reader))
+        case 0: self = .collecting(until: try reader.read())
+        case 1: self = .waiting(until: try reader.read())
         case 2: self = .voting
-        case 3: self = .queued(eta: try Timestamp(from: &reader))
-        case 4: self = .ended(try ProposalStatus(from: &reader))
+        case 3: self = .queued(eta: try reader.read())
+        case 4: self = .ended(try reader.read())
         case let tag: throw .unknownTag(type: "ProposalPhase", tag: UInt64(tag))
         }
     }
@@ -183,18 +159,6 @@ public enum DepositRefund: UInt8, CanonicalCodable, Hashable, Sendable {
     case fourFifths = 2
     /// Nothing ever: the deposits were destroyed.
     case none = 3
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let refund = DepositRefund(rawValue: tag) else {
-            throw .unknownTag(type: "DepositRefund", tag: UInt64(tag))
-        }
-        self = refund
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// The money behind a proposal; each depositor's part is a record of its own.

@@ -66,11 +66,9 @@ public enum ProposalCondition: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0:
-            self = .treasuryAtLeast(
-                asset: try AssetID(from: &reader), amount: try Amount(from: &reader))
-        case 1: self = .heightAtMost(try Height(from: &reader))
-        case 2: self = .executed(try ProposalID(from: &reader))
+        case 0: self = try reader.read(Self.treasuryAtLeast)
+        case 1: self = .heightAtMost(try reader.read())
+        case 2: self = .executed(try reader.read())
         case let tag: throw .unknownTag(type: "ProposalCondition", tag: UInt64(tag))
         }
     }

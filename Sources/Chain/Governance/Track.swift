@@ -44,18 +44,6 @@ public enum Track: UInt8, CanonicalCodable, CaseIterable, Comparable, Hashable, 
         case .constitution: "constitution"
         }
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let track = Track(rawValue: tag) else {
-            throw .unknownTag(type: "Track", tag: UInt64(tag))
-        }
-        self = track
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// One column of the table of tracks; each is a parameter of each track.

@@ -7,11 +7,8 @@ public enum ParameterValue: CanonicalCodable, Hashable, Sendable, CustomStringCo
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0:
-            self = .integer(try reader.readUInt64())
-        case 1:
-            self = .ratio(
-                numerator: try reader.readUInt32(), denominator: try reader.readUInt32())
+        case 0: self = .integer(try reader.read())
+        case 1: self = try reader.read(Self.ratio)
         case let tag:
             throw .unknownTag(type: "ParameterValue", tag: UInt64(tag))
         }

@@ -32,18 +32,6 @@ public enum PausableModule: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
         }
         self = module
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let module = PausableModule(rawValue: tag) else {
-            throw .unknownTag(type: "PausableModule", tag: UInt64(tag))
-        }
-        self = module
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// Stops a module for a while, from the execution on.
@@ -138,7 +126,7 @@ public enum PauseEvent: Hashable, Sendable {
 
     init(tag: UInt32, from reader: inout ByteReader) throws(DecodeError) {
         switch tag {
-        case 20: self = .paused(try reader.read(), until: try reader.read())
+        case 20: self = try reader.read(Self.paused)
         case 21: self = .resumed(try reader.read())
         default: self = .pauseEnded(try reader.read())
         }

@@ -63,7 +63,7 @@ public enum FactValue: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
         case 0: self = .number(try reader.read())
-        case 1: self = .amount(try reader.readUInt128(), of: try reader.read())
+        case 1: self = try reader.read(Self.amount)
         case 2: self = .asset(try reader.read())
         case 3: self = .account(try reader.read())
         case 4: self = .validator(try reader.read())

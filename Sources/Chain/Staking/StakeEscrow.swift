@@ -23,11 +23,9 @@ public enum EscrowPhase: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0: self = .held(until: try Timestamp(from: &reader))
-        case 1:
-            self = .returned(
-                by: try ProposalID(from: &reader), until: try Timestamp(from: &reader))
-        case 2: self = .released(at: try Timestamp(from: &reader))
+        case 0: self = .held(until: try reader.read())
+        case 1: self = try reader.read(Self.returned)
+        case 2: self = .released(at: try reader.read())
         case let tag: throw .unknownTag(type: "EscrowPhase", tag: UInt64(tag))
         }
     }

@@ -146,8 +146,8 @@ public enum StakePlace: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0: self = .pool(try Address(from: &reader))
-        case 1: self = .lot(try LotID(from: &reader))
+        case 0: self = .pool(try reader.read())
+        case 1: self = .lot(try reader.read())
         case let tag: throw .unknownTag(type: "StakePlace", tag: UInt64(tag))
         }
     }
@@ -184,18 +184,6 @@ public enum StakeMode: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable
         case .compounding: "compounding"
         case .paying: "paying"
         }
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let mode = StakeMode(rawValue: tag) else {
-            throw .unknownTag(type: "StakeMode", tag: UInt64(tag))
-        }
-        self = mode
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
     }
 }
 
@@ -273,7 +261,7 @@ public enum StakeAmount: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
         case 0: self = .all
-        case 1: self = .tokens(try Amount(from: &reader))
+        case 1: self = .tokens(try reader.read())
         case let tag: throw .unknownTag(type: "StakeAmount", tag: UInt64(tag))
         }
     }

@@ -172,28 +172,18 @@ public enum StakingAction: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0: self = .createValidator(try ValidatorDraft(from: &reader))
-        case 1: self = .editValidator(try ValidatorEdit(from: &reader))
+        case 0: self = .createValidator(try reader.read())
+        case 1: self = .editValidator(try reader.read())
         case 2: self = .unjail
         case 3: self = .leave
-        case 4: self = .rotateKey(try ProvenKey(from: &reader))
-        case 5:
-            self = .delegate(
-                validator: try Address(from: &reader), amount: try Amount(from: &reader))
-        case 6:
-            self = .undelegate(
-                from: try StakePlace(from: &reader), amount: try StakeAmount(from: &reader))
-        case 7:
-            self = .cancel(try BucketID(from: &reader), amount: try StakeAmount(from: &reader))
-        case 8:
-            self = .redelegate(
-                from: try StakePlace(from: &reader), to: try Address(from: &reader),
-                amount: try StakeAmount(from: &reader))
-        case 9:
-            self = .setMode(
-                validator: try Address(from: &reader), try StakeMode(from: &reader))
+        case 4: self = .rotateKey(try reader.read())
+        case 5: self = try reader.read(Self.delegate)
+        case 6: self = try reader.read(Self.undelegate)
+        case 7: self = try reader.read(Self.cancel)
+        case 8: self = try reader.read(Self.redelegate)
+        case 9: self = try reader.read(Self.setMode)
         case 10: self = .claim
-        case 11: self = .claimReturn(try EscrowID(from: &reader))
+        case 11: self = .claimReturn(try reader.read())
         case let tag: throw .unknownTag(type: "StakingAction", tag: UInt64(tag))
         }
     }

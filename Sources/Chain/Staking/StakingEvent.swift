@@ -42,177 +42,82 @@ public enum StakingEvent: CanonicalCodable, Hashable, Sendable {
     case inflated(epoch: Epoch, rate: UInt64, mintable: Amount, fees: Amount, treasury: Amount)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readULEB128()
-        switch tag {
-        case 0...8: self = try StakingEvent.ofValidator(tag, from: &reader)
-        case 9...18: self = try StakingEvent.ofStake(tag, from: &reader)
-        case 19...21: self = try StakingEvent.ofRewards(tag, from: &reader)
-        case 22:
-            self = .returnClaimed(
-                account: try Address(from: &reader), validator: try Address(from: &reader),
-                escrow: try EscrowID(from: &reader), amount: try Amount(from: &reader))
+        switch try reader.readULEB128() {
+        case 0: self = try reader.read(Self.validatorCreated)
+        case 1: self = try reader.read(Self.validatorEdited)
+        case 2: self = try reader.read(Self.commissionAnnounced)
+        case 3: self = try reader.read(Self.commissionChanged)
+        case 4: self = try reader.read(Self.keyRotated)
+        case 5: self = try reader.read(Self.jailed)
+        case 6: self = try reader.read(Self.unjailed)
+        case 7: self = try reader.read(Self.leaving)
+        case 8: self = try reader.read(Self.removed)
+        case 9: self = try reader.read(Self.delegated)
+        case 10: self = try reader.read(Self.undelegated)
+        case 11: self = try reader.read(Self.cancelled)
+        case 12: self = try reader.read(Self.redelegated)
+        case 13: self = try reader.read(Self.modeChanged)
+        case 14: self = try reader.read(Self.rewardsClaimed)
+        case 15: self = try reader.read(Self.unbonded)
+        case 16: self = try reader.read(Self.merged)
+        case 17: self = try reader.read(Self.slashed)
+        case 18: self = try reader.read(Self.escrowReleased)
+        case 19: self = try reader.read(Self.rewarded)
+        case 20: self = try reader.read(Self.rewardsPaid)
+        case 21: self = try reader.read(Self.inflated)
+        case 22: self = try reader.read(Self.returnClaimed)
         case 23:
             self = .releaseFailed(
-                validator: try Address(from: &reader), escrow: try EscrowID(from: &reader),
+                validator: try reader.read(), escrow: try reader.read(),
                 code: try reader.readString(limit: Reason.codeBytesMax))
-        default: throw .unknownTag(type: "StakingEvent", tag: UInt64(tag))
-        }
-    }
-
-    private static func ofValidator(
-        _ tag: UInt32, from reader: inout ByteReader
-    ) throws(DecodeError) -> StakingEvent {
-        let validator = try Address(from: &reader)
-        return switch tag {
-        case 0:
-            .validatorCreated(validator: validator, consensusKey: try PublicKey(from: &reader))
-        case 1: .validatorEdited(validator: validator)
-        case 2:
-            .commissionAnnounced(
-                validator: validator, rate: try reader.readUInt16(),
-                notBefore: try Timestamp(from: &reader))
-        case 3: .commissionChanged(validator: validator, rate: try reader.readUInt16())
-        case 4: .keyRotated(validator: validator, consensusKey: try PublicKey(from: &reader))
-        case 5:
-            .jailed(
-                validator: validator, try JailReason(from: &reader),
-                until: try Timestamp(from: &reader))
-        case 6: .unjailed(validator: validator)
-        case 7: .leaving(validator: validator)
-        default: .removed(validator: validator)
-        }
-    }
-
-    private static func ofStake(
-        _ tag: UInt32, from reader: inout ByteReader
-    ) throws(DecodeError) -> StakingEvent {
-        let first = try Address(from: &reader)
-        if tag == 17 {
-            return .slashed(
-                validator: first, epoch: try Epoch(from: &reader),
-                amount: try Amount(from: &reader))
-        }
-        if tag == 18 {
-            return .escrowReleased(
-                validator: first, treasury: try Amount(from: &reader),
-                reporter: try reader.readOptional(), reward: try Amount(from: &reader))
-        }
-        let second = try Address(from: &reader)
-        if tag == 13 {
-            return .modeChanged(
-                account: first, validator: second, try StakeMode(from: &reader))
-        }
-        if tag == 12 {
-            return .redelegated(
-                account: first, from: second, to: try Address(from: &reader),
-                amount: try Amount(from: &reader), exit: try Epoch(from: &reader))
-        }
-        let amount = try Amount(from: &reader)
-        return switch tag {
-        case 9: .delegated(account: first, validator: second, amount: amount)
-        case 10:
-            .undelegated(
-                account: first, validator: second, amount: amount,
-                exit: try Epoch(from: &reader))
-        case 11: .cancelled(account: first, validator: second, amount: amount)
-        case 14: .rewardsClaimed(account: first, validator: second, amount: amount)
-        case 15: .unbonded(account: first, validator: second, amount: amount)
-        default: .merged(account: first, validator: second, amount: amount)
-        }
-    }
-
-    private static func ofRewards(
-        _ tag: UInt32, from reader: inout ByteReader
-    ) throws(DecodeError) -> StakingEvent {
-        switch tag {
-        case 19:
-            .rewarded(
-                validator: try Address(from: &reader), epoch: try Epoch(from: &reader),
-                amount: try Amount(from: &reader), commission: try Amount(from: &reader))
-        case 20:
-            .rewardsPaid(
-                epoch: try Epoch(from: &reader), amount: try Amount(from: &reader),
-                minted: try Amount(from: &reader), treasury: try Amount(from: &reader))
-        default:
-            .inflated(
-                epoch: try Epoch(from: &reader), rate: try reader.readUInt64(),
-                mintable: try Amount(from: &reader), fees: try Amount(from: &reader),
-                treasury: try Amount(from: &reader))
+        case let tag: throw .unknownTag(type: "StakingEvent", tag: UInt64(tag))
         }
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.writeULEB128(tag)
         switch self {
-        case .validatorCreated(let validator, let key), .keyRotated(let validator, let key):
-            writer.write(validator, key)
-        case .validatorEdited(let validator), .unjailed(let validator), .leaving(let validator),
-            .removed(let validator):
-            writer.write(validator)
+        case .validatorCreated(let validator, let key): writer.write(Tag(0), validator, key)
+        case .validatorEdited(let validator): writer.write(Tag(1), validator)
         case .commissionAnnounced(let validator, let rate, let time):
-            writer.write(validator, rate, time)
-        case .commissionChanged(let validator, let rate):
-            writer.write(validator, rate)
-        case .jailed(let validator, let reason, let until): writer.write(validator, reason, until)
-        case .delegated(let account, let validator, let amount),
-            .cancelled(let account, let validator, let amount),
-            .rewardsClaimed(let account, let validator, let amount),
-            .unbonded(let account, let validator, let amount),
-            .merged(let account, let validator, let amount):
-            writer.write(account, validator, amount)
+            writer.write(Tag(2), validator, rate, time)
+        case .commissionChanged(let validator, let rate): writer.write(Tag(3), validator, rate)
+        case .keyRotated(let validator, let key): writer.write(Tag(4), validator, key)
+        case .jailed(let validator, let reason, let until):
+            writer.write(Tag(5), validator, reason, until)
+        case .unjailed(let validator): writer.write(Tag(6), validator)
+        case .leaving(let validator): writer.write(Tag(7), validator)
+        case .removed(let validator): writer.write(Tag(8), validator)
+        case .delegated(let account, let validator, let amount):
+            writer.write(Tag(9), account, validator, amount)
         case .undelegated(let account, let validator, let amount, let exit):
-            writer.write(account, validator, amount)
-            writer.write(exit)
+            writer.write(Tag(10), account, validator, amount, exit)
+        case .cancelled(let account, let validator, let amount):
+            writer.write(Tag(11), account, validator, amount)
         case .redelegated(let account, let from, let to, let amount, let exit):
-            writer.write(account, from, to, amount, exit)
+            writer.write(Tag(12), account, from, to, amount, exit)
         case .modeChanged(let account, let validator, let mode):
-            writer.write(account, validator, mode)
-        case .slashed(let validator, let epoch, let amount): writer.write(validator, epoch, amount)
+            writer.write(Tag(13), account, validator, mode)
+        case .rewardsClaimed(let account, let validator, let amount):
+            writer.write(Tag(14), account, validator, amount)
+        case .unbonded(let account, let validator, let amount):
+            writer.write(Tag(15), account, validator, amount)
+        case .merged(let account, let validator, let amount):
+            writer.write(Tag(16), account, validator, amount)
+        case .slashed(let validator, let epoch, let amount):
+            writer.write(Tag(17), validator, epoch, amount)
         case .escrowReleased(let validator, let treasury, let reporter, let reward):
-            writer.write(validator, treasury, reporter, reward)
-        case .returnClaimed(let account, let validator, let escrow, let amount):
-            writer.write(account, validator, escrow, amount)
-        case .releaseFailed(let validator, let escrow, let code):
-            writer.write(validator, escrow)
-            writer.writeString(code)
+            writer.write(Tag(18), validator, treasury, reporter, reward)
         case .rewarded(let validator, let epoch, let amount, let commission):
-            writer.write(validator, epoch, amount)
-            writer.write(commission)
+            writer.write(Tag(19), validator, epoch, amount, commission)
         case .rewardsPaid(let epoch, let amount, let minted, let treasury):
-            writer.write(epoch)
-            writer.write(amount, minted, treasury)
+            writer.write(Tag(20), epoch, amount, minted, treasury)
         case .inflated(let epoch, let rate, let mintable, let fees, let treasury):
-            writer.write(epoch, rate)
-            writer.write(mintable, fees, treasury)
-        }
-    }
-
-    private var tag: UInt32 {
-        switch self {
-        case .validatorCreated: 0
-        case .validatorEdited: 1
-        case .commissionAnnounced: 2
-        case .commissionChanged: 3
-        case .keyRotated: 4
-        case .jailed: 5
-        case .unjailed: 6
-        case .leaving: 7
-        case .removed: 8
-        case .delegated: 9
-        case .undelegated: 10
-        case .cancelled: 11
-        case .redelegated: 12
-        case .modeChanged: 13
-        case .rewardsClaimed: 14
-        case .unbonded: 15
-        case .merged: 16
-        case .slashed: 17
-        case .escrowReleased: 18
-        case .rewarded: 19
-        case .rewardsPaid: 20
-        case .inflated: 21
-        case .returnClaimed: 22
-        case .releaseFailed: 23
+            writer.write(Tag(21), epoch, rate, mintable, fees, treasury)
+        case .returnClaimed(let account, let validator, let escrow, let amount):
+            writer.write(Tag(22), account, validator, escrow, amount)
+        case .releaseFailed(let validator, let escrow, let code):
+            writer.write(Tag(23), validator, escrow)
+            writer.writeString(code)
         }
     }
 
@@ -272,25 +177,5 @@ public enum StakingEvent: CanonicalCodable, Hashable, Sendable {
             }
         // An operator's own stake names the same account twice.
         return named.enumerated().filter { named.firstIndex(of: $1) == $0 }.map(\.element)
-    }
-}
-
-extension ByteWriter {
-    fileprivate mutating func write(_ account: Address, _ validator: Address, _ amount: Amount) {
-        write(account)
-        write(validator)
-        write(amount)
-    }
-
-    fileprivate mutating func write(_ validator: Address, _ epoch: Epoch, _ amount: Amount) {
-        write(validator)
-        write(epoch)
-        write(amount)
-    }
-
-    fileprivate mutating func write(_ first: Amount, _ second: Amount, _ third: Amount) {
-        write(first)
-        write(second)
-        write(third)
     }
 }

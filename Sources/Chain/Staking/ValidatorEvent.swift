@@ -13,15 +13,8 @@ public enum ValidatorEvent: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0:
-            self = .elected(
-                try Epoch(from: &reader), setHash: try Digest(from: &reader),
-                isFallback: try reader.readBool())
-        case 1:
-            self = .offended(
-                operatorAddress: try Address(from: &reader), key: try PublicKey(from: &reader),
-                epoch: try Epoch(from: &reader), view: try View(from: &reader),
-                reporter: try Address(from: &reader))
+        case 0: self = try reader.read(Self.elected)
+        case 1: self = try reader.read(Self.offended)
         case let tag:
             throw .unknownTag(type: "ValidatorEvent", tag: UInt64(tag))
         }

@@ -16,18 +16,6 @@ public enum ValidatorStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Se
         case .leaving: "leaving"
         }
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let status = ValidatorStatus(rawValue: tag) else {
-            throw .unknownTag(type: "ValidatorStatus", tag: UInt64(tag))
-        }
-        self = status
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
-    }
 }
 
 /// What a validator was jailed for.
@@ -40,18 +28,6 @@ public enum JailReason: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendabl
         case .downtime: "downtime"
         case .equivocation: "equivocation"
         }
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let reason = JailReason(rawValue: tag) else {
-            throw .unknownTag(type: "JailReason", tag: UInt64(tag))
-        }
-        self = reason
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(rawValue)
     }
 }
 

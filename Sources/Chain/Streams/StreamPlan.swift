@@ -49,10 +49,7 @@ public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
-        case 0:
-            self = .linear(
-                amount: try Amount(from: &reader), start: try Timestamp(from: &reader),
-                cliff: try Timestamp(from: &reader), end: try Timestamp(from: &reader))
+        case 0: self = try reader.read(Self.linear)
         case 1:
             self = .tranches(
                 try reader.readList(limit: StreamSchedule.tranchesMax, minimumElementSize: 16))

@@ -19,8 +19,7 @@ public enum UpgradeEvent: Hashable, Sendable {
         switch tag {
         case 37: self = .upgradeScheduled(try reader.read())
         case 38: self = .upgradeActivated(try reader.read())
-        case 39:
-            self = .upgradePostponed(firstEpoch: try reader.read(), lastEpoch: try reader.read())
+        case 39: self = try reader.read(Self.upgradePostponed)
         case 40: self = .upgradeDropped(version: try reader.read())
         default: self = .upgradeCancelled(version: try reader.read())
         }
