@@ -3,7 +3,7 @@ import Codec
 /// A number with one meaning. Types of different meaning do not mix: a view passed for a height is
 /// a consensus bug that the compiler finds.
 public protocol Quantity: CanonicalCodable, Hashable, Comparable, Sendable,
-    CustomStringConvertible
+    CustomStringConvertible, StateKeyField
 {
     var value: UInt64 { get }
     init(_ value: UInt64)

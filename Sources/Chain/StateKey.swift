@@ -131,37 +131,22 @@ public enum StateKey: Hashable, Sendable {
         switch self {
         case .chainFacts: writer.kind(0)
         case .currentEpoch: writer.kind(1)
-        case .epoch(let epoch): writer.kind(2, integers: epoch.value)
+        case .epoch(let epoch): writer.kind(2, epoch)
         case .chainClock: writer.kind(3)
         case .revisions: writer.kind(4)
         case .account(let address): writer.kind(0, address)
         case .lanes(let address): writer.kind(1, address)
         case .rights(let address): writer.kind(3, address)
-        case .laneExpiry(let height, let address):
-            writer.kind(2)
-            writer.bigEndian(height.value)
-            writer.write(address)
-        case .balance(let address, let asset):
-            writer.kind(0, address)
-            writer.bigEndian(asset.value)
-        case .asset(let asset):
-            writer.kind(1)
-            writer.bigEndian(asset.value)
-        case .supply(let asset):
-            writer.kind(2)
-            writer.bigEndian(asset.value)
-        case .balanceDeposit(let address, let asset):
-            writer.kind(3, address)
-            writer.bigEndian(asset.value)
+        case .laneExpiry(let height, let address): writer.kind(2, height, address)
+        case .balance(let address, let asset): writer.kind(0, address, asset)
+        case .asset(let asset): writer.kind(1, asset)
+        case .supply(let asset): writer.kind(2, asset)
+        case .balanceDeposit(let address, let asset): writer.kind(3, address, asset)
         case .parameters: writer.kind(0)
         case .validator(let address): writer.kind(0, address)
         case .operatorOfKey(let key): writer.kind(1, key)
-        case .validatorSet(let epoch):
-            writer.kind(2)
-            writer.bigEndian(epoch.value)
-        case .validatorSetHash(let epoch):
-            writer.kind(3)
-            writer.bigEndian(epoch.value)
+        case .validatorSet(let epoch): writer.kind(2, epoch)
+        case .validatorSetHash(let epoch): writer.kind(3, epoch)
         case .bondedTotal: writer.kind(6)
         case .offence(let key): writer.kind(7, key)
         case .staking(let key): key.write(into: &writer)
@@ -173,80 +158,23 @@ public enum StateKey: Hashable, Sendable {
         case .assets(let key): key.write(into: &writer)
         case .upgrades(let key): key.write(into: &writer)
         case .contracts(let key): key.write(into: &writer)
-        case .lastProposal, .proposal, .proposalContent, .deposit, .ballot, .closing, .expiry,
-            .execution, .waiting, .openCount, .proposalOfStatus, .depositsTotal:
-            writeGovernanceKey(into: &writer)
-        }
-        return writer.bytes
-    }
-
-    private func writeGovernanceKey(into writer: inout StateKeyWriter) {
-        switch self {
         case .lastProposal: writer.kind(0)
-        case .proposal(let id): writer.kind(1, integers: id.value)
-        case .proposalContent(let id): writer.kind(2, integers: id.value)
-        case .deposit(let id, let account):
-            writer.kind(3, integers: id.value)
-            writer.write(account)
-        case .ballot(let id, let account):
-            writer.kind(4, integers: id.value)
-            writer.write(account)
-        case .closing(let time, let id): writer.kind(5, integers: time.value, id.value)
-        case .expiry(let time, let id): writer.kind(6, integers: time.value, id.value)
-        case .execution(let time, let id): writer.kind(7, integers: time.value, id.value)
+        case .proposal(let id): writer.kind(1, id)
+        case .proposalContent(let id): writer.kind(2, id)
+        case .deposit(let id, let account): writer.kind(3, id, account)
+        case .ballot(let id, let account): writer.kind(4, id, account)
+        case .closing(let time, let id): writer.kind(5, time, id)
+        case .expiry(let time, let id): writer.kind(6, time, id)
+        case .execution(let time, let id): writer.kind(7, time, id)
         case .waiting(let track, let deposit, let id):
             // The complement, so that the greatest deposit comes first.
-            writer.kind(8, integers: UInt64(track.rawValue), ~deposit.value, id.value)
-        case .openCount(let track): writer.kind(9, integers: UInt64(track.rawValue))
+            writer.kind(8, UInt64(track.rawValue), ~deposit.value, id)
+        case .openCount(let track): writer.kind(9, UInt64(track.rawValue))
         case .proposalOfStatus(let status, let id):
-            writer.kind(10, integers: UInt64(status.rawValue), ~id.value)
+            writer.kind(10, UInt64(status.rawValue), ~id.value)
         case .depositsTotal: writer.kind(11)
-        case .chainFacts, .currentEpoch, .epoch, .chainClock, .revisions, .account, .lanes,
-            .laneExpiry, .balance, .asset, .supply, .balanceDeposit, .parameters, .validator,
-            .operatorOfKey, .validatorSet, .validatorSetHash, .bondedTotal, .offence, .staking,
-            .proposals, .representation, .pauses, .treasury, .streams, .assets, .upgrades,
-            .contracts, .rights:
-            preconditionFailure("a key of governance")
         }
-    }
-}
-
-/// Appends the fields of a state key.
-public struct StateKeyWriter {
-    private var writer = ByteWriter(capacity: 128)
-
-    public init(_ module: StateModule) {
-        writer.write(module.rawValue)
-    }
-
-    public var bytes: [UInt8] { writer.bytes }
-
-    public mutating func kind(_ kind: UInt8) {
-        writer.write(kind)
-    }
-
-    public mutating func kind(_ kind: UInt8, _ value: some Bytes32) {
-        writer.write(kind)
-        value.encode(into: &writer)
-    }
-
-    public mutating func kind(_ kind: UInt8, integers: UInt64...) {
-        writer.write(kind)
-        for integer in integers {
-            bigEndian(integer)
-        }
-    }
-
-    public mutating func write(_ value: some Bytes32) {
-        value.encode(into: &writer)
-    }
-
-    public mutating func byte(_ value: UInt8) {
-        writer.write(value)
-    }
-
-    public mutating func bigEndian(_ value: UInt64) {
-        writer.write(value.byteSwapped)
+        return writer.bytes
     }
 }
 
@@ -255,11 +183,25 @@ public struct StateKeyRange: Hashable, Sendable {
     public let lower: [UInt8]
     public let upper: [UInt8]
 
-    /// All keys of a kind within a module.
-    public init(_ module: StateModule, kind: UInt8) {
+    /// All keys of a kind within a module that begin with these fields.
+    public init<each Field: StateKeyField>(
+        _ module: StateModule, kind: UInt8, _ fields: repeat each Field
+    ) {
         precondition(kind < .max, "a kind has a successor")
-        lower = StateKeyRange.prefix(module, kind)
-        upper = StateKeyRange.prefix(module, kind + 1)
+        var writer = StateKeyWriter(module)
+        writer.kind(kind, repeat each fields)
+        lower = writer.bytes
+        var end = lower
+        while end.last == .max { end.removeLast() }
+        end[end.count - 1] += 1
+        upper = end
+    }
+
+    /// The keys of the range whose next field is at least `first`.
+    func from(_ first: some StateKeyField) -> StateKeyRange {
+        var writer = ByteWriter()
+        first.append(to: &writer)
+        return StateKeyRange(lower: lower + writer.bytes, upper: upper)
     }
 
     init(lower: [UInt8], upper: [UInt8]) {
@@ -283,12 +225,6 @@ public struct StateKeyRange: Hashable, Sendable {
     public static let validators = StateKeyRange(.staking, kind: 0)
     public static let validatorSets = StateKeyRange(.staking, kind: 2)
     public static let offences = StateKeyRange(.staking, kind: 7)
-
-    private static func prefix(_ module: StateModule, _ kind: UInt8) -> [UInt8] {
-        var writer = StateKeyWriter(module)
-        writer.kind(kind)
-        return writer.bytes
-    }
 }
 
 /// The value of a key whose presence is all that it says.

@@ -68,7 +68,7 @@ public enum Invariants {
         forEachAmount(in: .balances, of: state) { key, amount in
             // Module u16, kind u8, address, asset (big-endian).
             let account = Address(Array(key[3..<35]))
-            let asset = AssetID(key[35...].reduce(0) { $0 << 8 | UInt64($1) })
+            let asset = AssetID(UInt64(keyField: key[35...]))
             if amount == .zero { violations.append(.zeroBalance(account, asset)) }
             sums[asset, default: 0] += UInt128(amount.value)
         }

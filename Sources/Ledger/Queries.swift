@@ -79,7 +79,7 @@ public enum Queries {
             to: .balance(address, AssetID(.max)))
         return State(over: reader).entries(in: range, limit: limit).map { entry in
             AssetBalance(
-                asset: AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) }),
+                asset: AssetID(endOf: entry.key),
                 amount: State.decode(entry.value))
         }
     }

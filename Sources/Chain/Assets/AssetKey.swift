@@ -10,10 +10,8 @@ public enum AssetKey: Hashable, Sendable {
     func write(into writer: inout StateKeyWriter) {
         switch self {
         case .lastAsset: writer.kind(67)
-        case .asset(let id): writer.kind(68, integers: id.value)
-        case .assetOfSymbol(let symbol):
-            writer.kind(69)
-            for byte in symbol.utf8 { writer.byte(byte) }
+        case .asset(let id): writer.kind(68, id)
+        case .assetOfSymbol(let symbol): writer.kind(69, Array(symbol.utf8))
         }
     }
 }

@@ -20,14 +20,9 @@ public enum ContractKey: Hashable, Sendable {
         case .code(let code): writer.kind(0, code)
         case .contract(let contract): writer.kind(1, contract)
         case .usage(let contract): writer.kind(2, contract)
-        case .storage(let contract, let table, let key):
-            writer.kind(3, contract)
-            writer.byte(table)
-            for byte in key { writer.byte(byte) }
-        case .ofCode(let code, let contract):
-            writer.kind(4, code)
-            writer.write(contract)
-        case .token(let asset): writer.kind(5, integers: asset.value)
+        case .storage(let contract, let table, let key): writer.kind(3, contract, table, key)
+        case .ofCode(let code, let contract): writer.kind(4, code, contract)
+        case .token(let asset): writer.kind(5, asset)
         }
     }
 }

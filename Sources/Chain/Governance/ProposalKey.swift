@@ -22,28 +22,25 @@ public enum ProposalKey: Hashable, Sendable {
 
     /// The height within the key of a snapshot.
     public static func snapshotHeight(_ key: [UInt8]) -> Height {
-        Height(key.dropLast(8).suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        Height(UInt64(keyField: key.dropLast(8).suffix(8)))
     }
 
     /// The deposit within the key of one that is open.
     public static func openDeposit(_ key: [UInt8]) -> Amount {
-        Amount(key.dropLast(8).suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        Amount(UInt64(keyField: key.dropLast(8).suffix(8)))
     }
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
-        case .dryRun(let id): writer.kind(32, integers: id.value)
-        case .snapshot(let height, let id): writer.kind(33, integers: height.value, id.value)
-        case .dryRunDue(let id): writer.kind(34, integers: id.value)
-        case .retry(let id): writer.kind(35, integers: id.value)
-        case .surrender(let time, let id): writer.kind(36, integers: time.value, id.value)
-        case .petition(let id, let kind, let signer):
-            writer.kind(37, integers: id.value)
-            writer.byte(kind.rawValue)
-            writer.write(signer)
+        case .dryRun(let id): writer.kind(32, id)
+        case .snapshot(let height, let id): writer.kind(33, height, id)
+        case .dryRunDue(let id): writer.kind(34, id)
+        case .retry(let id): writer.kind(35, id)
+        case .surrender(let time, let id): writer.kind(36, time, id)
+        case .petition(let id, let kind, let signer): writer.kind(37, id, kind.rawValue, signer)
         case .round: writer.kind(38)
         case .openDeposit(let track, let deposit, let id):
-            writer.kind(43, integers: UInt64(track.rawValue), deposit.value, id.value)
+            writer.kind(43, UInt64(track.rawValue), deposit.value, id)
         }
     }
 }

@@ -27,32 +27,17 @@ public enum RepresentationKey: Hashable, Sendable {
         switch self {
         case .representatives(let account): writer.kind(16, account)
         case .representativesTrace(let account, let group, let height):
-            writer.kind(17, account)
-            writer.byte(group.rawValue)
-            writer.bigEndian(~height.value)
+            writer.kind(17, account, group.rawValue, ~height.value)
         case .received(let account, let group, let key):
-            writer.kind(18, account)
-            writer.byte(group.rawValue)
-            writer.write(.place(key.place))
-            writer.bigEndian(key.generation)
+            writer.kind(18, account, group.rawValue, StakeHolding.place(key.place), key.generation)
         case .receivedTrace(let account, let group, let slot, let height):
-            writer.kind(19, account)
-            writer.byte(group.rawValue)
-            writer.byte(UInt8(slot >> 8))
-            writer.byte(UInt8(slot & 0xff))
-            writer.bigEndian(~height.value)
-        case .receivedSlots(let account, let group):
-            writer.kind(20, account)
-            writer.byte(group.rawValue)
-        case .retracted(let id, let account):
-            writer.kind(21, integers: id.value)
-            writer.write(account)
-        case .ended(let time, let id): writer.kind(22, integers: time.value, id.value)
+            writer.kind(19, account, group.rawValue, slot, ~height.value)
+        case .receivedSlots(let account, let group): writer.kind(20, account, group.rawValue)
+        case .retracted(let id, let account): writer.kind(21, id, account)
+        case .ended(let time, let id): writer.kind(22, time, id)
         case .lentLot(let account, let group, let isCounted, let size):
-            writer.kind(23, account)
-            writer.byte(group.rawValue)
-            writer.byte(isCounted ? 0 : 1)
-            for byte in size.bytes { writer.byte(isCounted ? byte : ~byte) }
+            writer.kind(
+                23, account, group.rawValue, isCounted ? [0] + size.bytes : [1] + size.bytes.map(~))
         }
     }
 
@@ -76,13 +61,11 @@ public struct LotSize: Hashable, Comparable, Sendable {
 
     /// In the order of sizes.
     fileprivate var bytes: [UInt8] {
-        var writer = StateKeyWriter(.governance)
-        let prefix = writer.bytes.count
-        writer.bigEndian(UInt64(truncatingIfNeeded: shares >> 64))
-        writer.bigEndian(UInt64(truncatingIfNeeded: shares))
-        writer.write(.place(key.place))
-        writer.bigEndian(key.generation)
-        return Array(writer.bytes.dropFirst(prefix))
+        var writer = ByteWriter()
+        writer.write(shares.byteSwapped)
+        StakeHolding.place(key.place).append(to: &writer)
+        key.generation.append(to: &writer)
+        return writer.bytes
     }
 
     public static func < (a: LotSize, b: LotSize) -> Bool {
@@ -97,12 +80,7 @@ extension StateKeyRange {
     public static func lentLots(
         of account: Address, _ group: TopicGroup, areCounted: Bool
     ) -> StateKeyRange {
-        var writer = StateKeyWriter(.governance)
-        writer.kind(23, account)
-        writer.byte(group.rawValue)
-        let prefix = writer.bytes
-        return StateKeyRange(
-            lower: prefix + [areCounted ? 0 : 1], upper: prefix + [areCounted ? 1 : 2])
+        StateKeyRange(.governance, kind: 23, account, group.rawValue, UInt8(areCounted ? 0 : 1))
     }
 
     /// All lots that representatives were lent from.

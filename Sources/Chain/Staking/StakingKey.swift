@@ -75,129 +75,79 @@ public enum StakingKey: Hashable, Sendable {
 
     /// The time in a penalty's key.
     public static func penaltyTime(_ key: [UInt8]) -> Timestamp {
-        Timestamp(key.dropFirst(3).prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        Timestamp(UInt64(keyField: key.dropFirst(3).prefix(8)))
     }
 
     /// The number in an escrow's key.
     public static func escrowID(_ key: [UInt8]) -> EscrowID {
-        EscrowID(key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        EscrowID(endOf: key)
     }
 
     /// The height at the end of a trace's key.
     public static func traceHeight(_ key: [UInt8]) -> Height {
-        Height(~key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        Height(~UInt64(keyField: key.suffix(8)))
     }
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
         case .pool(let validator): writer.kind(32, validator)
-        case .bucket(let id):
-            writer.kind(33, id.validator)
-            writer.bigEndian(id.exit.value)
-            writer.write(origin: id.origin)
-        case .lot(let id):
-            writer.kind(34, id.origin.validator)
-            writer.bigEndian(id.origin.exit.value)
-            writer.write(id.validator)
+        case .bucket(let id): writer.kind(33, id.validator, id.exit, id.origin)
+        case .lot(let id): writer.kind(34, id.origin.validator, id.origin.exit, id.validator)
         case .bucketOfOrigin(let origin, let id):
-            writer.kind(35, origin.validator)
-            writer.bigEndian(origin.exit.value)
-            writer.write(id.validator)
-            writer.bigEndian(id.exit.value)
+            writer.kind(35, origin.validator, origin.exit, id.validator, id.exit)
         case .account(let account): writer.kind(36, account)
         case .position(let account, let holding):
-            writer.kind(StakingKey.positionKind, account)
-            writer.write(holding)
+            writer.kind(StakingKey.positionKind, account, holding)
         case .positionTrace(let account, let place, let height):
-            writer.kind(StakingKey.positionTraceKind, account)
-            writer.write(.place(place))
-            writer.bigEndian(~height.value)
-        case .poolTrace(let validator, let height):
-            writer.kind(39, validator)
-            writer.bigEndian(~height.value)
+            writer.kind(
+                StakingKey.positionTraceKind, account, StakeHolding.place(place), ~height.value)
+        case .poolTrace(let validator, let height): writer.kind(39, validator, ~height.value)
         case .lotTrace(let id, let height):
-            writer.kind(40, id.origin.validator)
-            writer.bigEndian(id.origin.exit.value)
-            writer.write(id.validator)
-            writer.bigEndian(~height.value)
-        case .bondedTrace(let height): writer.kind(41, integers: ~height.value)
+            writer.kind(40, id.origin.validator, id.origin.exit, id.validator, ~height.value)
+        case .bondedTrace(let height): writer.kind(41, ~height.value)
         case .lastGeneration: writer.kind(42)
         case .operatorOfNetworkKey(let key): writer.kind(43, key)
         case .traceHorizon: writer.kind(44)
-        case .penalty(let time, let key):
-            writer.kind(45, integers: time.value)
-            writer.write(key)
+        case .penalty(let time, let key): writer.kind(45, time, key)
         case .lastEscrow: writer.kind(46)
-        case .escrow(let id): writer.kind(47, integers: id.value)
-        case .recentBlock(let place):
-            writer.kind(48)
-            writer.byte(place)
-        case .participation(let epoch): writer.kind(49, integers: epoch.value)
+        case .escrow(let id): writer.kind(47, id)
+        case .recentBlock(let place): writer.kind(48, place)
+        case .participation(let epoch): writer.kind(49, epoch)
         case .inflationRate: writer.kind(50)
-        case .rewardPot(let epoch): writer.kind(51, integers: epoch.value)
+        case .rewardPot(let epoch): writer.kind(51, epoch)
         case .downtimes(let validator): writer.kind(52, validator)
         case .countedStake(let validator): writer.kind(59, validator)
         case .unjailed(let validator): writer.kind(61, validator)
-        case .operatorOfMoniker(let moniker):
-            writer.kind(60)
-            for byte in moniker.utf8 { writer.byte(byte) }
-        case .escrowDue, .escrowPart, .escrowClaim, .escrowProposal:
-            writeEscrowKey(into: &writer)
-        case .lotAt(let id):
-            writer.kind(57, id.validator)
-            writer.bigEndian(id.origin.exit.value)
-            writer.write(id.origin.validator)
+        case .operatorOfMoniker(let moniker): writer.kind(60, Array(moniker.utf8))
+        case .lotAt(let id): writer.kind(57, id.validator, id.origin.exit, id.origin.validator)
         case .bucketTrace(let account, let id, let height):
-            writer.kind(StakingKey.bucketTraceKind, account)
-            writer.write(.bucket(id))
-            writer.bigEndian(~height.value)
-        }
-    }
-
-    private func writeEscrowKey(into writer: inout StateKeyWriter) {
-        switch self {
-        case .escrowDue(let time, let id): writer.kind(53, integers: time.value, id.value)
-        case .escrowPart(let id, let holding):
-            writer.kind(54, integers: id.value)
-            writer.write(holding)
-        case .escrowClaim(let id, let account):
-            writer.kind(55, integers: id.value)
-            writer.write(account)
-        case .escrowProposal(let id, let proposal):
-            writer.kind(56, integers: id.value, proposal.value)
-        case .pool, .bucket, .lot, .lotAt, .bucketOfOrigin, .account, .position, .positionTrace,
-            .bucketTrace, .poolTrace, .lotTrace, .bondedTrace, .lastGeneration,
-            .operatorOfNetworkKey, .penalty, .lastEscrow, .escrow, .traceHorizon, .recentBlock,
-            .participation, .inflationRate, .rewardPot, .downtimes, .countedStake,
-            .unjailed, .operatorOfMoniker:
-            preconditionFailure("a key of an escrow")
+            writer.kind(StakingKey.bucketTraceKind, account, StakeHolding.bucket(id), ~height.value)
+        case .escrowDue(let time, let id): writer.kind(53, time, id)
+        case .escrowPart(let id, let holding): writer.kind(54, id, holding)
+        case .escrowClaim(let id, let account): writer.kind(55, id, account)
+        case .escrowProposal(let id, let proposal): writer.kind(56, id, proposal)
         }
     }
 }
 
-extension StateKeyWriter {
-    fileprivate mutating func write(origin: StakeOrigin?) {
-        byte(origin == nil ? 0 : 1)
-        guard let origin else { return }
-        write(origin.validator)
-        bigEndian(origin.exit.value)
+extension StakeOrigin?: StateKeyField {
+    public func append(to writer: inout ByteWriter) {
+        writer.write(self != nil)
+        self?.validator.append(to: &writer)
+        self?.exit.append(to: &writer)
     }
+}
 
-    mutating func write(_ holding: StakeHolding) {
-        switch holding {
-        case .place(.pool(let validator)):
-            byte(0)
-            write(validator)
+extension StakeHolding: StateKeyField {
+    public func append(to writer: inout ByteWriter) {
+        switch self {
+        case .place(.pool(let validator)): writer.write(UInt8(0), validator)
         case .bucket(let id):
-            byte(1)
-            bigEndian(id.exit.value)
-            write(id.validator)
-            write(origin: id.origin)
+            writer.write(UInt8(1), id.exit.value.byteSwapped, id.validator)
+            id.origin.append(to: &writer)
         case .place(.lot(let id)):
-            byte(2)
-            bigEndian(id.origin.exit.value)
-            write(id.validator)
-            write(id.origin.validator)
+            writer.write(
+                UInt8(2), id.origin.exit.value.byteSwapped, id.validator, id.origin.validator)
         }
     }
 }
@@ -219,7 +169,7 @@ extension StakeHolding {
         }
         func address() -> Address? { take(32).map { Address(Array($0)) } }
         func epoch() -> Epoch? {
-            take(8).map { Epoch($0.reduce(0) { $0 << 8 | UInt64($1) }) }
+            take(8).map { Epoch(UInt64(keyField: $0)) }
         }
         switch take(1)?.first {
         case 0:
@@ -310,42 +260,42 @@ extension StateKeyRange {
 
     /// Every position of an account: pools, then buckets and lots by exit.
     public static func positions(of account: Address) -> StateKeyRange {
-        StateKeyRange(kind: StakingKey.positionKind, account, [])
+        StateKeyRange(.staking, kind: StakingKey.positionKind, account)
     }
 
     /// An account's positions in pools.
     public static func poolPositions(of account: Address) -> StateKeyRange {
-        StateKeyRange(kind: StakingKey.positionKind, account, [0])
+        StateKeyRange(.staking, kind: StakingKey.positionKind, account, UInt8(0))
     }
 
     /// An account's positions in buckets, by exit.
     public static func bucketPositions(of account: Address) -> StateKeyRange {
-        StateKeyRange(kind: StakingKey.positionKind, account, [1])
+        StateKeyRange(.staking, kind: StakingKey.positionKind, account, UInt8(1))
     }
 
     /// An account's positions in lots, by exit.
     public static func lotPositions(of account: Address) -> StateKeyRange {
-        StateKeyRange(kind: StakingKey.positionKind, account, [2])
+        StateKeyRange(.staking, kind: StakingKey.positionKind, account, UInt8(2))
     }
 
     /// Everything that is remembered of an account's positions.
     public static func positionTraces(of account: Address) -> StateKeyRange {
-        StateKeyRange(kind: StakingKey.positionTraceKind, account, [])
+        StateKeyRange(.staking, kind: StakingKey.positionTraceKind, account)
     }
 
     /// The buckets of a validator whose exit is at least `exit`.
     public static func buckets(of validator: Address, from exit: Epoch) -> StateKeyRange {
-        StateKeyRange(kind: 33, validator, from: exit)
+        StateKeyRange(.staking, kind: 33, validator).from(exit)
     }
 
     /// The lots that left a validator at `exit` or later.
     public static func lots(from validator: Address, since exit: Epoch) -> StateKeyRange {
-        StateKeyRange(kind: 34, validator, from: exit)
+        StateKeyRange(.staking, kind: 34, validator).from(exit)
     }
 
     /// The buckets of stake that left a validator through a lot at `exit` or later.
     public static func bucketsOfOrigin(_ validator: Address, since exit: Epoch) -> StateKeyRange {
-        StateKeyRange(kind: 35, validator, from: exit)
+        StateKeyRange(.staking, kind: 35, validator).from(exit)
     }
 
     /// The penalties that became worse at or after a time.
@@ -365,62 +315,25 @@ extension StateKeyRange {
     }
 
     public static func parts(of escrow: EscrowID) -> StateKeyRange {
-        StateKeyRange(kind: 54, escrow)
+        StateKeyRange(.staking, kind: 54, escrow)
     }
 
     public static func claims(from escrow: EscrowID) -> StateKeyRange {
-        StateKeyRange(kind: 55, escrow)
+        StateKeyRange(.staking, kind: 55, escrow)
     }
 
     public static func proposals(toReturn escrow: EscrowID) -> StateKeyRange {
-        StateKeyRange(kind: 56, escrow)
+        StateKeyRange(.staking, kind: 56, escrow)
     }
 
     /// The lots that rest with a validator and left theirs at `exit` or later.
     public static func lots(at validator: Address, since exit: Epoch) -> StateKeyRange {
-        StateKeyRange(kind: 57, validator, from: exit)
+        StateKeyRange(.staking, kind: 57, validator).from(exit)
     }
 
     /// Everything that is remembered of an account's positions in buckets whose exit is at least
     /// `exit`.
     public static func bucketTraces(of account: Address, from exit: Epoch) -> StateKeyRange {
-        var writer = StateKeyWriter(.staking)
-        writer.kind(StakingKey.bucketTraceKind, account)
-        let prefix = writer.bytes
-        writer.byte(1)
-        writer.bigEndian(exit.value)
-        return StateKeyRange(lower: writer.bytes, upper: successor(of: prefix))
+        StateKeyRange(.staking, kind: StakingKey.bucketTraceKind, account).from(UInt8(1)).from(exit)
     }
-
-    private init(kind: UInt8, _ escrow: EscrowID) {
-        var writer = StateKeyWriter(.staking)
-        writer.kind(kind, integers: escrow.value)
-        self.init(lower: writer.bytes, upper: successor(of: writer.bytes))
-    }
-
-    private init(kind: UInt8, _ address: Address, _ suffix: [UInt8]) {
-        var writer = StateKeyWriter(.staking)
-        writer.kind(kind, address)
-        let prefix = writer.bytes + suffix
-        self.init(lower: prefix, upper: successor(of: prefix))
-    }
-
-    private init(kind: UInt8, _ address: Address, from exit: Epoch) {
-        var writer = StateKeyWriter(.staking)
-        writer.kind(kind, address)
-        let prefix = writer.bytes
-        writer.bigEndian(exit.value)
-        self.init(lower: writer.bytes, upper: successor(of: prefix))
-    }
-}
-
-/// The first bytes that do not begin with `prefix` and come after it. A kind is below 255, so that
-/// there are some.
-private func successor(of prefix: [UInt8]) -> [UInt8] {
-    var bytes = prefix
-    while let last = bytes.popLast() {
-        guard last < .max else { continue }
-        return bytes + [last + 1]
-    }
-    preconditionFailure("a prefix has a byte below 255")
 }

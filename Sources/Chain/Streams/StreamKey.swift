@@ -12,10 +12,8 @@ public enum StreamKey: Hashable, Sendable {
     func write(into writer: inout StateKeyWriter) {
         switch self {
         case .lastStream: writer.kind(64)
-        case .stream(let id): writer.kind(65, integers: id.value)
-        case .streamOfRecipient(let account, let id):
-            writer.kind(66, account)
-            writer.bigEndian(id.value)
+        case .stream(let id): writer.kind(65, id)
+        case .streamOfRecipient(let account, let id): writer.kind(66, account, id)
         }
     }
 }

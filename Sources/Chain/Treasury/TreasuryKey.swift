@@ -12,11 +12,10 @@ public enum TreasuryKey: Hashable, Sendable {
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
-        case .outflow(let asset, let day): writer.kind(40, integers: asset.value, day)
-        case .treasuryIntegral(let asset): writer.kind(41, integers: asset.value)
-        case .treasurySample(let asset, let day): writer.kind(42, integers: asset.value, day)
-        case .constitutionOutflow(let asset, let day):
-            writer.kind(44, integers: asset.value, day)
+        case .outflow(let asset, let day): writer.kind(40, asset, day)
+        case .treasuryIntegral(let asset): writer.kind(41, asset)
+        case .treasurySample(let asset, let day): writer.kind(42, asset, day)
+        case .constitutionOutflow(let asset, let day): writer.kind(44, asset, day)
         }
     }
 }

@@ -12,7 +12,7 @@ public enum UpgradeKey: Hashable, Sendable {
         switch self {
         case .upgrade: writer.kind(70)
         case .version: writer.kind(71)
-        case .readiness(let epoch): writer.kind(72, integers: epoch.value)
+        case .readiness(let epoch): writer.kind(72, epoch)
         }
     }
 }

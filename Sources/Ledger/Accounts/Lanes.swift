@@ -118,8 +118,7 @@ public enum Lanes {
     static func sweep(_ state: inout State, at height: Height) {
         let lower = StateKeyRange(.accounts, kind: 2).lower
         var upper = StateKeyWriter(.accounts)
-        upper.kind(2)
-        upper.bigEndian(height.value)
+        upper.kind(2, height)
         for _ in 0..<sweptPerBlockMax {
             guard let entry = state.firstEntry(from: lower, to: upper.bytes) else { return }
             // Module, kind and height come before the address.

@@ -57,7 +57,7 @@ extension Queries {
             to: .asset(AssetID(.max)))
         return state.entries(in: range, limit: min(max(limit, 0), assetsMax)).compactMap {
             assetView(
-                AssetID($0.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) }), over: reader)
+                AssetID(endOf: $0.key), over: reader)
         }
     }
 }

@@ -159,7 +159,7 @@ enum Epochs {
     ) {
         for _ in 0..<deletionsMax {
             guard let entry = state.firstEntry(in: .validatorSets) else { return }
-            let epoch = Epoch(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+            let epoch = Epoch(endOf: entry.key)
             guard epoch.advanced(by: setsKept) <= context.epoch,
                 let record = state.read(.epoch(epoch), as: EpochRecord.self),
                 !record.takesEvidence(at: context.now, unbonding: unbonding)

@@ -164,7 +164,7 @@ enum OutflowLimits {
     /// the search goes on at the next asset that holders made.
     private static func holdings(in state: State) -> [(AssetID, Amount)] {
         func asset(_ entry: StateEntry) -> AssetID {
-            AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+            AssetID(endOf: entry.key)
         }
         var holdings: [(AssetID, Amount)] = []
         var next: AssetID? = .native
@@ -197,7 +197,7 @@ enum OutflowLimits {
         let day = block.now.value / Milliseconds.day
         let start = block.now.lowered(by: averageWindow)
         for entry in state.entries(in: integrals, limit: assetsMax) {
-            let asset = AssetID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+            let asset = AssetID(endOf: entry.key)
             let key = StateKey.treasury(.treasurySample(asset, day: day))
             guard !state.contains(key) else { continue }
             let integral: TreasuryIntegral = State.decode(entry.value)

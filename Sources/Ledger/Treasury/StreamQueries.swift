@@ -14,7 +14,7 @@ extension Streams {
     /// Streams whose account cannot pay them, or that nobody could claim.
     static func violations(in state: State) -> [InvariantViolation] {
         state.entries(in: .streams, limit: .max).compactMap { entry in
-            let id = StreamID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+            let id = StreamID(endOf: entry.key)
             let record: StreamRecord = State.decode(entry.value)
             let balance = state.balance(of: id.account, asset: record.plan.asset)
             let owed = record.total.subtracting(record.claimed) ?? .zero
@@ -57,7 +57,7 @@ extension Queries {
                 from: .streams(.stream(first)), to: .streams(.stream(StreamID(.max))))
         let count = min(max(limit, 0), streamsMax)
         return state.entries(in: range, limit: count).compactMap { entry in
-            let id = StreamID(entry.key.suffix(8).reduce(0) { $0 << 8 | UInt64($1) })
+            let id = StreamID(endOf: entry.key)
             return stream(id, at: now, over: reader)
         }
     }
