@@ -46,6 +46,10 @@ public enum Rejection: Error, Hashable, Sendable {
 
     // Proposals, ballots and what they decide.
     case governance(GovernanceRejection)
+    case decision(DecisionRejection)
+    case petition(PetitionRejection)
+    case pause(PauseRejection)
+    case treasury(TreasuryRejection)
     case stream(StreamRejection)
     case asset(AssetRejection)
     case upgrade(UpgradeRejection)
@@ -131,6 +135,10 @@ extension Rejection {
                 ])
         case .staking(let rejection): rejection.reason
         case .governance(let rejection): rejection.reason
+        case .decision(let rejection): rejection.reason
+        case .petition(let rejection): rejection.reason
+        case .pause(let rejection): rejection.reason
+        case .treasury(let rejection): rejection.reason
         case .stream(let rejection): rejection.reason
         case .asset(let rejection): rejection.reason
         case .upgrade(let rejection): rejection.reason
@@ -152,6 +160,10 @@ extension Rejection {
             false
         case .staking(let reason): reason.mayBeCuredByWaiting
         case .governance(let reason): reason.mayBeCuredByWaiting
+        case .decision(let reason): reason.mayBeCuredByWaiting
+        case .petition(let reason): reason.mayBeCuredByWaiting
+        case .pause(let reason): reason.mayBeCuredByWaiting
+        case .treasury(let reason): reason.mayBeCuredByWaiting
         case .stream(let reason): reason.mayBeCuredByWaiting
         case .asset(let reason): reason.mayBeCuredByWaiting
         case .upgrade(let reason): reason.mayBeCuredByWaiting

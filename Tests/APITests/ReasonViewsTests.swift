@@ -64,9 +64,9 @@ import Testing
     @Test(arguments: [
         Rejection.insufficientFunds(
             account: person, asset: .native, balance: Amount(1), needed: Amount(2)),
-        .governance(.treasuryTooSmall(asset: AssetID(7), balance: Amount(5), needed: 6_000_000)),
-        .governance(.decision(.paused(.transfers, until: Timestamp(1_700_000_000_000)))),
-        .governance(.decision(.outflowLimit(asset: .native, outflow: 7_000_000, limit: 1))),
+        .treasury(.treasuryTooSmall(asset: AssetID(7), balance: Amount(5), needed: 6_000_000)),
+        .pause(.paused(.transfers, until: Timestamp(1_700_000_000_000))),
+        .treasury(.outflowLimit(asset: .native, outflow: 7_000_000, limit: 1)),
         .governance(.noPower(voter: person, snapshot: Height(7))),
         .staking(.invalidField(.moniker)),
     ])

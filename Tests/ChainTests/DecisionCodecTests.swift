@@ -145,19 +145,20 @@ import Testing
     }
 
     @Test func `codes of decisions are unique`() {
-        let reasons: [DecisionRejection] = [
-            .tooManyConditions(count: 9), .contradictory(.module(.staking)), .pauseDuration(0),
-            .notQueued(ProposalID(1), .voting), .notExecutable(ProposalID(1)),
-            .notPaused(.staking), .conditionFalse(.heightAtMost(.genesis)),
-            .outflowLimit(asset: .native, outflow: 2, limit: 1), .supplyBroken(.native),
-            .petitionClosed(ProposalID(1)), .alreadySigned(ProposalID(1), .cancel),
-            .paused(.staking, until: Timestamp(1)),
+        let reasons: [Rejection] = [
+            .decision(.tooManyConditions(count: 9)), .decision(.contradictory(.module(.staking))),
+            .decision(.notQueued(ProposalID(1), .voting)), .decision(.notExecutable(ProposalID(1))),
+            .decision(.conditionFalse(.heightAtMost(.genesis))), .decision(.supplyBroken(.native)),
+            .pause(.pauseDuration(0)), .pause(.notPaused(.staking)),
+            .pause(.paused(.staking, until: Timestamp(1))),
+            .treasury(.outflowLimit(asset: .native, outflow: 2, limit: 1)),
+            .petition(.petitionClosed(ProposalID(1))),
+            .petition(.alreadySigned(ProposalID(1), .cancel)),
         ]
         #expect(Set(reasons.map(\.code)).count == reasons.count)
         for reason in reasons {
-            let whole = Rejection.governance(.decision(reason))
-            #expect(whole.code.hasPrefix("gov."))
-            #expect(whole.code.utf8.count <= Reason.codeBytesMax)
+            #expect(reason.code.hasPrefix("gov."))
+            #expect(reason.code.utf8.count <= Reason.codeBytesMax)
         }
     }
 

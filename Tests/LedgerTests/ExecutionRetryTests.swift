@@ -145,14 +145,14 @@ import Testing
         var other = world
         try other.perform(.executeProposal(id), by: other.outsider)
         #expect(other.status(id) == .executed)
-        #expect(throws: Rejection.governance(.decision(.notExecutable(id)))) {
+        #expect(throws: Rejection.decision(.notExecutable(id))) {
             try other.perform(.executeProposal(id), by: other.outsider)
         }
 
         world.advance(to: until)
         #expect(world.status(id) == .failed)
         #expect(world.reason(id).hasPrefix("bank.insufficient_funds"))
-        #expect(throws: Rejection.governance(.decision(.notExecutable(id)))) {
+        #expect(throws: Rejection.decision(.notExecutable(id))) {
             try world.perform(.executeProposal(id), by: world.outsider)
         }
         try world.claim(id, by: world.voters[0])
@@ -168,7 +168,7 @@ import Testing
         var world = try world(revision)
         let id = try world.openProposal()
         for _ in 0..<2 {
-            #expect(throws: Rejection.governance(.decision(.notExecutable(id)))) {
+            #expect(throws: Rejection.decision(.notExecutable(id))) {
                 try world.perform(.executeProposal(id), by: world.outsider)
             }
             if world.status(id) == .voting {

@@ -52,7 +52,7 @@ import Testing
         let until = world.block.now.advanced(by: 60_000)
         #expect(Pauses.table(in: world.state)[.transfers]?.until == until)
         world.advance()
-        let refused = Rejection.governance(.decision(.paused(.transfers, until: until)))
+        let refused = Rejection.pause(.paused(.transfers, until: until))
         #expect(throws: refused) { try world.perform(paid, by: world.voters[0]) }
         #expect(refused.code == "gov.paused")
         #expect(refused.mayBeCuredByWaiting)
@@ -173,7 +173,7 @@ import Testing
         world.advance()
         #expect(world.status(resume) == .executed)
         #expect(Pauses.table(in: world.state) == .none)
-        #expect(throws: Rejection.governance(.decision(.notPaused(.staking)))) {
+        #expect(throws: Rejection.pause(.notPaused(.staking))) {
             try world.submit([.resume(.staking)])
         }
     }
@@ -213,7 +213,7 @@ import Testing
         try parameters.set("gov.spendSmallDelay", to: .integer(60_000))
         var world = GovernanceWorld(parameters: parameters, revision: revision)
         let target = try world.openProposal([.pay(5)])
-        #expect(throws: Rejection.governance(.decision(.notQueued(target, .voting)))) {
+        #expect(throws: Rejection.decision(.notQueued(target, .voting))) {
             try world.submit([.cancelQueued(target)])
         }
         try world.vote(0, .allYes, on: target)
@@ -230,7 +230,7 @@ import Testing
         world.advance(by: 600_000)
         #expect(world.balance(GovernanceWorld.address(50)) == 0)
         #expect(world.isSound)
-        #expect(throws: Rejection.governance(.decision(.notQueued(target, .cancelled)))) {
+        #expect(throws: Rejection.decision(.notQueued(target, .cancelled))) {
             try world.submit([.cancelQueued(target)])
         }
     }
@@ -317,7 +317,7 @@ import Testing
             #expect(error?.code == "gov.contradictory")
         }
         for duration in [0, 7 * Milliseconds.day + 1, .max] as [UInt64] {
-            #expect(throws: Rejection.governance(.decision(.pauseDuration(duration)))) {
+            #expect(throws: Rejection.pause(.pauseDuration(duration))) {
                 try world.submit([Self.pause(.assets, duration)])
             }
         }

@@ -95,7 +95,7 @@ import Testing
             try world.submit(conditions: [.executed(ProposalID(1))])
         }
         let many = [ProposalCondition](repeating: .heightAtMost(Height(1)), count: 9)
-        #expect(throws: Rejection.governance(.decision(.tooManyConditions(count: 9)))) {
+        #expect(throws: Rejection.decision(.tooManyConditions(count: 9))) {
             try world.submit(conditions: many)
         }
         #expect(GovernanceQueries.lastProposal(in: world.state) == ProposalID(0))
@@ -117,10 +117,10 @@ import Testing
         #expect(throws: Never.self) {
             try Decisions.checkSums(of: [change(key, 0, .max), change(supply, 0, .max)])
         }
-        #expect(throws: Rejection.governance(.decision(.supplyBroken(AssetID(4))))) {
+        #expect(throws: Rejection.decision(.supplyBroken(AssetID(4)))) {
             try Decisions.checkSums(of: [change(key, 5, 0), change(other, 1, 7)])
         }
-        #expect(throws: Rejection.governance(.decision(.supplyBroken(AssetID(4))))) {
+        #expect(throws: Rejection.decision(.supplyBroken(AssetID(4)))) {
             try Decisions.checkSums(of: [change(key, 0, 1)])
         }
         // One asset does not make up for another.

@@ -70,7 +70,7 @@ import Testing
         #expect(
             world.proposal(id).eta
                 == max(eta.advanced(by: 10_000), world.block.now.advanced(by: 5_000)))
-        #expect(throws: Rejection.governance(.decision(.petitionClosed(id)))) {
+        #expect(throws: Rejection.petition(.petitionClosed(id))) {
             try world.petition(1, .reopen, id)
         }
         world.advance(to: try #require(world.proposal(id).eta))
@@ -117,7 +117,7 @@ import Testing
         var world = GovernanceWorld(powers: [80, 5, 15], revision: revision)
         let id = try queued(&world)
         try world.petition(1, .reopen, id)
-        #expect(throws: Rejection.governance(.decision(.alreadySigned(id, .reopen)))) {
+        #expect(throws: Rejection.petition(.alreadySigned(id, .reopen))) {
             try world.petition(1, .reopen, id)
         }
         try world.petition(1, .cancel, id)
@@ -151,7 +151,7 @@ import Testing
         let other = try world.openProposal([.pay(600_000_000)])
         func expectClosed(_ id: ProposalID) {
             for kind in PetitionKind.allCases {
-                #expect(throws: Rejection.governance(.decision(.petitionClosed(id)))) {
+                #expect(throws: Rejection.petition(.petitionClosed(id))) {
                     try world.petition(3, kind, id)
                 }
             }
@@ -178,7 +178,7 @@ import Testing
         world.advance(by: 20_000)
         world.advance(by: 5_000)
         #expect(world.status(ids[2]) == .queued)
-        #expect(throws: Rejection.governance(.decision(.petitionClosed(ids[2])))) {
+        #expect(throws: Rejection.petition(.petitionClosed(ids[2]))) {
             try world.petition(3, .cancel, ids[2])
         }
     }

@@ -12,10 +12,6 @@ public enum GovernanceRejection: Error, Hashable, Sendable {
     case parameterInvalid(String, ParameterProblem)
     /// A change replaces another value than it says; nil where one is not known.
     case expectedDiffers(String, expected: ParameterValue?, current: ParameterValue?)
-    case paymentCount(UInt64)
-    case paymentZero
-    case paymentToModule(Address)
-    case treasuryTooSmall(asset: AssetID, balance: Amount, needed: UInt128)
     case duplicateEscrow(EscrowID)
     case escrowNotHeld(EscrowID)
 
@@ -49,9 +45,6 @@ public enum GovernanceRejection: Error, Hashable, Sendable {
     // An execution; the reason why a proposal failed.
     case escrowShort(balance: Amount, needed: Amount)
     case supplyChanged
-
-    // What becomes of decisions.
-    case decision(DecisionRejection)
 }
 
 extension GovernanceRejection {
@@ -78,14 +71,6 @@ extension GovernanceRejection {
                     + [("expected", expected), ("current", current)].compactMap { fact, value in
                         value.map { Fact(fact, .setting($0, of: name)) }
                     })
-        case .paymentCount(let count): Reason("gov.payment_count", ["count": .number(count)])
-        case .paymentZero: Reason("gov.payment_zero")
-        case .paymentToModule(let account):
-            Reason("gov.payment_to_module", ["account": .account(account)])
-        case .treasuryTooSmall(let asset, let balance, let needed):
-            Reason(
-                "gov.treasury_too_small",
-                ["balance": .amount(balance, of: asset), "needed": .amount(needed, of: asset)])
         case .duplicateEscrow(let id): Reason("gov.duplicate_escrow", ["escrow": .escrow(id)])
         case .escrowNotHeld(let id): Reason("gov.escrow_not_held", ["escrow": .escrow(id)])
         case .depositTooLow(let deposit, let minimum):
@@ -122,7 +107,6 @@ extension GovernanceRejection {
         case .escrowShort(let balance, let needed):
             Reason("gov.escrow_short", ["balance": .amount(balance), "needed": .amount(needed)])
         case .supplyChanged: Reason("gov.supply_changed")
-        case .decision(let rejection): rejection.reason
         }
     }
 
@@ -138,18 +122,17 @@ extension GovernanceRejection {
     /// Whether the same transaction may be accepted later.
     public var mayBeCuredByWaiting: Bool {
         switch self {
-        case .expectedDiffers, .treasuryTooSmall, .tooManyDepositors, .nothingToClaim,
+        case .expectedDiffers, .tooManyDepositors, .nothingToClaim,
             .unknownProposal, .notInDeposit, .notVoting, .parameterInvalid, .depositTooLow,
             .depositTooHigh, .depositComplete:
             true
         case .titleEmpty, .titleTooLong, .actionNotAllowed, .mixedTopics, .unknownParameter,
-            .duplicateParameter, .paymentCount, .paymentZero, .paymentToModule, .notProposer,
+            .duplicateParameter, .notProposer,
             .tooLateToCancel, .contentDiffers, .weightsIncomplete, .reasonTooLong, .noPower,
             .tooManyRepresentatives, .representsItself, .duplicateRepresentative,
             .representativeWithoutWeight, .representativeWeights, .escrowShort, .supplyChanged,
             .duplicateEscrow, .escrowNotHeld:
             false
-        case .decision(let reason): reason.mayBeCuredByWaiting
         }
     }
 }

@@ -78,3 +78,24 @@ public struct PetitionTally: CanonicalCodable, Hashable, Sendable {
         }
     }
 }
+
+/// Why the ledger refuses a signature under a petition.
+public enum PetitionRejection: Hashable, Sendable {
+    case petitionClosed(ProposalID)
+    case alreadySigned(ProposalID, PetitionKind)
+
+    var reason: Reason {
+        switch self {
+        case .petitionClosed(let id): Reason("gov.petition_closed", ["proposal": .proposal(id)])
+        case .alreadySigned(let id, let kind):
+            Reason("gov.already_signed", ["kind": .word(kind.name), "proposal": .proposal(id)])
+        }
+    }
+
+    var mayBeCuredByWaiting: Bool {
+        switch self {
+        case .petitionClosed: true
+        case .alreadySigned: false
+        }
+    }
+}

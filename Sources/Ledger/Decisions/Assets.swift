@@ -21,11 +21,11 @@ enum Assets {
             throw .asset(.assetExists(symbol))
         }
         guard creation.allotments.count <= AssetCreation.allotmentsMax else {
-            throw .governance(.paymentCount(UInt64(creation.allotments.count)))
+            throw .treasury(.paymentCount(UInt64(creation.allotments.count)))
         }
         var supply = Amount.zero
         for allotment in creation.allotments {
-            guard allotment.amount > .zero else { throw .governance(.paymentZero) }
+            guard allotment.amount > .zero else { throw .treasury(.paymentZero) }
             try checkRecipient(allotment.recipient, in: state)
             supply = try added(allotment.amount, to: supply, symbol)
         }
@@ -57,7 +57,7 @@ enum Assets {
         else {
             throw .asset(.mintForbidden(mint.asset))
         }
-        guard mint.amount > .zero else { throw .governance(.paymentZero) }
+        guard mint.amount > .zero else { throw .treasury(.paymentZero) }
         try checkRecipient(mint.recipient, in: state)
         _ = try supply(of: mint, in: state)
     }

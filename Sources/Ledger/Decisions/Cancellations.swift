@@ -19,7 +19,7 @@ struct QueueCancellation: DecisionRules {
             return .governance(.unknownProposal(proposal))
         }
         guard target.status == .queued, proposal != context.proposal else {
-            return .governance(.decision(.notQueued(proposal, target.status)))
+            return .decision(.notQueued(proposal, target.status))
         }
         return nil
     }

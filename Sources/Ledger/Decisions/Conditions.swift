@@ -8,7 +8,7 @@ enum Conditions {
         of conditions: [ProposalCondition], at block: BlockContext, in state: State
     ) -> Rejection? {
         let condition = conditions.first { !holds($0, at: block, in: state) }
-        return condition.map { .governance(.decision(.conditionFalse($0))) }
+        return condition.map { .decision(.conditionFalse($0)) }
     }
 
     private static func holds(
@@ -28,7 +28,7 @@ enum Conditions {
     /// The form of a draft's conditions.
     static func check(_ conditions: [ProposalCondition], in state: State) throws(Rejection) {
         guard conditions.count <= ProposalCondition.countMax else {
-            throw .governance(.decision(.tooManyConditions(count: UInt64(conditions.count))))
+            throw .decision(.tooManyConditions(count: UInt64(conditions.count)))
         }
         for case .executed(let id) in conditions where !state.contains(.proposal(id)) {
             throw .governance(.unknownProposal(id))

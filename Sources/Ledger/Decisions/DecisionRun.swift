@@ -60,7 +60,7 @@ extension Decisions {
             let isLast =
                 index + 1 == differences.count || differences[index + 1].asset != entry.asset
             guard isLast else { continue }
-            guard sum == 0 else { throw .governance(.decision(.supplyBroken(entry.asset))) }
+            guard sum == 0 else { throw .decision(.supplyBroken(entry.asset)) }
         }
     }
 
@@ -78,17 +78,12 @@ enum BankKey {
         let balances = StateKeyRange.balances.lower
         let supply = StateKey.supply(.native).bytes
         if key.count == balances.count + 40, key.starts(with: balances) {
-            let asset = BankKey.integer(key.suffix(8))
             self = .balance(
-                Address(Array(key[balances.count..<balances.count + 32])), AssetID(asset))
+                Address(Array(key[balances.count..<balances.count + 32])), AssetID(endOf: key))
         } else if key.count == supply.count, key.starts(with: supply.dropLast(8)) {
-            self = .supply(AssetID(BankKey.integer(key.suffix(8))))
+            self = .supply(AssetID(endOf: key))
         } else {
             return nil
         }
-    }
-
-    private static func integer(_ bytes: ArraySlice<UInt8>) -> UInt64 {
-        bytes.reduce(0) { $0 << 8 | UInt64($1) }
     }
 }

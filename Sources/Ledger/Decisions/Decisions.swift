@@ -50,7 +50,7 @@ enum Decisions {
             guard let object = decision.rules.contradiction(to: decisions[..<index]) else {
                 continue
             }
-            throw .governance(.decision(.contradictory(object)))
+            throw .decision(.contradictory(object))
         }
     }
 
@@ -64,7 +64,7 @@ enum Decisions {
         for (asset, sum) in Tracks.sums(of: Tracks.outflows(of: decisions)) {
             let balance = Treasury.balance(of: asset, in: state)
             guard sum <= UInt128(balance.value) else {
-                throw .governance(.treasuryTooSmall(asset: asset, balance: balance, needed: sum))
+                throw .treasury(.treasuryTooSmall(asset: asset, balance: balance, needed: sum))
             }
         }
     }

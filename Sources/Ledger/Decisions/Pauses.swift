@@ -19,7 +19,7 @@ enum Pauses {
             guard let module = action.pausableModule, let entry = rules.pauses[module] else {
                 continue
             }
-            throw .governance(.decision(.paused(module, until: entry.until)))
+            throw .pause(.paused(module, until: entry.until))
         }
     }
 
@@ -35,7 +35,7 @@ enum Pauses {
         _ module: PausableModule, in pauses: PauseTable, at now: Timestamp
     ) throws(Rejection) {
         guard let entry = pauses[module], now < entry.until else { return }
-        throw .governance(.decision(.paused(module, until: entry.until)))
+        throw .pause(.paused(module, until: entry.until))
     }
 
     /// Pauses a module from now on. One that is paused already stays so at least as long as it was.
@@ -53,7 +53,7 @@ enum Pauses {
 
     static func checkForm(_ pause: ModulePause) throws(Rejection) {
         guard (1...ModulePause.durationMax).contains(pause.duration) else {
-            throw .governance(.decision(.pauseDuration(pause.duration)))
+            throw .pause(.pauseDuration(pause.duration))
         }
     }
 
@@ -61,7 +61,7 @@ enum Pauses {
         _ module: PausableModule, by id: ProposalID, in state: inout State
     ) throws(Rejection) {
         var table = table(in: state)
-        guard table[module] != nil else { throw .governance(.decision(.notPaused(module))) }
+        guard table[module] != nil else { throw .pause(.notPaused(module)) }
         table.remove(module)
         write(table, in: &state)
         state.emit(.governance(.pause(id, .resumed(module))))
@@ -121,7 +121,7 @@ struct ModuleResumption: DecisionRules {
 
     func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
         Pauses.table(in: state)[module] == nil
-            ? .governance(.decision(.notPaused(module))) : nil
+            ? .pause(.notPaused(module)) : nil
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {

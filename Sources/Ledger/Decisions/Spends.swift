@@ -12,12 +12,12 @@ extension TreasurySpend: DecisionRules {
 
     func check(_ context: DecisionContext, in state: State) throws(Rejection) {
         guard (1...TreasurySpend.paymentsMax).contains(payments.count) else {
-            throw .governance(.paymentCount(UInt64(payments.count)))
+            throw .treasury(.paymentCount(UInt64(payments.count)))
         }
         for payment in payments {
-            guard payment.amount > .zero else { throw .governance(.paymentZero) }
+            guard payment.amount > .zero else { throw .treasury(.paymentZero) }
             guard !ModuleAccounts.holds(payment.recipient, in: state) else {
-                throw .governance(.paymentToModule(payment.recipient))
+                throw .treasury(.paymentToModule(payment.recipient))
             }
             if context.block.revision >= .two, !Contracts.exists(payment.recipient, in: state) {
                 try Streams.checkRecipient(payment.recipient, in: state)

@@ -17,7 +17,7 @@ public enum Streams {
         guard plan.asset == .native || state.contains(.asset(plan.asset)) else {
             throw .unknownAsset(plan.asset)
         }
-        guard !plan.schedule.amounts.contains(.zero) else { throw .governance(.paymentZero) }
+        guard !plan.schedule.amounts.contains(.zero) else { throw .treasury(.paymentZero) }
         switch plan.schedule {
         case .linear(_, let start, let cliff, let end):
             guard start <= cliff, cliff <= end, start < end else {
@@ -50,10 +50,10 @@ public enum Streams {
     /// A stream pays an account that somebody signs for: nothing could be claimed by another.
     static func checkRecipient(_ recipient: Address, in state: State) throws(Rejection) {
         guard !ModuleAccounts.holds(recipient, in: state) else {
-            throw .governance(.paymentToModule(recipient))
+            throw .treasury(.paymentToModule(recipient))
         }
         if case .module = state.read(.account(recipient), as: Account.self)?.authority {
-            throw .governance(.paymentToModule(recipient))
+            throw .treasury(.paymentToModule(recipient))
         }
     }
 

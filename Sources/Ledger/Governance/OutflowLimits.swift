@@ -49,8 +49,7 @@ enum OutflowLimits {
             let outflow = outflow(from: key(first), to: key(today + 1), in: state) + sum
             let limit = limit(of: asset, spent: sum, on: track, at: block, in: state)
             guard outflow <= limit else {
-                throw .governance(
-                    .decision(.outflowLimit(asset: asset, outflow: outflow, limit: limit)))
+                throw .treasury(.outflowLimit(asset: asset, outflow: outflow, limit: limit))
             }
             let before: Amount = state.read(key(today)) ?? .zero
             let after = Amount(UInt64(clamping: UInt128(before.value) + sum))

@@ -16,10 +16,10 @@ extension Governance {
         guard case .queued(let eta) = old.phase, let vote = old.vote, old.failure == nil,
             context.block.now < eta,
             kind != .reopen || old.petitions.reopenedFrom == nil
-        else { throw .governance(.decision(.petitionClosed(id))) }
+        else { throw .petition(.petitionClosed(id)) }
         let key = StateKey.proposals(.petition(id, kind, context.sender))
         guard !state.contains(key) else {
-            throw .governance(.decision(.alreadySigned(id, kind)))
+            throw .petition(.alreadySigned(id, kind))
         }
         let power = try petitionPower(of: context.sender, on: old, vote, in: &state)
         guard power > 0 else {

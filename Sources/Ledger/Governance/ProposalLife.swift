@@ -275,7 +275,7 @@ extension Governance {
         let old = try proposal(id, in: state)
         guard case .queued = old.phase, let failure = old.failure,
             context.block.now < failure.until
-        else { throw .governance(.decision(.notExecutable(id))) }
+        else { throw .decision(.notExecutable(id)) }
         var proposal = old
         try enact(&proposal, at: context.block, in: &state)
         store(proposal, replacing: old, in: &state)
@@ -296,7 +296,7 @@ extension Governance {
     ) throws(Rejection) {
         let old = try proposal(target, in: state)
         guard case .queued = old.phase, target != id else {
-            throw .governance(.decision(.notQueued(target, old.status)))
+            throw .decision(.notQueued(target, old.status))
         }
         var proposal = old
         proposal.deposit.refund = .all

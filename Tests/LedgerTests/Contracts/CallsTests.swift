@@ -141,7 +141,7 @@ import Testing
             (.call(contract, "token"), .assets),
             (.call(contract, paying: [.token(1, 1)]), .assets), (.call(contract, "burn"), .assets),
         ]
-        let paused = Rejection.governance(.decision(.paused(module, until: Timestamp(.max)))).code
+        let paused = Rejection.pause(.paused(module, until: Timestamp(.max))).code
         for (call, needed) in calls {
             #expect(
                 try world.send(call).verdict

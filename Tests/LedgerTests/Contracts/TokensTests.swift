@@ -83,7 +83,7 @@ import Testing
 
     @Test mutating func `a pause of assets stops tokens`() throws {
         world.pause(.assets)
-        let paused = Rejection.governance(.decision(.paused(.assets, until: Timestamp(.max))))
+        let paused = Rejection.pause(.paused(.assets, until: Timestamp(.max)))
         #expect(try world.send(.createToken()).verdict == paused.code)
     }
 }

@@ -11,8 +11,13 @@ enum StoredRejections {
     private static let digest = Digest(.dryRun, [])
 
     static var all: [Rejection] {
-        let decisions = list(from: DecisionRejection.tooManyConditions(count: 9), next)
-        var enacted = list(from: StreamRejection.trancheCount(17), next).map(Rejection.stream)
+        var enacted = list(from: DecisionRejection.tooManyConditions(count: 9), next)
+            .map(Rejection.decision)
+        enacted += list(from: PauseRejection.pauseDuration(0), next).map(Rejection.pause)
+        enacted += list(from: PetitionRejection.petitionClosed(ProposalID(7)), next)
+            .map(Rejection.petition)
+        enacted += list(from: TreasuryRejection.paymentCount(17), next).map(Rejection.treasury)
+        enacted += list(from: StreamRejection.trancheCount(17), next).map(Rejection.stream)
         enacted += list(from: AssetRejection.assetName, next).map(Rejection.asset)
         enacted += list(from: UpgradeRejection.upgradeName, next).map(Rejection.upgrade)
         let governance = list(from: GovernanceRejection.titleEmpty, next)
@@ -21,7 +26,6 @@ enum StoredRejections {
         let first = list(from: Rejection.oversized(bytes: 2, limit: 1), next) + contracts
         return first
             + staking.map { Rejection.staking($0) } + governance.map { Rejection.governance($0) }
-            + decisions.map { Rejection.governance(.decision($0)) }
             + enacted
     }
 
@@ -65,7 +69,9 @@ enum StoredRejections {
             .balanceTooSmall(account: account, found: Amount(1), minimum: Amount(2))
         case .balanceTooSmall: .needsRevision(.two)
         case .needsRevision: .malformedSigners
-        case .malformedSigners, .staking, .governance, .stream, .asset, .upgrade, .contract: nil
+        case .malformedSigners, .staking, .governance, .decision, .petition, .pause, .treasury,
+            .stream, .asset, .upgrade, .contract:
+            nil
         }
     }
 
@@ -145,12 +151,7 @@ enum StoredRejections {
                 "gov.textPeriod", ParameterProblem("gov.textConfirm", .aboveHalf("gov.textPeriod")))
         case .parameterInvalid:
             .expectedDiffers("gov.depositBase", expected: .integer(1), current: .integer(2))
-        case .expectedDiffers: .paymentCount(17)
-        case .paymentCount: .paymentZero
-        case .paymentZero: .paymentToModule(account)
-        case .paymentToModule:
-            .treasuryTooSmall(asset: .native, balance: Amount(1), needed: UInt128(UInt64.max) + 1)
-        case .treasuryTooSmall: .duplicateEscrow(EscrowID(1))
+        case .expectedDiffers: .duplicateEscrow(EscrowID(1))
         case .duplicateEscrow: .escrowNotHeld(EscrowID(1))
         case .escrowNotHeld: .depositTooLow(deposit: Amount(1), minimum: Amount(2))
         case .depositTooLow: .depositTooHigh(deposit: Amount(4), missing: Amount(3))
@@ -174,7 +175,7 @@ enum StoredRejections {
         case .representativeWithoutWeight: .representativeWeights(sum: 10_001)
         case .representativeWeights: .escrowShort(balance: Amount(1), needed: Amount(2))
         case .escrowShort: .supplyChanged
-        case .supplyChanged, .decision: nil
+        case .supplyChanged: nil
         }
     }
 
@@ -182,17 +183,37 @@ enum StoredRejections {
         let id = ProposalID(7)
         return switch reason {
         case .tooManyConditions: .contradictory(.module(.transfers))
-        case .contradictory: .pauseDuration(0)
-        case .pauseDuration: .notQueued(id, .voting)
+        case .contradictory: .notQueued(id, .voting)
         case .notQueued: .notExecutable(id)
-        case .notExecutable: .notPaused(.transfers)
-        case .notPaused: .conditionFalse(.heightAtMost(Height(1)))
-        case .conditionFalse: .outflowLimit(asset: .native, outflow: 2, limit: 1)
-        case .outflowLimit: .supplyBroken(.native)
-        case .supplyBroken: .petitionClosed(id)
-        case .petitionClosed: .alreadySigned(id, .reopen)
-        case .alreadySigned: .paused(.staking, until: Timestamp(5))
+        case .notExecutable: .conditionFalse(.heightAtMost(Height(1)))
+        case .conditionFalse: .supplyBroken(.native)
+        case .supplyBroken: nil
+        }
+    }
+
+    private static func next(_ reason: PauseRejection) -> PauseRejection? {
+        switch reason {
+        case .pauseDuration: .notPaused(.transfers)
+        case .notPaused: .paused(.staking, until: Timestamp(5))
         case .paused: nil
+        }
+    }
+
+    private static func next(_ reason: PetitionRejection) -> PetitionRejection? {
+        switch reason {
+        case .petitionClosed(let id): .alreadySigned(id, .reopen)
+        case .alreadySigned: nil
+        }
+    }
+
+    private static func next(_ reason: TreasuryRejection) -> TreasuryRejection? {
+        switch reason {
+        case .paymentCount: .paymentZero
+        case .paymentZero: .paymentToModule(account)
+        case .paymentToModule:
+            .treasuryTooSmall(asset: .native, balance: Amount(1), needed: UInt128(UInt64.max) + 1)
+        case .treasuryTooSmall: .outflowLimit(asset: .native, outflow: 2, limit: 1)
+        case .outflowLimit: nil
         }
     }
 

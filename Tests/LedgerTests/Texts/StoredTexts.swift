@@ -170,15 +170,6 @@ enum StoredTexts {
             gov.textPeriod.
         gov.expected_differs
             The parameter gov.depositBase does not have the expected value.
-        gov.payment_count
-            The spend has 17 payments; 1 to 16 are allowed.
-        gov.payment_zero
-            A payment is 0.
-        gov.payment_to_module
-            The account 1111111111111111111111111111111111111111111111111111111111111101 belongs
-            to the ledger and takes no payments.
-        gov.treasury_too_small
-            The treasury has 1 of asset 0; 18446744073709551616 is needed.
         gov.duplicate_escrow
             The escrow 1 is named twice.
         gov.escrow_not_held
@@ -235,26 +226,35 @@ enum StoredTexts {
             The proposal has 9 conditions; at most 8 are allowed.
         gov.contradictory
             Two actions contradict each other: the module transfers is named twice.
-        gov.pause_duration
-            A pause of 0 ms is not within 1...604800000.
         gov.not_queued
             Proposal 7 is not queued; it is voting.
         gov.not_executable
             The execution of proposal 7 is not one that failed and may be tried again.
-        gov.not_paused
-            The module transfers is not paused.
         gov.condition_false
             The condition that the height is at most 1 does not hold.
-        gov.outflow_limit
-            Spends of asset 0 would come to 2 in 30 days; the limit is 1.
         gov.supply_broken
             The balances of asset 0 would no longer sum to its supply.
+        gov.pause_duration
+            A pause of 0 ms is not within 1...604800000.
+        gov.not_paused
+            The module transfers is not paused.
+        gov.paused
+            The module staking is paused until 5.
         gov.petition_closed
             Proposal 7 takes no such petition.
         gov.already_signed
             The petition to reopen proposal 7 was signed by this account already.
-        gov.paused
-            The module staking is paused until 5.
+        gov.payment_count
+            The spend has 17 payments; 1 to 16 are allowed.
+        gov.payment_zero
+            A payment is 0.
+        gov.payment_to_module
+            The account 1111111111111111111111111111111111111111111111111111111111111101 belongs
+            to the ledger and takes no payments.
+        gov.treasury_too_small
+            The treasury has 1 of asset 0; 18446744073709551616 is needed.
+        gov.outflow_limit
+            Spends of asset 0 would come to 2 in 30 days; the limit is 1.
         gov.tranche_count
             The stream has 17 tranches; 1 to 16 are allowed.
         gov.tranche_order
