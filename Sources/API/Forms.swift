@@ -16,15 +16,19 @@ extension Decoder {
     func form<Key: CodingKey & CaseIterable>(
         _ keys: Key.Type, tag: String = "type"
     ) throws -> KeyedDecodingContainer<Key> {
-        let name =
-            if let reader = self as? FieldReader {
-                reader.form(
-                    of: Key.allCases.map(\.stringValue).filter { $0 != unknownForm }, tag: tag)
-            } else {
-                try container(keyedBy: FieldName.self).decode(String.self, forKey: FieldName(tag))
-            }
+        let name = try formName(of: Key.names.filter { $0 != unknownForm }, tag: tag)
         return KeyedDecodingContainer(FormDecoding<Key>(decoder: self, name: name))
     }
+
+    /// The name of the object's form, which may be none of `names`.
+    func formName(of names: @autoclosure () -> [String], tag: String = "type") throws -> String {
+        try (self as? FieldReader)?.form(of: names(), tag: tag)
+            ?? container(keyedBy: FieldName.self).decode(String.self, forKey: FieldName(tag))
+    }
+}
+
+extension CodingKey where Self: CaseIterable {
+    static var names: [String] { allCases.map(\.stringValue) }
 }
 
 extension Encoder {
@@ -33,6 +37,40 @@ extension Encoder {
     ) -> KeyedEncodingContainer<Key> {
         KeyedEncodingContainer(FormEncoding<Key>(encoder: self, tag: tag))
     }
+}
+
+/// Reads an enumeration that has some of the forms of an object, one of which is `name`.
+struct FormDecoder: Decoder {
+    let base: any Decoder
+    let name: String
+
+    var codingPath: [any CodingKey] { base.codingPath }
+    var userInfo: [CodingUserInfoKey: Any] { base.userInfo }
+
+    func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedDecodingContainer<Key> {
+        KeyedDecodingContainer(FormDecoding<Key>(decoder: base, name: name))
+    }
+
+    func unkeyedContainer() throws -> any UnkeyedDecodingContainer { try base.unkeyedContainer() }
+
+    func singleValueContainer() throws -> any SingleValueDecodingContainer {
+        try base.singleValueContainer()
+    }
+}
+
+/// Writes an enumeration that has some of the forms of an object.
+struct FormEncoder: Encoder {
+    let base: any Encoder
+
+    var codingPath: [any CodingKey] { base.codingPath }
+    var userInfo: [CodingUserInfoKey: Any] { base.userInfo }
+
+    func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
+        base.form(type)
+    }
+
+    func unkeyedContainer() -> any UnkeyedEncodingContainer { base.unkeyedContainer() }
+    func singleValueContainer() -> any SingleValueEncodingContainer { base.singleValueContainer() }
 }
 
 /// The key of `unknown`: no form has this name.

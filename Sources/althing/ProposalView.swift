@@ -99,7 +99,7 @@ struct ProposalView {
     /// What a change expected to replace, where the parameter is another by now.
     private func staleParts(_ proposal: ProposalJSON) -> String {
         let parts = proposal.actions.compactMap { action -> String? in
-            guard case .setParameter(let name, _, _, _, let expected) = action,
+            guard case .decision(.setParameter(let name, _, _, _, let expected)) = action,
                 let id = ParameterID(name: name), let expected = expected.wrappedValue
             else { return nil }
             let now = ParameterText.print(
@@ -202,7 +202,9 @@ struct ProposalView {
         var lines: [String] = []
         for (index, action) in proposal.actions.enumerated() {
             lines.append("action    \(text.action(action))")
-            guard case .createContract = action, proposal.status == .executed else { continue }
+            guard case .contract(.createContract) = action, proposal.status == .executed else {
+                continue
+            }
             let contract = Address(
                 creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
                 actionIndex: UInt16(clamping: index))

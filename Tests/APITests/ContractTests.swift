@@ -28,7 +28,7 @@ import Testing
     @Test func `an action stands in one object with the name of its form`() throws {
         let sent = #"{"amount":"12","asset":0,"to":"alth1x","type":"transfer"}"#
         let action = try read(ActionJSON.self, sent)
-        guard case .transfer(let to, let asset, let amount) = action else {
+        guard case .account(.transfer(let to, let asset, let amount)) = action else {
             Issue.record("\(action)")
             return
         }

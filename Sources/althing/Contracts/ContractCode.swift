@@ -120,12 +120,8 @@ extension Client {
     /// The descriptions of the code that actions run, as far as the chain has it.
     func interfaces(for actions: [ActionJSON]) async -> [Digest: ContractInterface] {
         var found: [Digest: ContractInterface] = [:]
-        for action in actions {
-            var code: Digest?
-            if case .createContract(let new, _, _, _, _) = action { code = new }
-            if case .migrateContract(_, let new, _, _) = action { code = new }
-            if case .callContract(_, let known, _, _, _, _) = action { code = known.wrappedValue }
-            guard let code, found[code] == nil else { continue }
+        for case .contract(let action) in actions {
+            guard let code = action.code, found[code] == nil else { continue }
             found[code] = try? await ContractCode(code, self).interface
         }
         return found

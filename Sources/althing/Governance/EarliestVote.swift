@@ -48,7 +48,7 @@ struct EarliestVote {
     /// The escrows whose return a proposal asks for.
     static func escrows(of proposal: ProposalJSON) -> [EscrowID] {
         proposal.actions.compactMap { action in
-            guard case .returnStake(let escrow) = action else { return nil }
+            guard case .decision(.returnStake(let escrow)) = action else { return nil }
             return escrow
         }
     }
@@ -63,7 +63,7 @@ struct EarliestVote {
     }
 
     private func opening(for action: ActionJSON) -> (time: Timestamp, reason: String)? {
-        if case .returnStake(let escrow) = action {
+        if case .decision(.returnStake(let escrow)) = action {
             return returns[escrow].map { ($0, "slashed stake does not vote on its own return") }
         }
         guard let treasury, EarliestVote.isAboutTreasury(action) else { return nil }
@@ -72,17 +72,9 @@ struct EarliestVote {
 
     private static func isAboutTreasury(_ action: ActionJSON) -> Bool {
         switch action {
-        case .spend, .stream, .mint, .createContract, .callContract, .migrateContract, .setKeeper:
-            true
-        case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
-        case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
-            .cancelQueued, .transfer, .submitProposal, .addDeposit, .castBallot, .cancelProposal,
-            .claimDeposit, .executeProposal, .signPetition, .setRepresentatives, .claimStream,
-            .createValidator, .editValidator, .unjail, .leaveValidator, .rotateKey, .delegate,
-            .undelegate, .cancelUnbonding, .redelegate, .setStakeMode, .claimStake, .claimReturn,
-            .setAuthority, .createToken, .mintToken, .burnToken, .setMinter, .storeCode,
-            .pauseContract, .resumeContract, .unknown:
-            false
+        case .decision(let decision): decision.concernsTreasury
+        case .contract(.storeCode), .account, .stake, .token, .unknown: false
+        case .contract: true
         }
     }
 }

@@ -55,7 +55,9 @@ struct AssetBook {
         let numbers = Set((proposal.dryRun?.changes ?? []).compactMap(\.asset))
         let unknown = numbers.subtracting(entries.map(\.id)).subtracting([.native]).sorted()
         let created = proposal.actions.compactMap { action -> (symbol: String, decimals: UInt8)? in
-            guard case .createAsset(_, let symbol, let decimals, _, _) = action else { return nil }
+            guard case .decision(.createAsset(_, let symbol, let decimals, _, _)) = action else {
+                return nil
+            }
             return (symbol, decimals)
         }
         let new = zip(unknown, created).map {

@@ -1,0 +1,158 @@
+import Chain
+import Cryptography
+
+/// What an account asks for about its balances, its keys and proposals.
+public enum AccountActionJSON: Codable, Sendable {
+    case transfer(to: AddressJSON, asset: AssetID, amount: Amount)
+    case submitProposal(
+        title: String, body: String, actions: [ActionJSON], conditions: [ConditionJSON],
+        deposit: Amount)
+    case addDeposit(proposal: ProposalID, amount: Amount)
+    case castBallot(
+        proposal: ProposalID, contentHash: Digest, weights: WeightsJSON, reason: String)
+    case cancelProposal(proposal: ProposalID)
+    case claimDeposit(proposal: ProposalID)
+    case executeProposal(proposal: ProposalID)
+    case signPetition(proposal: ProposalID, kind: Name<PetitionKind>)
+    case setRepresentatives(topic: Name<TopicGroup>, representatives: [RepresentativeJSON])
+    case claimStream(stream: StreamID)
+    case setAuthority(keys: [WeightedKeyJSON], threshold: UInt32)
+
+    enum CodingKeys: String, CodingKey, CaseIterable {
+        case transfer, submitProposal, addDeposit, castBallot, cancelProposal, claimDeposit
+        case executeProposal, signPetition, setRepresentatives, claimStream, setAuthority
+    }
+
+    func value(_ chain: ChainDescription) throws(IntentProblem) -> Action {
+        switch self {
+        case .transfer(let to, let asset, let amount):
+            return .transfer(to: try chain.address(to, "to"), asset: asset, amount: amount)
+        case .submitProposal(let title, let body, let actions, let conditions, let deposit):
+            return .submitProposal(
+                ProposalDraft(
+                    title: title, body: body,
+                    decisions: try actions.reading("actions") { json throws(IntentProblem) in
+                        try Decision(json, chain)
+                    },
+                    conditions: try conditions.reading("conditions") { json throws(IntentProblem) in
+                        try ProposalCondition(json)
+                    },
+                    deposit: deposit))
+        case .addDeposit(let proposal, let amount):
+            return .addDeposit(proposal: proposal, amount: amount)
+        case .castBallot(let proposal, let hash, let weights, let reason):
+            return .castBallot(
+                BallotCast(
+                    proposal: proposal, contentHash: hash, weights: BallotWeights(weights),
+                    reason: reason))
+        case .cancelProposal(let proposal): return .cancelProposal(proposal)
+        case .claimDeposit(let proposal): return .claimDeposit(proposal)
+        case .executeProposal(let proposal): return .executeProposal(proposal)
+        case .signPetition(let proposal, let kind):
+            return .signPetition(
+                PetitionSignature(proposal: proposal, kind: try kind.known("kind")))
+        case .setRepresentatives(let topic, let list):
+            return .representation(
+                RepresentationAction(
+                    group: try topic.known("topic"),
+                    representatives: try list.reading("representatives") {
+                        item throws(IntentProblem) in
+                        Representative(
+                            account: try chain.address(item.account, "account"),
+                            weight: item.weight)
+                    }))
+        case .claimStream(let stream): return .claimStream(stream)
+        case .setAuthority(let keys, let threshold):
+            return .account(.setAuthority(SignerSet(keys, threshold: threshold)))
+        }
+    }
+}
+
+extension ActionSentences {
+    func sentence(_ action: AccountActionJSON) -> String {
+        switch action {
+        case .transfer(let to, let asset, let sum): "Send \(amount(sum, asset)) to \(account(to))."
+        case .addDeposit(let proposal, let sum):
+            "Add \(native(sum)) to the deposit of proposal \(proposal)."
+        case .castBallot(let proposal, _, let weights, _):
+            "Vote \(answer(weights)) on proposal \(proposal)."
+        case .cancelProposal(let proposal): "Withdraw proposal \(proposal)."
+        case .claimDeposit(let proposal): "Take back the deposit of proposal \(proposal)."
+        case .executeProposal(let proposal): "Try once more to execute proposal \(proposal)."
+        case .signPetition(let proposal, let kind):
+            kind == PetitionKind.reopen
+                ? "Ask that the vote on proposal \(proposal) goes on."
+                : "Ask that proposal \(proposal) is dropped."
+        case .setRepresentatives(let topic, let list): representatives(list, topic)
+        case .claimStream(let stream): "Take what is due of stream \(stream)."
+        case .setAuthority(let keys, let threshold):
+            "Give the account, with all that it has, to these keys alone, of which a weight of "
+                + "\(threshold) must sign: "
+                + keys.map { "\($0.publicKey) (\($0.weight))" }.joined(separator: ", ") + "."
+        case .submitProposal(let title, _, _, _, _): "Propose “\(line(title))”."
+        }
+    }
+
+    private func answer(_ weights: WeightsJSON) -> String {
+        let parts = [
+            ("yes", weights.yes), ("no", weights.no), ("abstain", weights.abstain),
+            ("veto", weights.veto),
+        ].filter { $0.1 > 0 }
+        guard parts.count != 1, !parts.isEmpty else { return parts.first?.0 ?? "nothing" }
+        return parts.map { "\(percent($0.1)) \($0.0)" }.joined(separator: ", ")
+    }
+
+    private func representatives(
+        _ list: [RepresentativeJSON], _ topic: Name<TopicGroup>
+    ) -> String {
+        guard !list.isEmpty else { return "Let nobody vote with your stake on \(topic.text)." }
+        let parts = list.map { "\(account($0.account)) with \(percent($0.weight)) of it" }
+        return "While you do not vote, let others vote with your stake on \(topic.text): "
+            + parts.joined(separator: ", ") + "."
+    }
+}
+
+// MARK: Parts
+
+/// How a ballot splits its power, in basis points.
+public struct WeightsJSON: Codable, Hashable, Sendable {
+    public let yes: UInt16
+    public let no: UInt16
+    public let abstain: UInt16
+    public let veto: UInt16
+
+    init(_ weights: BallotWeights) {
+        yes = weights.yes
+        no = weights.no
+        abstain = weights.abstain
+        veto = weights.veto
+    }
+}
+
+/// Who votes with a part of another one's stake; the weight in basis points.
+public struct RepresentativeJSON: Codable, Sendable {
+    public let account: AddressJSON
+    public let weight: UInt16
+}
+
+extension ChainDescription {
+    func list(_ representatives: RepresentativeList) -> [RepresentativeJSON] {
+        representatives.entries.map {
+            RepresentativeJSON(account: text($0.account), weight: $0.weight)
+        }
+    }
+}
+
+extension SignerSet {
+    public init(_ keys: [WeightedKeyJSON], threshold: UInt32) {
+        self.init(
+            keys: keys.map { WeightedKey(key: $0.publicKey, weight: $0.weight) },
+            threshold: threshold)
+    }
+}
+
+extension BallotWeights {
+    fileprivate init(_ json: WeightsJSON) {
+        self.init(yes: json.yes, no: json.no, abstain: json.abstain, veto: json.veto)
+    }
+}

@@ -1,0 +1,135 @@
+import Chain
+import Cryptography
+
+/// What an account asks for, or what a proposal decides: both are called actions here. The subjects
+/// do not show in JSON, where each action is one object with a `type`.
+public enum ActionJSON: Codable, Sendable {
+    case account(AccountActionJSON)
+    case stake(StakeActionJSON)
+    case token(TokenActionJSON)
+    case contract(ContractActionJSON)
+    case decision(DecisionJSON)
+    case unknown([String: AnyJSON])
+
+    private static let forms = [
+        AccountActionJSON.CodingKeys.names, StakeActionJSON.CodingKeys.names,
+        TokenActionJSON.CodingKeys.names, ContractActionJSON.CodingKeys.names,
+        DecisionJSON.CodingKeys.names,
+    ]
+
+    public init(from decoder: any Decoder) throws {
+        let name = try decoder.formName(of: ActionJSON.forms.flatMap(\.self))
+        let form = FormDecoder(base: decoder, name: name)
+        self =
+            switch ActionJSON.forms.firstIndex(where: { $0.contains(name) }) {
+            case 0: .account(try AccountActionJSON(from: form))
+            case 1: .stake(try StakeActionJSON(from: form))
+            case 2: .token(try TokenActionJSON(from: form))
+            case 3: .contract(try ContractActionJSON(from: form))
+            case 4: .decision(try DecisionJSON(from: form))
+            default: .unknown(try [String: AnyJSON](from: decoder))
+            }
+    }
+
+    public func encode(to encoder: any Encoder) throws {
+        let form = FormEncoder(base: encoder)
+        switch self {
+        case .account(let action): try action.encode(to: form)
+        case .stake(let action): try action.encode(to: form)
+        case .token(let action): try action.encode(to: form)
+        case .contract(let action): try action.encode(to: form)
+        case .decision(let decision): try decision.encode(to: form)
+        case .unknown(let fields): try fields.encode(to: encoder)
+        }
+    }
+
+    public init(_ action: Action, _ chain: ChainDescription) {
+        switch action {
+        case .transfer(let to, let asset, let amount):
+            self = .account(.transfer(to: chain.text(to), asset: asset, amount: amount))
+        case .submitProposal(let draft):
+            self = .account(
+                .submitProposal(
+                    title: draft.title, body: draft.body,
+                    actions: draft.decisions.map { ActionJSON($0, chain) },
+                    conditions: draft.conditions.map { ConditionJSON($0) }, deposit: draft.deposit))
+        case .addDeposit(let id, let sum): self = .account(.addDeposit(proposal: id, amount: sum))
+        case .castBallot(let ballot):
+            self = .account(
+                .castBallot(
+                    proposal: ballot.proposal, contentHash: ballot.contentHash,
+                    weights: WeightsJSON(ballot.weights), reason: ballot.reason))
+        case .cancelProposal(let id): self = .account(.cancelProposal(proposal: id))
+        case .claimDeposit(let id): self = .account(.claimDeposit(proposal: id))
+        case .claimStream(let id): self = .account(.claimStream(stream: id))
+        case .representation(let action):
+            self = .account(
+                .setRepresentatives(
+                    topic: Name(action.group), representatives: chain.list(action.representatives)))
+        case .executeProposal(let id): self = .account(.executeProposal(proposal: id))
+        case .signPetition(let signature):
+            self = .account(.signPetition(proposal: signature.proposal, kind: Name(signature.kind)))
+        case .account(.setAuthority(let signers)):
+            let keys = signers.keys.map { WeightedKeyJSON(publicKey: $0.key, weight: $0.weight) }
+            self = .account(.setAuthority(keys: keys, threshold: signers.threshold))
+        case .staking(let action): self = .stake(StakeActionJSON(action, chain))
+        case .contract(let action): self = .contract(ContractActionJSON(action, chain))
+        case .token(let action): self = .token(TokenActionJSON(action, chain))
+        case .misplaced(let decision): self.init(decision, chain)
+        }
+    }
+}
+
+extension Action {
+    /// - Throws: where a value is none of this chain.
+    public init(_ json: ActionJSON, _ chain: ChainDescription) throws(IntentProblem) {
+        switch json {
+        case .account(let action): self = try action.value(chain)
+        case .stake(let action): self = .staking(try action.value(chain))
+        case .token(let action): self = .token(try action.value(chain))
+        case .contract(let action): self = .contract(try action.value(chain))
+        case .decision(let decision): self = .misplaced(try decision.value(chain))
+        case .unknown(let fields):
+            throw IntentProblem("type", "there is no action `\(fields["type"]?.plain ?? "")`")
+        }
+    }
+}
+
+extension Decision {
+    public init(_ json: ActionJSON, _ chain: ChainDescription) throws(IntentProblem) {
+        switch json {
+        case .decision(let decision): self = try decision.value(chain)
+        case .contract(let action): self = .contract(try action.value(chain))
+        case .account(.submitProposal): throw IntentProblem("type", "a proposal submits no other")
+        case .account, .stake, .token, .unknown: self = .misplaced(try Action(json, chain))
+        }
+    }
+}
+
+extension ChainDescription {
+    /// An account of this chain.
+    func address(_ json: AddressJSON, _ place: String) throws(IntentProblem) -> Address {
+        do {
+            return try Address(text: json.text, prefix: addressPrefix)
+        } catch {
+            throw IntentProblem(
+                place,
+                "this is no address of this chain, which begins with \(addressPrefix)1 and ends "
+                    + "with a checksum")
+        }
+    }
+
+    func address(
+        _ json: Nullable<AddressJSON>, _ place: String
+    ) throws(IntentProblem) -> Address? {
+        guard let json = json.wrappedValue else { return nil }
+        return try address(json, place)
+    }
+}
+
+extension Name {
+    func known(_ place: String) throws(IntentProblem) -> Value {
+        guard let value else { throw IntentProblem(place, "`\(text)` is not \(Self.form)") }
+        return value
+    }
+}

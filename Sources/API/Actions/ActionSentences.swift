@@ -1,0 +1,65 @@
+import Chain
+import Cryptography
+import Texts
+
+/// What actions do, in sentences for the person who signs them or votes on them. The sentences of
+/// each subject stand with its JSON.
+public struct ActionSentences {
+    /// An amount of an asset with its unit.
+    let amount: (Amount, AssetID) -> String
+    /// An account, by a name if it has one.
+    let account: (AddressJSON) -> String
+    public var time: (TimeJSON) -> String = \.text
+    /// The arguments of a method of some code in words; nil where its description is not at hand.
+    public var arguments: (_ code: Digest, _ method: String, [UInt8]) -> String? = { _, _, _ in nil
+    }
+
+    public init(
+        amount: @escaping (Amount, AssetID) -> String,
+        account: @escaping (AddressJSON) -> String = \.text
+    ) {
+        self.amount = amount
+        self.account = account
+    }
+
+    /// One line for the action; of a proposal also one for each thing that it decides.
+    public func lines(_ action: ActionJSON) -> [String] {
+        if case .decision = action {
+            return [sentence(of: action) + " Only a proposal can decide this."]
+        }
+        guard case .account(.submitProposal(let title, _, let all, let ifs, let deposit)) = action
+        else { return [sentence(of: action)] }
+        return ["Propose “\(line(title))” with a deposit of \(native(deposit))."]
+            + all.map { "If it passes: \(sentence(of: $0))" }
+            + ifs.map { "Only if \(condition($0))." }
+    }
+
+    public func sentence(of action: ActionJSON) -> String {
+        switch action {
+        case .account(let action): sentence(action)
+        case .stake(let action): sentence(action)
+        case .token(let action): sentence(action)
+        case .contract(let action): sentence(action)
+        case .decision(let decision): sentence(decision)
+        case .unknown: "Do something that this node does not know."
+        }
+    }
+
+    /// A text of a stranger: it must not look like more lines than one.
+    func line(_ text: String) -> String {
+        String(
+            text.map { $0.isNewline || $0.unicodeScalars.contains { $0.value < 0x20 } ? " " : $0 })
+    }
+
+    func native(_ amount: Amount) -> String { self.amount(amount, .native) }
+
+    /// From basis points.
+    func percent(_ points: UInt16) -> String {
+        RatioText.print(Ratio(UInt32(points), 10_000))
+    }
+
+    /// What only a newer program has words for.
+    func raw(_ fields: [String: AnyJSON]) -> String {
+        line(String(decoding: json(fields), as: UTF8.self))
+    }
+}
