@@ -118,8 +118,36 @@ private func book(_ chain: ChainInfo) -> AssetBook {
             ])
     }
 
+    @Test func `decisions about contracts are read by the fields of their kinds`() throws {
+        let hash = String(repeating: "01", count: 32)
+        let draft = try read(
+            """
+            {"actions": [
+              {"type": "deploy", "code": "\(hash)", "depositMax": "0alt"},
+              {"type": "call", "contract": "\(bob)", "method": "go", "arguments": "07",
+               "payments": [{"amount": "2gold"}, {"amount": "1alt"}], "depositMax": "1alt"},
+              {"type": "set-keeper", "contract": "\(bob)"},
+              {"type": "pause-contract", "contract": "\(bob)", "duration": "1d"}]}
+            """)
+        let code = try #require(Digest(hex: hash))
+        let one = Amount(1_000_000)
+        let paid = [
+            AssetBalance(amount: one), AssetBalance(asset: AssetID(3), amount: Amount(200)),
+        ]
+        let terms = CallTerms(arguments: [7], payments: paid, depositMax: one)
+        #expect(
+            draft.decisions == [
+                .contract(.create(code: code, keeper: nil, CallTerms(depositMax: .zero))),
+                .contract(.call(address(2), code: nil, method: "go", terms)),
+                .contract(.setKeeper(address(2), nil)),
+                .pauseContract(address(2), duration: Milliseconds.day),
+            ])
+    }
+
     @Test(
         arguments: [
+            (#"{"actions": [{"type": "resume", "module": "moon"}]}"#, "actions[0].module: `moon`"),
+            (#"{"actions": [{"type": "cancel-upgrade", "version": "1"}]}"#, "[0].version: `1`"),
             ("{", "p.json is not JSON"), ("[]", "expected an object"),
             ("{}", "actions: the field is missing"),
             ("{\"actions\": [{\"type\": \"spnd\"}]}", "did you mean `spend`?"),

@@ -96,7 +96,12 @@ extension Action {
 }
 
 extension Decision {
-    public init(_ json: ActionJSON, _ chain: ChainDescription) throws(IntentProblem) {
+    /// The decision that an object of JSON stands for.
+    public init(fields: [String: AnyJSON], _ chain: ChainDescription) throws(IntentProblem) {
+        try self.init(readIntent(json(fields)) as ActionJSON, chain)
+    }
+
+    init(_ json: ActionJSON, _ chain: ChainDescription) throws(IntentProblem) {
         switch json {
         case .decision(let decision): self = try decision.value(chain)
         case .contract(let action): self = .contract(try action.value(chain))

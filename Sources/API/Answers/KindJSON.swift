@@ -21,6 +21,9 @@ public struct KindJSON: Codable, Sendable {
     public let isAtOnce: Bool
     public let fields: [FieldJSON]
 
+    /// Of the newest rules.
+    public static let all = GovernanceKinds.all + GovernanceKinds.contracts
+
     init(
         _ kind: String, _ action: String, _ summary: String, _ group: TopicGroup, _ track: Track?,
         _ trackRule: String, isAtOnce: Bool = false, _ fields: [FieldJSON]

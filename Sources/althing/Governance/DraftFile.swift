@@ -1,3 +1,4 @@
+import API
 import Chain
 import Cryptography
 import Foundation
@@ -90,7 +91,7 @@ struct DraftReader {
         }
         let actions = reader.items(
             of: fields["actions"], at: "actions", limit: ProposalDraft.decisionsMax)
-        draft.decisions = actions.flatMap { self.decisions($0.value, at: $0.path) }
+        draft.decisions = actions.compactMap { decision($0.value, at: $0.path) }
         let conditions = reader.items(
             of: fields["conditions"], at: "conditions", limit: ProposalCondition.countMax)
         draft.conditions = conditions.compactMap { condition($0.value, at: $0.path) }
@@ -100,20 +101,9 @@ struct DraftReader {
     // MARK: Actions
 
     /// The types by the names of the API and those of `gov propose`.
-    private static let types = [
-        "setParameter": "setParameter", "param": "setParameter", "spend": "spend",
-        "stream": "stream", "recallStream": "recallStream", "recall-stream": "recallStream",
-        "createAsset": "createAsset", "create-asset": "createAsset", "mint": "mint",
-        "returnStake": "returnStake", "return-stake": "returnStake", "upgrade": "upgrade",
-        "cancelUpgrade": "cancelUpgrade", "cancel-upgrade": "cancelUpgrade",
-        "pause": "pause", "resume": "resume", "cancelQueued": "cancelQueued",
-        "cancel": "cancelQueued", "createContract": "createContract", "deploy": "createContract",
-        "callContract": "callContract", "call": "callContract",
-        "migrateContract": "migrateContract", "migrate": "migrateContract",
-        "setKeeper": "setKeeper", "set-keeper": "setKeeper",
-        "pauseContract": "pauseContract", "pause-contract": "pauseContract",
-        "resumeContract": "resumeContract", "resume-contract": "resumeContract",
-    ]
+    private static let types = Dictionary(
+        KindJSON.all.flatMap { [($0.action, $0.action), ($0.kind, $0.action)] }
+    ) { $1 }
 
     /// The type that an object names; it is reported if there is none like it.
     private mutating func type(
@@ -143,99 +133,78 @@ struct DraftReader {
         reader.fields(of: json, at: path, required: ["type"] + required, optional: optional)
     }
 
-    private mutating func decisions(_ json: JSON, at path: String) -> [Decision] {
-        switch type(of: json, at: path, in: DraftReader.types) {
-        case "setParameter": return [parameter(json, path)].compactMap(\.self)
-        case "spend": return [spend(json, path)].compactMap(\.self)
-        case "stream": return [stream(json, path)].compactMap(\.self)
-        case "createAsset": return [asset(json, path)].compactMap(\.self)
-        case "mint": return [mint(json, path)].compactMap(\.self)
-        case "upgrade": return [upgrade(json, path)].compactMap(\.self)
-        case "cancelUpgrade":
-            return [version(fields(json, path, ["version"]), path)]
-                .compactMap { $0.map { .cancelUpgrade($0) } }
-        case "pause":
-            let fields = fields(json, path, ["module", "duration"])
-            let duration = value(fields, "duration", path) { text in
+    /// People write four kinds otherwise than the API does; the others are read by their fields.
+    private mutating func decision(_ json: JSON, at path: String) -> Decision? {
+        let type = type(of: json, at: path, in: DraftReader.types)
+        switch type {
+        case "setParameter": return parameter(json, path)
+        case "spend": return spend(json, path)
+        case "stream": return stream(json, path)
+        case "createAsset": return asset(json, path)
+        default: break
+        }
+        guard let kind = KindJSON.all.first(where: { $0.action == type }) else { return nil }
+        let earlier = problems.count
+        var object = object(json, of: kind.fields, at: path, besides: ["type"])
+        guard problems.count == earlier else { return nil }
+        object["type"] = .text(kind.action)
+        do {
+            return try Decision(fields: object, desk.chain.description)
+        } catch {
+            reader.report(StrictReader.path(path, error.place), error.detail)
+            return nil
+        }
+    }
+
+    /// An object as the API has it. People write no asset: it is the unit of the amount.
+    private mutating func object(
+        _ json: JSON, of all: [FieldJSON], at path: String, besides others: [String] = []
+    ) -> [String: AnyJSON] {
+        let written = all.filter { $0.type != .asset }
+        let fields = reader.fields(
+            of: json, at: path, required: others + written.filter(\.required).map(\.name),
+            optional: written.filter { !$0.required }.map(\.name))
+        var object: [String: AnyJSON] = [:]
+        for field in written where field.type != .amount {
+            object[field.name] = value(of: field, in: fields, path)
+        }
+        for field in written where field.type == .amount {
+            guard let sum = amount(fields, field.name, path) else { continue }
+            object[field.name] = .text(sum.amount.formText)
+            if let asset = all.first(where: { $0.type == .asset }) {
+                object[asset.name] = .number(Decimal(sum.asset.value))
+            } else if sum.asset != .native {
+                reader.report(StrictReader.path(path, field.name), "it is of the native asset")
+            }
+        }
+        return object
+    }
+
+    private mutating func value(
+        of field: FieldJSON, in fields: [String: JSON], _ path: String
+    ) -> AnyJSON? {
+        let (name, most) = (field.name, field.max.flatMap { UInt64($0) } ?? .max)
+        switch field.type {
+        case .account: return account(fields, name, path).map { .text(desk.chain.text($0)) }
+        case .integer: return number(fields, name, path).map { .number(Decimal($0)) }
+        case .duration:
+            return value(fields, name, path) { text in
                 let time = try MomentText.duration(text, "the duration")
-                guard (1...ModulePause.durationMax).contains(time) else {
-                    throw CommandError("pause.duration", "`\(text)` is not within 7 days")
+                guard (1...most).contains(time) else {
+                    let days = most / Milliseconds.day
+                    throw CommandError("duration", "`\(text)` is not within \(days) days")
                 }
-                return time
+                return .number(Decimal(time))
             }
-            guard let module = module(fields, path), let duration else { return [] }
-            return [.pause(ModulePause(module: module, duration: duration))]
-        case "resume":
-            return [module(fields(json, path, ["module"]), path).map { .resume($0) }]
-                .compactMap(\.self)
-        case "recallStream":
-            return [number(fields(json, path, ["stream"]), "stream", path)]
-                .compactMap { $0.map { .recallStream(StreamID($0)) } }
-        case "returnStake":
-            return [number(fields(json, path, ["escrow"]), "escrow", path)]
-                .compactMap { $0.map { .returnStake(EscrowID($0)) } }
-        case "cancelQueued":
-            return [number(fields(json, path, ["proposal"]), "proposal", path)]
-                .compactMap { $0.map { .cancelQueued(ProposalID($0)) } }
-        case let type: return [contract(type, json, path)].compactMap(\.self)
+        case .list:
+            let items = reader.items(
+                of: fields[name], at: StrictReader.path(path, name), limit: Int(clamping: most))
+            let objects = items.map { object($0.value, of: field.fields ?? [], at: $0.path) }
+            return .list(objects.sorted { $0.asset < $1.asset }.map { .object($0) })
+        case .text, .hash, .choice, .parameter, .parameterValue, .boolean, .time, .object, .asset,
+            .amount:
+            return .text(value(fields, name, path) { $0 } ?? "")
         }
-    }
-
-    private mutating func contract(_ type: String?, _ json: JSON, _ path: String) -> Decision? {
-        let given = ["arguments", "payments"]
-        let names: [String?: (required: [String], optional: [String])] = [
-            "createContract": (["code", "depositMax"], ["keeper"] + given),
-            "callContract": (["contract", "method", "depositMax"], given),
-            "migrateContract": (["contract", "code", "depositMax"], ["arguments"]),
-            "setKeeper": (["contract"], ["keeper"]),
-            "pauseContract": (["contract", "duration"], []), "resumeContract": (["contract"], []),
-        ]
-        guard let (required, optional) = names[type] else { return nil }
-        let fields = fields(json, path, required, optional: optional)
-        let keeper = account(fields, "keeper", path)
-        let terms = terms(fields, path)
-        let code = value(fields, "code", path) { text in
-            if let code = Digest(hex: text) { return code }
-            throw CommandError("contract.code", "a digest has 64 hexadecimal digits")
-        }
-        switch (type, account(fields, "contract", path), code) {
-        case ("createContract", _, let code?):
-            return .contract(.create(code: code, keeper: keeper, terms))
-        case ("callContract", let contract?, _):
-            return value(fields, "method", path) {
-                .contract(.call(contract, code: nil, method: $0, terms))
-            }
-        case ("migrateContract", let contract?, let code?):
-            return .contract(
-                .migrate(
-                    contract, code: code, arguments: terms.arguments, depositMax: terms.depositMax))
-        case ("setKeeper", let contract?, _): return .contract(.setKeeper(contract, keeper))
-        case ("pauseContract", let contract?, _):
-            return duration(fields, "duration", path).map { .pauseContract(contract, duration: $0) }
-        case ("resumeContract", let contract?, _): return .resumeContract(contract)
-        default: return nil
-        }
-    }
-
-    private mutating func terms(_ fields: [String: JSON], _ path: String) -> CallTerms {
-        let arguments = value(fields, "arguments", path) { text in
-            if let bytes = [UInt8](hex: text) { return bytes }
-            throw CommandError("contract.arguments", "expected bytes in hexadecimal digits")
-        }
-        let payments = reader.items(
-            of: fields["payments"], at: StrictReader.path(path, "payments"),
-            limit: Limits.Contract.paymentsMax
-        ).compactMap { item in
-            let fields = reader.fields(of: item.value, at: item.path, required: ["amount"])
-            return amount(fields, "amount", item.path)
-        }
-        let deposit = amount(fields, "depositMax", path)
-        if let deposit, deposit.asset != .native {
-            reader.report(StrictReader.path(path, "depositMax"), "it is of the native asset")
-        }
-        return CallTerms(
-            arguments: arguments ?? [], payments: payments.sorted { $0.asset < $1.asset },
-            depositMax: deposit?.amount ?? .zero)
     }
 
     private mutating func parameter(_ json: JSON, _ path: String) -> Decision? {
@@ -371,35 +340,6 @@ struct DraftReader {
                 mintAuthority: authority ?? .none, allotments: allotments))
     }
 
-    private mutating func mint(_ json: JSON, _ path: String) -> Decision? {
-        let fields = fields(json, path, ["amount", "recipient"])
-        guard let amount = amount(fields, "amount", path),
-            let recipient = account(fields, "recipient", path)
-        else { return nil }
-        return .mint(
-            AssetMint(asset: amount.asset, amount: amount.amount, recipient: recipient))
-    }
-
-    private mutating func upgrade(_ json: JSON, _ path: String) -> Decision? {
-        let fields = fields(json, path, ["name", "version", "firstEpoch", "lastEpoch"])
-        guard let name = value(fields, "name", path, { $0 }), let version = version(fields, path),
-            let first = number(fields, "firstEpoch", path),
-            let last = number(fields, "lastEpoch", path)
-        else { return nil }
-        return .upgrade(
-            UpgradePlan(
-                name: name, version: version, firstEpoch: Epoch(first), lastEpoch: Epoch(last)))
-    }
-
-    private mutating func version(_ fields: [String: JSON], _ path: String) -> Digest? {
-        value(fields, "version", path) { text in
-            guard let hash = Digest(hex: text) else {
-                throw CommandError("upgrade.hash", "expected 64 hexadecimal digits")
-            }
-            return hash
-        }
-    }
-
     // MARK: Conditions
 
     private mutating func condition(_ json: JSON, at path: String) -> ProposalCondition? {
@@ -490,12 +430,6 @@ struct DraftReader {
         }
     }
 
-    private mutating func module(
-        _ fields: [String: JSON], _ path: String
-    ) -> PausableModule? {
-        value(fields, "module", path) { try PausableModule(argument: $0) }
-    }
-
     private mutating func moment(
         _ fields: [String: JSON], _ name: String, _ path: String
     ) -> Timestamp? {
@@ -508,5 +442,12 @@ struct DraftReader {
         _ fields: [String: JSON], _ name: String, _ path: String
     ) -> UInt64? {
         value(fields, name, path) { try MomentText.duration($0, "the time") }
+    }
+}
+
+extension [String: AnyJSON] {
+    /// The ledger takes payments in the order of their assets.
+    fileprivate var asset: Decimal {
+        if case .number(let asset)? = self["asset"] { asset } else { 0 }
     }
 }
