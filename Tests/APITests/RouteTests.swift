@@ -39,6 +39,17 @@ struct RouteTests {
         #expect(count > 200)
     }
 
+    @Test func `the schema of an intent does not require what a client may leave out`() throws {
+        let book = SchemaBook()
+        _ = (book.schema(of: IntentJSON.self), book.schema(of: PaymentJSON.self))
+        func required(_ name: String) -> AnyJSON? {
+            guard case .object(let schema)? = book.components[name] else { return nil }
+            return schema["required"]
+        }
+        #expect(required("WrittenPayment") == ["amount", "recipient"])
+        #expect(required("Payment") == ["amount", "asset", "recipient"])
+    }
+
     @Test func `a schema has the fields of the answer, and says which are always there`()
         async throws
     {

@@ -27,8 +27,9 @@ public struct IntentJSON: Codable, Sendable {
 /// As many actions as one transaction may have.
 public struct ActionList: SelfDescribing, Codable, Sendable {
     public static func schema(in book: SchemaBook) -> AnyJSON {
-        [
-            "type": "array", "items": book.schema(of: ActionJSON.self), "minItems": 1,
+        let action = book.schema(ofWritten: ActionJSON.self, omissible: Set(AnyJSON.usual.keys))
+        return [
+            "type": "array", "items": action, "minItems": 1,
             "maxItems": .number(Decimal(Limits.transactionActionsMax)),
         ]
     }
@@ -169,7 +170,7 @@ extension AnyJSON {
     }
 
     /// What may be left out of actions, wherever it belongs.
-    private static let usual: [String: AnyJSON] = [
+    fileprivate static let usual: [String: AnyJSON] = [
         "asset": 0, "text": "", "time": "", "start": "", "cliff": "", "end": "", "supply": [],
     ]
 

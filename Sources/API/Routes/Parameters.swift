@@ -62,7 +62,10 @@ extension Parameter {
         "kind", "Only such things.", choice(HistoryKind.allCases.map(\.rawValue)))
     static let query = Parameter(
         "q", "What to look for.",
-        ["type": "string", "minLength": 1, "maxLength": .number(Decimal(RequestLimits.queryMax))],
+        [
+            "type": "string", "pattern": "[^ \\t\\r\\n]",
+            "maxLength": .number(Decimal(RequestLimits.queryMax)),
+        ],
         isRequired: true)
     static let epochs = Parameter(
         "limit", "How many epochs the answer has at most.",

@@ -4,6 +4,17 @@
 public final class SchemaBook {
     /// The schemas that have names, to which others refer.
     private(set) var components: [String: AnyJSON] = [:]
+    /// While the book describes a request: the fields that a client may leave out.
+    fileprivate var omissible: Set<String>?
+
+    var describesRequest: Bool { omissible != nil }
+
+    /// The schema of a type as a client writes it, who may leave out these fields and every null.
+    func schema(ofWritten type: any Decodable.Type, omissible: Set<String>) -> AnyJSON {
+        self.omissible = omissible
+        defer { self.omissible = nil }
+        return schema(of: type)
+    }
 
     func schema(of type: any Decodable.Type) -> AnyJSON {
         if let type = type as? any SelfDescribing.Type { return type.schema(in: self) }
@@ -15,6 +26,7 @@ public final class SchemaBook {
 
     /// Refers to a schema by its name, which is written once.
     func component(_ name: String, _ schema: () -> AnyJSON) -> AnyJSON {
+        let name = describesRequest ? "Written" + name : name
         if components[name] == nil {
             // A type may have a list of its own kind within.
             components[name] = .null
@@ -85,7 +97,10 @@ final class FieldReader: Decoder {
     fileprivate func note(_ name: String, _ type: any Decodable.Type, isOptional: Bool) {
         guard let book else { return }
         properties[name] = book.schema(of: type)
-        if !isOptional || type is any AlwaysSent.Type { required.append(name) }
+        let isRequired =
+            book.omissible.map { !isOptional && !$0.contains(name) }
+            ?? (!isOptional || type is any AlwaysSent.Type)
+        if isRequired { required.append(name) }
     }
 
     func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedDecodingContainer<Key> {

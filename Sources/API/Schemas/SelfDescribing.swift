@@ -66,12 +66,13 @@ extension AnyJSON: SelfDescribing {
 
 extension NumberForm {
     public static func schema(in book: SchemaBook) -> AnyJSON {
-        book.component("Number") {
+        let digits = book.describesRequest ? "^[0-9]{1,20}$" : "^[0-9]{16,20}$"
+        return book.component("Number") {
             [
                 "description": "A whole number: from 2^53 on as a text of its digits.",
                 "anyOf": [
                     ["type": "integer", "minimum": 0],
-                    ["type": "string", "pattern": "^[0-9]{16,20}$"],
+                    ["type": "string", "pattern": .text(digits)],
                 ],
             ]
         }

@@ -12,11 +12,14 @@ extension Handlers {
         table.answer(Routes.search) { request, _ in
             let given = request.query.text("q") ?? ""
             let text = given.trimmingPrefix { $0.isWhitespace }
-            // JSON Schema counts Unicode scalars.
-            guard !text.isEmpty, given.unicodeScalars.count <= RequestLimits.queryMax else {
+            // JSON Schema counts Unicode scalars, and its readers agree on ASCII's spaces alone.
+            guard !given.utf8.allSatisfy(" \t\r\n".utf8.contains),
+                given.unicodeScalars.count <= RequestLimits.queryMax
+            else {
                 throw Problem.badParameter(
                     "q", "q is what to look for, in 1 to \(RequestLimits.queryMax) characters.")
             }
+            guard !text.isEmpty else { return SearchJSON([]) }
             let state = await node.state()
             let named = names.of(state, node.chain).find(String(text), limit: Handlers.foundMax)
             let found = await identified(String(text)) + named
