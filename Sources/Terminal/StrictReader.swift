@@ -40,9 +40,8 @@ public struct StrictReader {
             } else if required.contains(member.name) || optional.contains(member.name) {
                 fields[member.name] = member.value
             } else {
-                let near = nearest(to: member.name, in: required + optional)
-                let hint = near.map { "; did you mean `\($0)`?" } ?? ""
-                report(place, "unknown field\(hint)")
+                let hint = didYouMean(member.name, in: required + optional)
+                report(place, "unknown field" + (hint.map { "; " + $0 } ?? ""))
             }
         }
         for name in required where fields[name] == nil {
@@ -127,6 +126,11 @@ public func nearest(to word: String, in words: [String]) -> String? {
     }
     guard let best, best.distance <= max(1, (letters.count + 1) / 3) else { return nil }
     return best.word
+}
+
+/// The question that suggests the nearest of `words`, if one is close.
+public func didYouMean(_ word: String, in words: [String]) -> String? {
+    nearest(to: word, in: words).map { "did you mean `\($0)`?" }
 }
 
 /// How many letters have to be changed, added or taken away, or swapped with the next one.

@@ -33,8 +33,7 @@ extension NodeCommand.Config {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
-            let (settings, origins) = try NodeSettings.loadWithOrigins(
-                options.file, environment: ProcessInfo.processInfo.environment)
+            let (settings, origins) = try NodeSettings.loadWithOrigins(options.file)
             var table = TextTable()
             for key in NodeConfiguration.keys {
                 let value = settings.value(of: key) ?? ""
@@ -58,13 +57,11 @@ extension NodeCommand.Config {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
-            let settings = try NodeSettings.load(
-                options.file, environment: ProcessInfo.processInfo.environment)
+            let settings = try NodeSettings.load(options.file)
             guard let value = settings.value(of: key) else {
-                let near = nearest(to: key, in: NodeConfiguration.keys)
                 throw CommandError(
                     "config.unknown", "there is no setting `\(key)`",
-                    hint: near.map { "did you mean `\($0)`?" }, exit: .usage)
+                    hint: didYouMean(key, in: NodeConfiguration.keys), exit: .usage)
             }
             Console.write(value)
         }
@@ -91,7 +88,7 @@ extension NodeCommand.Config {
             } catch {
                 throw NodeSettings.invalid(error, options.file)
             }
-            try NodeSettings.write(new, to: options.file)
+            try new.save(as: options.file)
         }
     }
 
@@ -103,8 +100,7 @@ extension NodeCommand.Config {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
-            _ = try NodeSettings.load(
-                options.file, environment: ProcessInfo.processInfo.environment)
+            _ = try NodeSettings.load(options.file)
         }
     }
 }
@@ -112,13 +108,13 @@ extension NodeCommand.Config {
 /// A home's `althing.toml`.
 enum NodeSettings {
     static func load(
-        _ file: String, environment: [String: String]
+        _ file: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> NodeConfiguration {
         try loadWithOrigins(file, environment: environment).0
     }
 
     static func loadWithOrigins(
-        _ file: String, environment: [String: String]
+        _ file: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> (NodeConfiguration, [String: NodeConfiguration.Origin]) {
         let text = try text(file)
         do {
@@ -147,17 +143,5 @@ enum NodeSettings {
         CommandError(
             "config.invalid", "\(file): " + error.problems.joined(separator: "\n  "),
             exit: .usage)
-    }
-
-    static func write(_ settings: NodeConfiguration, to file: String) throws {
-        try write(settings.toml, to: file)
-    }
-
-    static func write(_ toml: String, to file: String) throws {
-        do {
-            try toml.write(toFile: file, atomically: true, encoding: .utf8)
-        } catch {
-            throw CommandError("file.write", "\(file) cannot be written")
-        }
     }
 }

@@ -215,10 +215,9 @@ enum BallotText {
             let pair = part.split(separator: "=", omittingEmptySubsequences: false)
                 .map(String.init)
             guard pair.count <= 2, let option = pair.first, options.contains(option) else {
-                let near = nearest(to: pair.first ?? "", in: options)
                 throw invalid(
                     "`\(part)` is none of yes, no, abstain and veto",
-                    hint: near.map { "did you mean `\($0)`?" })
+                    hint: didYouMean(pair.first ?? "", in: options))
             }
             guard points[option] == nil else { throw invalid("`\(option)` is there twice") }
             points[option] = pair.count == 1 ? 10_000 : try basisPoints(pair[1])

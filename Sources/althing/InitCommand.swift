@@ -67,7 +67,7 @@ struct InitCommand: ParsableCommand {
                 try made.add(folders: node.folders) { try node.makeFolders() }
                 try makeKeys(node, published, seat, &made)
                 try made.add([node.configuration]) {
-                    try NodeSettings.write(settings, to: node.configuration)
+                    try settings.toml.save(as: node.configuration)
                 }
             }
             if let chain {

@@ -13,16 +13,23 @@ enum PortAdvice {
         let text = "\(error)"
         guard text.contains("is in use") else { return nil }
         let isOfPeers = text.contains("peer port")
+        let key = isOfPeers ? "p2p.listen" : "api.listen"
         let taken = isOfPeers ? configuration.listen : configuration.api
+        return command(moving: key, from: taken, home: home, isFree: isFree).map {
+            "take another: " + $0
+        }
+    }
+
+    /// The command that gives a setting the next free port; nil if none is near.
+    static func command(
+        moving key: String, from taken: NodeConfiguration.Endpoint, home: NodeHome,
+        isFree: (Int) -> Bool = PortAdvice.isFree
+    ) -> String? {
         guard let port = (taken.port + 1..<taken.port + 1_000).first(where: isFree) else {
             return nil
         }
         let other = NodeConfiguration.Endpoint(host: taken.host, port: port)
-        return "take another: "
-            + Shell.command([
-                "node", "config", "set", isOfPeers ? "p2p.listen" : "api.listen",
-                other.description, "--home", home.path,
-            ])
+        return Shell.command(["node", "config", "set", key, other.description, "--home", home.path])
     }
 
     /// Whether nobody listens there on this machine.

@@ -56,7 +56,7 @@ struct Profile: Equatable {
             case "from": from = value
             case "prefix": prefix = value
             default:
-                let near = nearest(to: key, in: Profile.keys).map { "; did you mean `\($0)`?" }
+                let near = didYouMean(key, in: Profile.keys).map { "; " + $0 }
                 throw Mistake(
                     line: index + 1, problem: "there is no setting `\(key)`" + (near ?? ""))
             }

@@ -111,14 +111,10 @@ struct ProfileCommand: ParsableCommand {
         private func write(_ profile: Profile) throws {
             let file = Profile.file(home: home)
             let before = (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
-            do {
-                try FileManager.default.createDirectory(
-                    atPath: Home.path(home), withIntermediateDirectories: true)
-                try profile.written(into: before).write(
-                    toFile: file, atomically: true, encoding: .utf8)
-            } catch {
-                throw CommandError("file.write", "\(file) cannot be written")
-            }
+            // Without the folder the file cannot be written, which is what the person is told.
+            try? FileManager.default.createDirectory(
+                atPath: Home.path(home), withIntermediateDirectories: true)
+            try profile.written(into: before).save(as: file)
         }
     }
 }

@@ -97,7 +97,7 @@ extension GovernanceCommand {
         func validate() throws {
             let names = ProposalStatus.allCases.map(\.name)
             guard let until, !names.contains(until) else { return }
-            let near = nearest(to: until, in: names).map { ": did you mean `\($0)`?" } ?? ""
+            let near = didYouMean(until, in: names).map { ": " + $0 } ?? ""
             throw ValidationError("--until `\(until)` is not a state of a proposal\(near)")
         }
 

@@ -81,12 +81,8 @@ struct ProposeCommand: ParsableCommand {
             let chain = proposer.builder.chain
             var decisions: [Decision] = []
             for change in changes {
-                let parts = change.split(separator: "=", maxSplits: 1).map(String.init)
-                guard parts.count == 2 else {
-                    throw CommandError(
-                        "parameter.change", "`\(change)` is not NAME=VALUE", exit: .usage)
-                }
-                let (id, value) = try ParameterChange.parse(parts[0], parts[1], chain)
+                let (name, text) = try change.pair(like: "NAME=VALUE", code: "parameter.change")
+                let (id, value) = try ParameterChange.parse(name, text, chain)
                 decisions.append(.setParameter(ParameterChange(name: id.name, value: value)))
             }
             try await proposer.submit(
@@ -364,10 +360,9 @@ extension ParameterChange {
         _ name: String, _ text: String, _ chain: ChainInfo
     ) throws -> (ParameterID, ParameterValue) {
         guard let id = ParameterID(name: name) else {
-            let near = nearest(to: name, in: ParameterID.allCases.map(\.name))
             throw CommandError(
                 "parameter.unknown", "there is no parameter `\(name)`",
-                hint: near.map { "did you mean `\($0)`?" }
+                hint: didYouMean(name, in: ParameterID.allCases.map(\.name))
                     ?? "`\(NextCommand.text(["gov", "params"]))` lists them",
                 exit: .usage)
         }

@@ -131,8 +131,8 @@ extension PausableModule {
             let names = PausableModule.allCases.map(\.name)
             throw CommandError(
                 "pause.module", "there is no module `\(argument)` that can be paused",
-                hint: nearest(to: argument, in: names).map { "did you mean `\($0)`?" }
-                    ?? names.joined(separator: ", "), exit: .usage)
+                hint: didYouMean(argument, in: names) ?? names.joined(separator: ", "),
+                exit: .usage)
         }
         self = module
     }

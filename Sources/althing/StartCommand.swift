@@ -115,8 +115,7 @@ extension NodeCommand {
                     "home.missing", "\(home.path) is not the home of a node",
                     hint: Shell.command(["init", "--home", home.path]), exit: .notFound)
             }
-            var configuration = try NodeSettings.load(
-                home.configuration, environment: ProcessInfo.processInfo.environment)
+            var configuration = try NodeSettings.load(home.configuration)
             var changes = set
             changes += logLevel.map { ["log.level=\($0)"] } ?? []
             changes += logFormat.map { ["log.format=\($0)"] } ?? []

@@ -23,19 +23,17 @@ enum Suggestion {
             let here = ([root._commandName] + path).joined(separator: " ")
             let names = children.filter { $0.configuration.shouldDisplay }.map { $0._commandName }
             let meant = meant(by: word, at: path, of: root, siblings: names)
-            if path.isEmpty, word.hasPrefix("completion") {
-                return CommandError(
-                    "command.unknown", "`\(here)` has no command `\(word)`",
-                    hint: "the flag --generate-completion-script takes bash, zsh or fish",
-                    exit: .usage)
-            }
+                .map { "`\(root._commandName) \($0)`" }
+            let hint =
+                if path.isEmpty, word.hasPrefix("completion") {
+                    "the flag --generate-completion-script takes bash, zsh or fish"
+                } else if meant.isEmpty {
+                    "it has: \(names.joined(separator: ", "))"
+                } else {
+                    "did you mean \(meant.joined(separator: " or "))?"
+                }
             return CommandError(
-                "command.unknown", "`\(here)` has no command `\(word)`",
-                hint: meant.isEmpty
-                    ? "it has: \(names.joined(separator: ", "))"
-                    : "did you mean "
-                        + meant.map { "`\(root._commandName) \($0)`" }.joined(separator: " or ")
-                        + "?", exit: .usage)
+                "command.unknown", "`\(here)` has no command `\(word)`", hint: hint, exit: .usage)
         }
         return nil
     }

@@ -276,12 +276,7 @@ struct TransactionBuilder {
 
     static func write(_ lines: [String], to file: String) throws {
         guard file != "-" else { return lines.forEach(Console.write) }
-        let text = lines.joined(separator: "\n") + "\n"
-        do {
-            try text.write(toFile: file, atomically: true, encoding: .utf8)
-        } catch {
-            throw CommandError("file.write", "\(file) cannot be written")
-        }
+        try (lines.joined(separator: "\n") + "\n").save(as: file)
     }
 
     /// The pool has filled since the transaction was shown: offers what gets in now, if that is

@@ -49,7 +49,7 @@ extension TransactionBuilder {
     ///
     /// - Parameter isID: whether it is what `-q` prints.
     func report(_ name: String, _ value: String, isID: Bool = false) {
-        let line = name + String(repeating: " ", count: 13 - name.count) + value
+        let line = name.padding(to: 13) + value
         if options.client.quiet {
             if isID { Console.write(value) }
         } else if options.client.format == .table {

@@ -136,7 +136,7 @@ struct DevnetFounder {
         settings.moniker = name
         settings.listen = .init(host: "127.0.0.1", port: peers)
         settings.api = .init(host: "127.0.0.1", port: api)
-        try NodeSettings.write(settings, to: home.configuration)
+        try settings.toml.save(as: home.configuration)
     }
 }
 

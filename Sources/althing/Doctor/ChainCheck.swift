@@ -76,19 +76,15 @@ struct ChainCheck {
     }
 
     /// By how much clocks may differ before leaders have to be waited for.
-    private static let clockMillisecondsMax: Int64 = 500
+    static let clockMillisecondsMax: Int64 = 500
 
     private func checkClock(_ client: Client, _ checkup: inout Checkup) async {
         let metrics = try? await client.metrics()
         guard let lead = metrics?.milliseconds("p2p_clock_offset_seconds"),
             metrics?.integer("p2p_peers") ?? 0 > 0
         else { return checkup.unknown("clock", "no peer tells its time") }
-        judgeClock(lead: lead, limit: ChainCheck.clockMillisecondsMax, &checkup)
-    }
-
-    private func judgeClock(lead: Int64, limit: Int64, _ checkup: inout Checkup) {
         let difference = "\(lead.magnitude) ms \(lead < 0 ? "behind" : "ahead of") the others'"
-        guard lead.magnitude > limit else {
+        guard lead.magnitude > ChainCheck.clockMillisecondsMax else {
             return checkup.fine("clock", "it agrees with the others'")
         }
         checkup.wrong("clock", "it is \(difference)", cure: "timedatectl set-ntp true")

@@ -60,21 +60,16 @@ struct DoctorCommand: AsyncParsableCommand {
         }
         let marks: [Finding.State: String] = [.fine: "ok", .wrong: "WRONG", .unknown: "?"]
         for finding in found {
-            let mark = (marks[finding.state] ?? "").padded(to: 7)
+            let mark = (marks[finding.state] ?? "").padding(to: 7, gap: 1)
             FittedText.lines(
-                mark + finding.check.padded(to: 13) + finding.message, width: Console.tableWidth
+                mark + finding.check.padding(to: 13, gap: 1) + finding.message,
+                width: Console.tableWidth
             ).forEach(Console.write)
             guard let cure = finding.cure else { continue }
             // A command that is broken could not be pasted; the terminal puts one together again.
             let width = DoctorCommand.isCommand(cure) ? nil : Console.tableWidth
-            FittedText.lines("       " + "do this".padded(to: 13) + cure, width: width)
+            FittedText.lines("       " + "do this".padding(to: 13, gap: 1) + cure, width: width)
                 .forEach(Console.write)
         }
-    }
-}
-
-extension String {
-    fileprivate func padded(to width: Int) -> String {
-        self + String(repeating: " ", count: max(1, width - count))
     }
 }

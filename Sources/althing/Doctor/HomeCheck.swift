@@ -20,8 +20,7 @@ struct HomeCheck {
         }
         let settings: NodeConfiguration
         do {
-            settings = try NodeSettings.load(
-                home.configuration, environment: ProcessInfo.processInfo.environment)
+            settings = try NodeSettings.load(home.configuration)
         } catch {
             checkup.wrong("settings", error)
             return nil

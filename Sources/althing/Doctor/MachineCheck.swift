@@ -55,7 +55,7 @@ struct MachineCheck {
             checkup.unknown("memory", "the system does not say how much is free")
             return
         }
-        let size = MachineCheck.size(free << 10)
+        let size = sizeText(bytes: free << 10)
         guard free << 10 >= MachineCheck.memoryMin || process != nil else {
             checkup.wrong(
                 "memory", "\(size) are free, and a node takes up to half a GiB",
@@ -76,12 +76,12 @@ struct MachineCheck {
         let free = UInt64(disk.f_bavail) * UInt64(disk.f_frsize)
         guard free >= MachineCheck.spaceMin, disk.f_favail > 1_000 || disk.f_files == 0 else {
             checkup.wrong(
-                "disk", "\(MachineCheck.size(free)) and \(disk.f_favail) files are left",
+                "disk", "\(sizeText(bytes: free)) and \(disk.f_favail) files are left",
                 cure: "make room on it: `du -xh \(Shell.quoted(home.path)) | sort -h | tail` says "
                     + "what the node has")
             return
         }
-        checkup.fine("disk", "\(MachineCheck.size(free)) are free")
+        checkup.fine("disk", "\(sizeText(bytes: free)) are free")
     }
 
     /// How long half of the votes may wait for the disk.
@@ -115,19 +115,9 @@ struct MachineCheck {
             checkup.fine("ports", "\(endpoint.port) is free for \(key)")
             return
         }
-        let other = (endpoint.port + 1..<endpoint.port + 1_000).first(where: PortAdvice.isFree)
         checkup.wrong(
             "ports", "another program has port \(endpoint.port) of \(key)",
-            cure: other.map { port in
-                let free = NodeConfiguration.Endpoint(host: endpoint.host, port: port)
-                return Shell.command([
-                    "node", "config", "set", key, free.description, "--home", home.path,
-                ])
-            })
-    }
-
-    private static func size(_ bytes: UInt64) -> String {
-        bytes >= 10 << 30 ? "\(bytes >> 30) GiB" : "\(bytes >> 20) MiB"
+            cure: PortAdvice.command(moving: key, from: endpoint, home: home))
     }
 }
 

@@ -115,7 +115,7 @@ struct TopicOptions: ParsableArguments {
     func validate() throws {
         let names = TopicGroup.allCases.map(\.name)
         for name in topic where !names.contains(name) {
-            let near = nearest(to: name, in: names).map { ": did you mean `\($0)`?" } ?? ""
+            let near = didYouMean(name, in: names).map { ": " + $0 } ?? ""
             throw ValidationError(
                 "--topic `\(name)` is none of \(names.joined(separator: ", "))\(near)")
         }
@@ -203,8 +203,8 @@ struct RepresentDesk {
 
     /// `treasury  bob 60 %, carol 40 %; the rest stays with you`.
     private func line(_ group: TopicGroup, _ list: [Representative]) -> String {
-        let gap = String(repeating: " ", count: max(1, 13 - group.name.count))
-        guard !list.isEmpty else { return group.name + gap + "nobody: all of it is yours alone" }
+        let label = group.name.padding(to: 13, gap: 1)
+        guard !list.isEmpty else { return label + "nobody: all of it is yours alone" }
         let parts = list.map {
             name($0.account) + " " + PercentText.print(basisPoints: $0.weight)
         }
@@ -212,7 +212,7 @@ struct RepresentDesk {
         let rest =
             sum < 10_000
             ? "; \(PercentText.print(basisPoints: 10_000 - sum)) stays with you" : ""
-        return group.name + gap + parts.joined(separator: ", ") + rest
+        return label + parts.joined(separator: ", ") + rest
     }
 
     /// What follows for any representative.

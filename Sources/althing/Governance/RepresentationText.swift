@@ -12,7 +12,7 @@ struct RepresentationText {
         answer.topics.flatMap { topic in
             let title = printable(topic.topic)
             var lines = [
-                title.padding(to: max(11, title.count + 1))
+                title.padding(to: 11, gap: 1)
                     + "own \(chain.text(topic.own)), received \(chain.text(topic.received))"
             ]
             lines += topic.representatives.map {
@@ -31,7 +31,7 @@ struct RepresentationText {
     /// One's own weight in a vote, and how it was used; no lines if there never was any.
     func lines(_ weight: WeightJSON, as name: String) -> [String] {
         guard weight.power > .zero || weight.ballot != nil else { return [] }
-        var first = name.padding(to: max(10, name.count + 2)) + chain.text(weight.power)
+        var first = name.padding(to: 10, gap: 2) + chain.text(weight.power)
         first += ": own \(chain.text(weight.own))"
         if weight.received > .zero { first += ", received \(chain.text(weight.received))" }
         if weight.received > .zero, weight.takenBack > .zero {

@@ -149,8 +149,8 @@ extension GovernanceCommand {
                 let names = kinds.map(\.kind)
                 throw CommandError(
                     "proposal.kind", "there is no kind `\(kind)`",
-                    hint: nearest(to: kind, in: names).map { "did you mean `\($0)`?" }
-                        ?? names.joined(separator: ", "), exit: .usage)
+                    hint: didYouMean(kind, in: names) ?? names.joined(separator: ", "),
+                    exit: .usage)
             }
             options.output.show(found, id: kind) {
                 [

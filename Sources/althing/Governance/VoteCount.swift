@@ -47,9 +47,9 @@ struct VoteCount {
             var cells = [Character](repeating: "#", count: filled)
             cells += [Character](repeating: ".", count: Bar.width - filled)
             cells[mark] = "|"
-            let gap = String(repeating: " ", count: max(1, 10 - name.count))
+            let label = name.padding(to: 10, gap: 1)
             let limit = percentText(UInt128(line.numerator), of: UInt128(line.denominator))
-            var text = "\(name)\(gap)[\(String(cells))] \(percentText(part, of: whole)) of \(limit)"
+            var text = "\(label)[\(String(cells))] \(percentText(part, of: whole)) of \(limit)"
             text += isMet ? ", met" : ", not met"
             if !isMet, !isOver, let missing { text += ", \(print(missing)) missing" }
             return text

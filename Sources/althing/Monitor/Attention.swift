@@ -75,7 +75,6 @@ struct Attention: Equatable, Sendable {
     }
 
     private static let diskBytesMin: Int64 = 2 << 30
-    private static let clockMillisecondsMax: Int64 = 500
 
     private static func ofMachine(_ facts: MonitorFacts) -> [Attention] {
         guard let metrics = facts.metrics else { return [] }
@@ -87,7 +86,7 @@ struct Attention: Equatable, Sendable {
                     advice: "Make room: the node ends when it is full."))
         }
         if let lead = metrics.milliseconds("p2p_clock_offset_seconds"),
-            lead.magnitude > clockMillisecondsMax
+            lead.magnitude > ChainCheck.clockMillisecondsMax
         {
             found.append(
                 Attention(

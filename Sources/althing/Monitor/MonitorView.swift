@@ -62,7 +62,7 @@ struct MonitorView {
         guard let status = facts.status else { return [] }
         let metrics = facts.metrics
         func size(_ name: String) -> String {
-            metrics?.integer(name).map(MonitorView.size) ?? "?"
+            metrics?.integer(name).map { sizeText(bytes: $0) } ?? "?"
         }
         let finality = facts.finality.map { MonitorView.seconds($0) + " to finality" } ?? ""
         let all = status.networkHeight?.value ?? 0
@@ -92,10 +92,6 @@ struct MonitorView {
     static func seconds(_ milliseconds: Int64) -> String {
         let tenths = max(0, milliseconds) / 100
         return tenths >= 10 ? "\(tenths / 10).\(tenths % 10) s" : "\(max(0, milliseconds)) ms"
-    }
-
-    static func size(_ bytes: Int64) -> String {
-        bytes >= 10 << 30 ? "\(bytes >> 30) GiB" : "\(bytes >> 20) MiB"
     }
 
     // MARK: Lists

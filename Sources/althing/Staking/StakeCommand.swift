@@ -182,10 +182,9 @@ struct StakeCommand: ParsableCommand {
 
         func run() async throws {
             guard let mode = StakeMode.allCases.first(where: { $0.name == mode }) else {
-                let near = nearest(to: mode, in: StakeMode.allCases.map(\.name))
                 throw CommandError(
                     "stake.mode", "`\(mode)` is neither compounding nor paying",
-                    hint: near.map { "did you mean `\($0)`?" }, exit: .usage)
+                    hint: didYouMean(mode, in: StakeMode.allCases.map(\.name)), exit: .usage)
             }
             let desk = try await StakeDesk(options)
             let target = try desk.book.find(validator).value

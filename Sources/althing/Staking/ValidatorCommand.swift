@@ -260,10 +260,3 @@ struct ValidatorLine {
         }
     }
 }
-
-extension String {
-    /// With spaces at the end up to a width.
-    func padding(to width: Int) -> String {
-        self + String(repeating: " ", count: max(0, width - count))
-    }
-}

@@ -129,16 +129,8 @@ extension ValidatorCommand {
             let key = next ? try home.nextKey() : try home.consensusKey(makesMissing: true)
             let proof = try ValidatorProof(
                 key, of: home, chainID: genesis.chainID, account: account, profile)
-            let text = proof.json.pretty + "\n"
-            guard let writeTo else {
-                Console.write(proof.json.pretty)
-                return
-            }
-            do {
-                try text.write(toFile: writeTo, atomically: true, encoding: .utf8)
-            } catch {
-                throw CommandError("file.write", "\(writeTo) cannot be written")
-            }
+            guard let writeTo else { return Console.write(proof.json.pretty) }
+            try (proof.json.pretty + "\n").save(as: writeTo)
         }
     }
 }

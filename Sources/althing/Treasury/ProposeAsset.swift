@@ -44,17 +44,14 @@ extension ProposeCommand {
             var lines = ["the asset \(symbol) with \(decimals) decimals is created"]
             var allotments: [AssetAllotment] = []
             for text in supply {
-                let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-                guard parts.count == 2 else {
-                    throw CommandError(
-                        "asset.supply", "`\(text)` is not ACCOUNT=AMOUNT", exit: .usage)
-                }
-                let recipient = try chain.address(parts[0], home: options.write.client.home)
-                let amount = try amount(parts[1], of: asset)
+                let (owner, sum) = try text.pair(like: "ACCOUNT=AMOUNT", code: "asset.supply")
+                let recipient = try chain.address(owner, home: options.write.client.home)
+                let amount = try AmountHint.parse(
+                    sum, "--supply", symbol: asset.symbol, decimals: asset.decimals)
                 allotments.append(AssetAllotment(recipient: recipient, amount: amount))
                 let shown = AmountText.print(
                     amount, symbol: symbol.uppercased(), decimals: decimals)
-                lines.append("\(parts[0]) gets \(shown)")
+                lines.append("\(owner) gets \(shown)")
             }
             lines.append(
                 mintable ? "later proposals may mint more" : "nobody can ever mint more of it")
@@ -67,11 +64,6 @@ extension ProposeCommand {
                             allotments: allotments))
                 ],
                 title: "Create the asset \(symbol)", effects: lines)
-        }
-
-        private func amount(_ text: String, of asset: Asset) throws -> Amount {
-            try AmountHint.parse(
-                text, "--supply", symbol: asset.symbol, decimals: asset.decimals)
         }
     }
 

@@ -89,12 +89,8 @@ extension ProposeCommand {
             var asset: AssetID?
             var tranches: [StreamTranche] = []
             for text in tranche {
-                let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-                guard parts.count == 2 else {
-                    throw CommandError(
-                        "stream.tranche", "`\(text)` is not TIME=AMOUNT", exit: .usage)
-                }
-                let parsed = try book.parse(parts[1], "--tranche")
+                let (time, sum) = try text.pair(like: "TIME=AMOUNT", code: "stream.tranche")
+                let parsed = try book.parse(sum, "--tranche")
                 guard asset == nil || asset == parsed.asset else {
                     throw CommandError(
                         "stream.assets", "the tranches are of more than one asset", exit: .usage)
@@ -102,7 +98,7 @@ extension ProposeCommand {
                 asset = parsed.asset
                 tranches.append(
                     StreamTranche(
-                        time: try MomentText.parse(parts[0], now: now, "--tranche"),
+                        time: try MomentText.parse(time, now: now, "--tranche"),
                         amount: parsed.amount))
             }
             return (asset ?? .native, .tranches(tranches.sorted { $0.time < $1.time }))

@@ -89,10 +89,9 @@ struct ScenarioText {
         case _ where DevnetFault.names.contains(first):
             return .fault(try DevnetFault(first, words, of: validators))
         default:
-            let near = nearest(to: first, in: DevnetFault.names + ["wait", "expect", "validators"])
             throw ScenarioText.problem(
-                "there is no step `\(printable(first))`", hint: near.map { "did you mean `\($0)`?" }
-            )
+                "there is no step `\(printable(first))`",
+                hint: didYouMean(first, in: DevnetFault.names + ["wait", "expect", "validators"]))
         }
     }
 
