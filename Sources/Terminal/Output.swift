@@ -41,6 +41,11 @@ public struct OutputOptions: ParsableArguments {
         }
     }
 
+    /// Writes lines for the person, unless only the id is wanted.
+    public func note(_ lines: [String]) {
+        if !quiet { lines.forEach(Console.note) }
+    }
+
     /// Prints one value that must not appear elsewhere, or must not be lost.
     ///
     /// - Throws: as `Console.deliver`.

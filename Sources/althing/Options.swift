@@ -135,6 +135,9 @@ struct WriteOptions: ParsableArguments {
         }
     }
 
+    /// Writes lines for the person, unless only the id is wanted.
+    func note(_ lines: [String]) { client.output.note(lines) }
+
     /// The flag's, or the profile's.
     func from() throws -> String {
         if let from = try sender ?? Profile.read(home: client.home).from { return from }

@@ -85,8 +85,7 @@ struct ProposeCommand: ParsableCommand {
                 let (id, value) = try ParameterChange.parse(name, text, chain)
                 decisions.append(.setParameter(ParameterChange(name: id.name, value: value)))
             }
-            try await proposer.submit(
-                decisions, title: TitleText.make("Set", changes), effects: [])
+            try await proposer.submit(decisions, title: TitleText.make("Set", changes))
         }
     }
 
@@ -116,21 +115,18 @@ struct ProposeCommand: ParsableCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let chain = proposer.builder.chain
-            let book = try await AssetBook(proposer.builder.client, chain)
+            let book = try await proposer.builder.assets()
             var list: [TreasuryPayment] = []
             var facts: [String] = []
             for index in stride(from: 0, to: payments.count, by: 2) {
-                let recipient = try chain.address(
-                    payments[index], home: options.write.client.home)
+                let recipient = try proposer.builder.address(named: payments[index])
                 let part = try book.parse(payments[index + 1], "the amount")
                 list.append(
                     TreasuryPayment(recipient: recipient, asset: part.asset, amount: part.amount))
                 facts.append("\(payments[index]) \(book.text(part.amount, of: part.asset))")
             }
             try await proposer.submit(
-                [.spend(TreasurySpend(payments: list))], title: TitleText.make("Pay", facts),
-                effects: [])
+                [.spend(TreasurySpend(payments: list))], title: TitleText.make("Pay", facts))
         }
     }
 
@@ -196,7 +192,7 @@ struct ProposeCommand: ParsableCommand {
                         ["gov", "propose", "text", "A logo?"], from: [try options.write.from()]),
                     exit: .usage)
             }
-            try await proposer.submit([], title: title, effects: [])
+            try await proposer.submit([], title: title)
         }
     }
 }
@@ -216,7 +212,7 @@ struct Proposer {
     ///   - body: instead of the one that the options give.
     func submit(
         _ decisions: [Decision], conditions: [ProposalCondition] = [], title: String,
-        body: String? = nil, deposit: String? = nil, effects: [String]
+        body: String? = nil, deposit: String? = nil, effects: [String] = []
     ) async throws {
         let title = options.title ?? title
         try TitleText.check(title)
@@ -241,14 +237,8 @@ struct Proposer {
         let draft = ProposalDraft(
             title: title, body: body, decisions: decisions, conditions: conditions, deposit: deposit
         )
-        if !options.write.client.quiet {
-            for effect in effects {
-                Console.note("if it passes   \(effect)")
-            }
-            for warning in warnings {
-                Console.note("WARNING        \(warning)")
-            }
-        }
+        options.write.note(effects.map { "if it passes   \($0)" })
+        options.write.note(warnings.map { "WARNING        \($0)" })
         let earliest = try await EarliestVote(
             builder.client, builder.chain,
             escrows: decisions.compactMap { decision in
@@ -261,7 +251,6 @@ struct Proposer {
             details: { simulation in
                 simulation.proposals.flatMap { view.preview($0, earliest) }
             })
-        guard options.write.sends else { return }
         for result in results {
             try await report(result, view, earliest)
         }
@@ -381,29 +370,13 @@ extension ParameterChange {
                 exit: .usage)
         }
     }
-}
 
-extension ParameterChange {
     /// Refuses what no decision may set, in the units of the parameter.
     private static func check(
         _ value: ParameterValue, of id: ParameterID, _ chain: ChainInfo
     ) throws {
-        let (least, most) = id.definition.bounds.values(isDevelopment: chain.kind == .development)
-        let isWithin: Bool
-        switch (id.definition.bounds, value) {
-        case (.integer(let range, let developmentMinimum), .integer(let number)):
-            let minimum = chain.kind == .development ? developmentMinimum : range.lowerBound
-            isWithin = number >= minimum && number <= range.upperBound
-        case (.ratio(let low, let high), .ratio(let numerator, let denominator)):
-            let n = UInt64(numerator)
-            let d = UInt64(denominator)
-            isWithin =
-                n * UInt64(low.denominator) >= UInt64(low.numerator) * d
-                && n * UInt64(high.denominator) <= UInt64(high.numerator) * d
-        case (.integer, .ratio), (.ratio, .integer):
-            return
-        }
-        guard !isWithin else { return }
+        let (least, most) = chain.bounds(of: id)
+        guard value.isBelow(least) || most.isBelow(value) else { return }
         throw CommandError(
             "gov.parameter_invalid",
             "\(id.name) `\(chain.text(value, of: id))` is not within "

@@ -36,7 +36,7 @@ extension ProposeCommand {
             }
             try await Proposer(options).submit(
                 [.pause(ModulePause(module: module, duration: milliseconds))],
-                title: "Pause \(module.name) for \(DurationText.print(milliseconds))", effects: [])
+                title: "Pause \(module.name) for \(DurationText.print(milliseconds))")
         }
     }
 
@@ -52,8 +52,7 @@ extension ProposeCommand {
 
         func run() async throws {
             let module = try PausableModule(argument: module)
-            try await Proposer(options).submit(
-                [.resume(module)], title: "Resume \(module.name)", effects: [])
+            try await Proposer(options).submit([.resume(module)], title: "Resume \(module.name)")
         }
     }
 
@@ -69,7 +68,7 @@ extension ProposeCommand {
 
         func run() async throws {
             try await Proposer(options).submit(
-                [.cancelQueued(ProposalID(id))], title: "Cancel proposal \(id)", effects: [])
+                [.cancelQueued(ProposalID(id))], title: "Cancel proposal \(id)")
         }
     }
 
@@ -95,16 +94,13 @@ extension ProposeCommand {
 
         func validate() throws {
             guard options.file != nil else { throw ValidationError("name the --file") }
-            guard options.body == nil || options.bodyFile == nil else {
-                throw ValidationError("give --body or --body-file, not both")
-            }
         }
 
         func run() async throws {
             let proposer = try await Proposer(options)
             let builder = proposer.builder
             let desk = DraftDesk(
-                chain: builder.chain, book: try await AssetBook(builder.client, builder.chain),
+                chain: builder.chain, book: try await builder.assets(),
                 now: try await builder.client.get(Routes.status).timeMs,
                 home: options.write.client.home,
                 groups: try await KeyGroups(builder.client, builder.chain))
@@ -119,7 +115,7 @@ extension ProposeCommand {
             try await proposer.submit(
                 draft.decisions, conditions: draft.conditions, title: title,
                 body: own ? try options.bodyText(isFileBody: false) : draft.body ?? "",
-                deposit: draft.deposit, effects: [])
+                deposit: draft.deposit)
         }
     }
 }

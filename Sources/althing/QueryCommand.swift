@@ -63,14 +63,17 @@ struct QueryCommand: ParsableCommand {
                 let parameter = try await client.get(Routes.parameter, name)
                 let chain = try await ChainInfo(client)
                 options.output.show(parameter, id: printable(parameter.text)) {
-                    let bounds = Parameters.bounds(of: name, chain)
-                    let other = ParameterID(name: name).flatMap { chain.otherValue(of: $0) }
+                    // A parameter of a newer node has no id here.
+                    let id = ParameterID(name: name)
+                    let least = id.map { chain.text(chain.bounds(of: $0).least, of: $0) }
+                    let most = id.map { chain.text(chain.bounds(of: $0).most, of: $0) }
+                    let other = id.flatMap { chain.otherValue(of: $0) }
                     return [
                         "name   \(printable(parameter.name))",
                         "value  \(printable(parameter.text))",
                         "unit   \(printable(parameter.unit))",
-                        "min    \(bounds?.least ?? JSON(sent: parameter.min).shown)",
-                        "max    \(bounds?.most ?? JSON(sent: parameter.max).shown)",
+                        "min    \(least ?? JSON(sent: parameter.min).shown)",
+                        "max    \(most ?? JSON(sent: parameter.max).shown)",
                         "track  \(printable(parameter.track))",
                         "to propose another one, for instance: "
                             + NextCommand.text(
@@ -90,16 +93,6 @@ struct QueryCommand: ParsableCommand {
                     printable(parameter.unit), printable(parameter.track),
                 ]
             }
-        }
-
-        /// The hard bounds as people write them; nil for a parameter of a newer node.
-        private static func bounds(
-            of name: String, _ chain: ChainInfo
-        ) -> (least: String, most: String)? {
-            guard let id = ParameterID(name: name) else { return nil }
-            let (least, most) = id.definition.bounds.values(
-                isDevelopment: chain.kind == .development)
-            return (chain.text(least, of: id), chain.text(most, of: id))
         }
     }
 
@@ -148,6 +141,11 @@ extension UpgradeJSON.Seat {
 }
 
 extension ChainInfo {
+    /// What no decision may go beyond.
+    func bounds(of id: ParameterID) -> (least: ParameterValue, most: ParameterValue) {
+        id.definition.bounds.values(isDevelopment: kind == .development)
+    }
+
     /// The parameters that these decisions set to what they are already.
     func unchanged(by decisions: [Decision]) -> [ParameterID] {
         decisions.compactMap { decision in
@@ -162,7 +160,7 @@ extension ChainInfo {
     /// A value that a decision could give a parameter and that is not its present one, as people
     /// write it.
     func otherValue(of id: ParameterID) -> String? {
-        let (least, most) = id.definition.bounds.values(isDevelopment: kind == .development)
+        let (least, most) = bounds(of: id)
         let now = parameters[id]
         let candidates: [ParameterValue]
         switch now {
@@ -189,5 +187,15 @@ extension ParameterValue {
             return self == other
         }
         return UInt64(n) * UInt64(e) == UInt64(m) * UInt64(d)
+    }
+
+    /// Whether it is less; a whole number and a ratio have no order.
+    func isBelow(_ other: ParameterValue) -> Bool {
+        switch (self, other) {
+        case (.integer(let number), .integer(let other)): number < other
+        case (.ratio(let n, let d), .ratio(let m, let e)):
+            UInt64(n) * UInt64(e) < UInt64(m) * UInt64(d)
+        case (.integer, .ratio), (.ratio, .integer): false
+        }
     }
 }

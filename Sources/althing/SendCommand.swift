@@ -54,7 +54,7 @@ struct SendCommand: AsyncParsableCommand {
         }
         let balance = try book.parse(amount, "the amount")
         let shown = book.text(balance.amount, of: balance.asset)
-        let recipient = try builder.chain.address(to, home: options.client.home)
+        let recipient = try builder.address(named: to)
         try await builder.send(
             [.transfer(to: recipient, asset: balance.asset, amount: balance.amount)],
             summary: "send \(shown) to "
@@ -62,7 +62,7 @@ struct SendCommand: AsyncParsableCommand {
     }
 
     private func sendAll(_ builder: TransactionBuilder) async throws {
-        let recipient = try builder.chain.address(to, home: options.client.home)
+        let recipient = try builder.address(named: to)
         try await builder.send(
             { maxFee, balance in
                 guard let rest = balance.subtracting(maxFee), rest > .zero else {

@@ -56,6 +56,23 @@ struct TransactionBuilder {
         try (try? Address(text: sender, prefix: chain.prefix)) ?? keystore.address(named: sender)
     }
 
+    /// The account that a person names, by the keys of this home.
+    func address(named text: String) throws -> Address {
+        try chain.address(text, home: options.client.home)
+    }
+
+    /// The sender of a command that looks at what it has, so that there can be only one.
+    func onlySender(orElse code: String) throws -> String {
+        guard senders.count == 1 else {
+            throw CommandError(
+                code, "this command acts for one account at a time",
+                hint: "give --from one name", exit: .usage)
+        }
+        return senders[0]
+    }
+
+    func assets() async throws -> AssetBook { try await AssetBook(client, chain) }
+
     /// What the home calls addresses.
     var names: NameBook { NameBook(chain, home: options.client.home) }
 
@@ -100,7 +117,7 @@ struct TransactionBuilder {
         }
         guard !plans.isEmpty else { throw failures.error }
         show(plans, summary: summary, effects: effects, details: details)
-        if !options.client.quiet { failures.lines.forEach { Console.note("  not for      \($0)") } }
+        options.note(failures.lines.map { "  not for      \($0)" })
         guard !options.dryRun else {
             for plan in plans {
                 showDryRun(plan)
@@ -136,20 +153,15 @@ struct TransactionBuilder {
         for warning in plans.first?.simulation.warnings ?? [] {
             Console.note("warning: " + printable(warning))
         }
-        guard !options.client.quiet else { return }
-        Console.note(summary)
-        for effect in effects {
-            Console.note("  " + effect)
-        }
+        options.note([summary] + effects.map { "  " + $0 })
         for plan in plans {
-            for detail in details(plan.simulation.value) {
-                Console.note(detail)
-            }
             let transaction = plan.transaction
-            Console.note(
+            options.note(details(plan.simulation.value))
+            options.note([
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"
-                    + "  sequence \(transaction.sequence)")
-            Console.note("  highest fee  \(chain.text(transaction.maxFee))")
+                    + "  sequence \(transaction.sequence)",
+                "  highest fee  \(chain.text(transaction.maxFee))",
+            ])
         }
     }
 
@@ -254,8 +266,8 @@ struct TransactionBuilder {
             lines.append(signed.encoded().hex)
         }
         try Self.write(lines, to: file)
-        guard !options.client.quiet, file != "-" else { return }
-        Console.note("to send it: " + NextCommand.text(["tx", "submit", file]))
+        guard file != "-" else { return }
+        options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
     }
 
     /// Writes a transaction that others still have to sign, who get a week for it.
@@ -270,8 +282,7 @@ struct TransactionBuilder {
         transaction.validUntil = transaction.validUntil.advanced(by: blocks)
         let shared = keys.sign(transaction)
         try Self.write([shared.text], to: file)
-        guard !options.client.quiet else { return }
-        Console.note("more must sign it with `tx sign`, of \(shared.missing(plan.authority))")
+        options.note(["more must sign it with `tx sign`, of \(shared.missing(plan.authority))"])
     }
 
     static func write(_ lines: [String], to file: String) throws {

@@ -21,8 +21,7 @@ extension ContractCommand {
         func run() throws {
             let path = try CommandError.ofKit { try ContractFolder.create(at: folder) }.path
             output.show(JSON.object(["folder": .string(path)]), id: path) { ["folder  \(path)"] }
-            guard !output.quiet else { return }
-            Console.note("to try it: " + Shell.command(["contract", "test", folder]))
+            output.note(["to try it: " + Shell.command(["contract", "test", folder])])
         }
     }
 

@@ -108,7 +108,7 @@ struct ContractRequest {
                 hint: "send it with the command `contract store` first", exit: .notFound)
         }
         let limit = try await depositMax(deposit, after: [], of: [ModuleAccounts.treasury], builder)
-        try await proposer.submit([.contract(action(limit))], title: title, effects: [])
+        try await proposer.submit([.contract(action(limit))], title: title)
     }
 
     private func isStored(_ client: Client) async throws -> Bool {

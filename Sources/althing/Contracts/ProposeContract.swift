@@ -83,7 +83,7 @@ extension ProposeCommand {
                 [.contract(words.action(proposer.builder))],
                 title: words.keeper == "none"
                     ? "Fix the code of \(words.contract) for ever"
-                    : "Let another account change the code of \(words.contract)", effects: [])
+                    : "Let another account change the code of \(words.contract)")
         }
     }
 
@@ -105,7 +105,7 @@ extension ProposeCommand {
             let address = try await CallDesk(proposer.builder).contract(contract).address
             try await proposer.submit(
                 [.pauseContract(address, duration: time)],
-                title: "Pause \(contract) for \(DurationText.print(time))", effects: [])
+                title: "Pause \(contract) for \(DurationText.print(time))")
         }
     }
 
@@ -123,8 +123,7 @@ extension ProposeCommand {
         func run() async throws {
             let proposer = try await Proposer(options)
             let address = try await CallDesk(proposer.builder).contract(contract).address
-            try await proposer.submit(
-                [.resumeContract(address)], title: "Resume \(contract)", effects: [])
+            try await proposer.submit([.resumeContract(address)], title: "Resume \(contract)")
         }
     }
 }

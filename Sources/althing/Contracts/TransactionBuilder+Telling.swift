@@ -11,7 +11,7 @@ extension TransactionBuilder {
     func send(
         telling actions: [Action], interfaces: [Digest: ContractInterface] = [:]
     ) async throws -> [TransactionJSON] {
-        let book = try await AssetBook(client, chain)
+        let book = try await assets()
         let names = names
         let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
         let lines = actions.map { text.action(ActionJSON($0, chain.description)) }

@@ -67,7 +67,7 @@ struct RepresentCommand: ParsableCommand {
         func run() async throws {
             let desk = try await RepresentDesk(options)
             let all = names == ["all"]
-            let removed = try all ? [] : names.map { try desk.address($0) }
+            let removed = try all ? [] : names.map { try desk.builder.address(named: $0) }
             let known = topics.groups.flatMap { desk.lists[$0] ?? [] }.map(\.account)
             if let missing = removed.first(where: { !known.contains($0) }) {
                 throw CommandError(
@@ -130,11 +130,7 @@ struct RepresentDesk {
 
     init(_ options: WriteOptions) async throws {
         builder = try await TransactionBuilder(options)
-        guard let sender = builder.senders.first, builder.senders.count == 1 else {
-            throw CommandError(
-                "gov.one_account", "this command acts for one account at a time",
-                hint: "give --from one name", exit: .usage)
-        }
+        let sender = try builder.onlySender(orElse: "gov.one_account")
         let chain = builder.chain
         let answer = try await builder.client.get(
             Routes.representatives, try builder.address(of: sender))
@@ -153,10 +149,6 @@ struct RepresentDesk {
         NextCommand.text(["gov", "represent", "list", (try? builder.options.from()) ?? "NAME"])
     }
 
-    func address(_ name: String) throws -> Address {
-        try builder.chain.address(name, home: builder.options.client.home)
-    }
-
     func name(_ address: Address) -> String {
         builder.names.short(builder.chain.text(address))
     }
@@ -170,7 +162,7 @@ struct RepresentDesk {
                 hint: "write it like bob=60%", exit: .usage)
         }
         return Representative(
-            account: try address(pair[0]),
+            account: try builder.address(named: pair[0]),
             weight: try PercentText.basisPoints(pair[1], "the part of \(pair[0])"))
     }
 

@@ -49,10 +49,7 @@ extension ValidatorCommand {
 
         private func provenKey(_ account: Address, _ desk: StakeDesk) throws -> ProvenKey {
             let chainID = desk.chain.chainID
-            if let proof = try node.proofFile() {
-                try proof.check(chainID: chainID, account: account, prefix: desk.chain.prefix)
-                return proof.key
-            }
+            if let proof = try node.proofFile(for: account, desk.chain) { return proof.key }
             let home = node.home(options)
             if options.dryRun, !home.exists(home.file(of: .nextConsensus)) {
                 // Another key will be made when it is meant.

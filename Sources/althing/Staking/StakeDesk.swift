@@ -18,11 +18,7 @@ struct StakeDesk {
     ///   only one.
     init(_ options: WriteOptions, isForOne: Bool = false) async throws {
         builder = try await TransactionBuilder(options)
-        if isForOne, builder.senders.count != 1 {
-            throw CommandError(
-                "stake.one_account", "this command acts for one account at a time",
-                hint: "give --from one name", exit: .usage)
-        }
+        if isForOne { _ = try builder.onlySender(orElse: "stake.one_account") }
         book = try await ValidatorBook(
             builder.client, builder.chain, home: options.client.home)
         staking = try await builder.client.get(Routes.staking).value
@@ -37,14 +33,7 @@ struct StakeDesk {
 
     func send(_ actions: [Action], summary: String, effects: [String]) async throws {
         let results = try await builder.send(actions, summary: summary, effects: effects)
-        // A dry run has the events of what did not happen.
-        guard !builder.options.client.quiet, builder.options.sends else { return }
-        let report = StakeReport(chain: chain, book: book)
-        for result in results {
-            for line in report.lines(result) {
-                Console.note(line)
-            }
-        }
+        builder.options.note(results.flatMap(StakeReport(chain: chain, book: book).lines))
     }
 
     /// A command of the same sender, to be pasted.

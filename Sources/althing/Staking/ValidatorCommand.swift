@@ -86,12 +86,11 @@ struct ValidatorCommand: ParsableCommand {
         /// The upgrade that waits for validators, if there is one.
         private func scheduled(_ client: Client) async throws -> UpgradeJSON.Scheduled? {
             guard let upgrade = try await client.get(Routes.upgrade).scheduled else { return nil }
-            if !options.quiet {
-                Console.note(
-                    "the upgrade to \(printable(upgrade.name)) is scheduled for epochs "
-                        + "\(upgrade.firstEpoch) to \(upgrade.lastEpoch); \(upgrade.share) of the "
-                        + "power are ready, 80 % are needed")
-            }
+            options.output.note([
+                "the upgrade to \(printable(upgrade.name)) is scheduled for epochs "
+                    + "\(upgrade.firstEpoch) to \(upgrade.lastEpoch); \(upgrade.share) of the "
+                    + "power are ready, 80 % are needed"
+            ])
             return upgrade
         }
 

@@ -158,8 +158,11 @@ struct NodeHomeOptions: ParsableArguments {
         proof.map { "where \($0) was made" } ?? home(options).path
     }
 
-    func proofFile() throws -> ValidatorProof? {
-        try proof.map { try ValidatorProof(file: $0) }
+    /// The proof of `--proof`, if it is for this account; nil without the flag.
+    func proofFile(for account: Address, _ chain: ChainInfo) throws -> ValidatorProof? {
+        let found = try proof.map { try ValidatorProof(file: $0) }
+        try found?.check(chainID: chain.chainID, account: account, prefix: chain.prefix)
+        return found
     }
 }
 

@@ -56,14 +56,12 @@ extension ValidatorCommand {
         }
 
         private func proof(_ account: Address, _ chain: ChainInfo) throws -> ValidatorProof {
-            guard let proof = try node.proofFile() else {
+            guard let proof = try node.proofFile(for: account, chain) else {
                 let home = node.home(options)
                 return try ValidatorProof(
                     try home.consensusKey(makesMissing: !options.dryRun), of: home,
                     chainID: chain.chainID, account: account, profile)
             }
-            try proof.check(
-                chainID: chain.chainID, account: account, prefix: chain.prefix)
             return ValidatorProof(key: proof.key, profile: try profile.changed(proof.profile))
         }
 

@@ -35,7 +35,6 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let chain = proposer.builder.chain
             let symbol = symbol.lowercased()
             let asset = Asset(symbol: symbol, decimals: decimals)
             if let problem = asset.problem {
@@ -45,7 +44,7 @@ extension ProposeCommand {
             var allotments: [AssetAllotment] = []
             for text in supply {
                 let (owner, sum) = try text.pair(like: "ACCOUNT=AMOUNT", code: "asset.supply")
-                let recipient = try chain.address(owner, home: options.write.client.home)
+                let recipient = try proposer.builder.address(named: owner)
                 let amount = try AmountHint.parse(
                     sum, "--supply", symbol: asset.symbol, decimals: asset.decimals)
                 allotments.append(AssetAllotment(recipient: recipient, amount: amount))
@@ -82,10 +81,9 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let chain = proposer.builder.chain
-            let book = try await AssetBook(proposer.builder.client, chain)
+            let book = try await proposer.builder.assets()
             let parsed = try book.parse(amount, "the amount")
-            let recipient = try chain.address(to, home: options.write.client.home)
+            let recipient = try proposer.builder.address(named: to)
             let shown = book.text(parsed.amount, of: parsed.asset)
             try await proposer.submit(
                 [

@@ -49,11 +49,9 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let chain = proposer.builder.chain
-            let client = proposer.builder.client
-            let book = try await AssetBook(client, chain)
-            let now = try await client.get(Routes.status).timeMs
-            let recipient = try chain.address(to, home: options.write.client.home)
+            let book = try await proposer.builder.assets()
+            let now = try await proposer.builder.client.get(Routes.status).timeMs
+            let recipient = try proposer.builder.address(named: to)
             let (asset, schedule) = try schedule(book, now)
             let total = schedule.total.map { book.text($0, of: asset) } ?? "too much"
             var lines = [
@@ -118,9 +116,8 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let client = proposer.builder.client
-            let stream = try await client.get(Routes.paymentStream, id)
-            let book = try await AssetBook(client, proposer.builder.chain)
+            let stream = try await proposer.builder.client.get(Routes.paymentStream, id)
+            let book = try await proposer.builder.assets()
             let rest = stream.unclaimed.lowered(by: stream.claimable.value)
             try await proposer.submit(
                 [.recallStream(StreamID(id))], title: "Recall stream \(id)",

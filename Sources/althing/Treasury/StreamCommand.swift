@@ -86,7 +86,7 @@ struct StreamCommand: ParsableCommand {
         func run() async throws {
             let builder = try await TransactionBuilder(options)
             let stream = try await builder.client.get(Routes.paymentStream, id)
-            let book = try await AssetBook(builder.client, builder.chain)
+            let book = try await builder.assets()
             try await builder.send(
                 [.claimStream(StreamID(id))], summary: "claim what is due of stream \(id)",
                 effects: [
