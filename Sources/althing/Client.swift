@@ -93,9 +93,7 @@ struct Client: Sendable {
         _ contract: String, _ query: ContractQueryJSON
     ) async throws -> Answered<QueryResultJSON> {
         var request = try request(Routes.contractQuery, [contract])
-        request.httpMethod = "POST"
-        request.httpBody = Data(API.json(query))
-        request.setValue("application/json", forHTTPHeaderField: "Content-Type")
+        request.post(API.json(query), as: "application/json")
         await check?.noteUnproven(request.url?.path ?? "")
         return try Answered(try await call(request))
     }
@@ -146,11 +144,7 @@ struct Client: Sendable {
         }
         var request = URLRequest(url: url)
         request.setValue("application/json", forHTTPHeaderField: "Accept")
-        if let transaction {
-            request.httpMethod = "POST"
-            request.httpBody = Data(transaction.encoded())
-            request.setValue("application/octet-stream", forHTTPHeaderField: "Content-Type")
-        }
+        if let transaction { request.post(transaction.encoded(), as: "application/octet-stream") }
         return request
     }
 
@@ -175,22 +169,13 @@ struct Client: Sendable {
             throw Client.error(status: status, body: data)
         }
         let checked = try await check.answer(
-            in: try? JSON(parsing: Array(data)), to: Client.target(of: plain), through: trusting)
+            in: try? JSON(parsing: Array(data)), to: plain.target, through: trusting)
         switch checked {
         case .value(let value): return JSON(sent: value)
         case .problem(let problem):
             throw Client.error(status: Int(problem.status), body: Data(API.json(problem)))
         case nil: return try value(of: try Client.success(status, data))
         }
-    }
-
-    /// Path and query, as they stand in a request.
-    private static func target(of request: URLRequest) -> String {
-        let components = request.url.flatMap {
-            URLComponents(url: $0, resolvingAgainstBaseURL: true)
-        }
-        let query = components?.percentEncodedQuery.map { "?" + $0 } ?? ""
-        return (components?.percentEncodedPath ?? "") + query
     }
 
     private func reached<Result>(_ exchange: () async throws -> Result) async throws -> Result {
@@ -284,5 +269,20 @@ struct Client: Sendable {
             printable(problem.code ?? "http.\(status)"),
             printable(problem.detail ?? problem.title ?? "the node answers \(status)"),
             hint: problem.hint.map(printable), exit: exit)
+    }
+}
+
+extension URLRequest {
+    /// Path and query, as they stand in a request.
+    var target: String {
+        let components = url.flatMap { URLComponents(url: $0, resolvingAgainstBaseURL: true) }
+        let query = components?.percentEncodedQuery.map { "?" + $0 } ?? ""
+        return (components?.percentEncodedPath ?? "") + query
+    }
+
+    fileprivate mutating func post(_ body: [UInt8], as type: String) {
+        httpMethod = "POST"
+        httpBody = Data(body)
+        setValue(type, forHTTPHeaderField: "Content-Type")
     }
 }

@@ -11,19 +11,14 @@ struct FeeOffer {
     /// The cheapest offer of the node's pool where that is full.
     let toExceed: GasOffer?
 
-    init(named: Amount?, floor: Ratio, toExceed: GasOffer?) {
+    /// - Parameter mempool: the node's answer about it, if it was asked; one of release 0.1 names
+    ///   no offer.
+    init(named: Amount?, floor: Ratio, mempool: MempoolJSON? = nil) {
         self.named = named
         self.floor = floor
-        self.toExceed = toExceed
-    }
-
-    /// - Parameter mempool: the node's answer about it; one of release 0.1 names no offer.
-    init(named: Amount?, floor: Ratio, mempool: MempoolJSON) {
-        self.init(
-            named: named, floor: floor,
-            toExceed: mempool.offerToExceed.map {
-                GasOffer(maxFee: $0.maxFee, gasLimit: $0.gasLimit.value)
-            })
+        toExceed = mempool?.offerToExceed.map {
+            GasOffer(maxFee: $0.maxFee, gasLimit: $0.gasLimit.value)
+        }
     }
 
     /// The highest fee for a gas limit.

@@ -48,6 +48,27 @@ struct LastTransaction: Codable {
         Home.path(home) + "/last-transaction.json"
     }
 
+    /// Remembers one that is final.
+    ///
+    /// - Parameter chain: the node's answer about it, and when it was asked.
+    static func keep(
+        _ result: TransactionJSON, _ chain: ChainJSON, asked: Timestamp, _ options: ClientOptions
+    ) {
+        guard let node = try? options.address(), let height = result.height else { return }
+        let last = LastTransaction(
+            node: node, timeMs: .now, sender: result.sender, sequence: result.sequence,
+            height: height, chain: chain, askedMs: asked)
+        // Without it the next one asks more.
+        try? Data(json(last)).write(
+            to: URL(fileURLWithPath: file(options.home)), options: .atomic)
+    }
+
+    static func forget(home: String?) {
+        try? FileManager.default.removeItem(atPath: file(home))
+    }
+}
+
+extension LastTransaction {
     /// What is known before a command sends; nil if it is about another account or says too little
     /// of the present, or if the command does not send its transaction to the node, which checks
     /// the signature.
@@ -63,35 +84,5 @@ struct LastTransaction: Codable {
             last.askedMs <= now, now <= last.askedMs.advanced(by: LastTransaction.ageMax)
         else { return nil }
         self = last
-    }
-
-    private init(
-        _ result: TransactionJSON, at height: Height, node: String, _ chain: ChainJSON,
-        asked: Timestamp
-    ) {
-        self.node = node
-        timeMs = .now
-        sender = result.sender
-        sequence = result.sequence
-        self.height = height
-        self.chain = chain
-        askedMs = asked
-    }
-
-    /// Remembers one that is final.
-    ///
-    /// - Parameter chain: the node's answer about it, and when it was asked.
-    static func keep(
-        _ result: TransactionJSON, _ chain: ChainJSON, asked: Timestamp, _ options: ClientOptions
-    ) {
-        guard let node = try? options.address(), let height = result.height else { return }
-        let last = LastTransaction(result, at: height, node: node, chain, asked: asked)
-        // Without it the next one asks more.
-        try? Data(json(last)).write(
-            to: URL(fileURLWithPath: file(options.home)), options: .atomic)
-    }
-
-    static func forget(home: String?) {
-        try? FileManager.default.removeItem(atPath: file(home))
     }
 }

@@ -82,12 +82,10 @@ struct PlainRequest: Sendable {
 
     /// The request as it goes over the wire (RFC 9112).
     var bytes: [UInt8] {
-        let parts = URLComponents(url: url, resolvingAgainstBaseURL: false)
-        let path = parts?.percentEncodedPath ?? ""
-        let query = parts?.percentEncodedQuery.map { "?" + $0 } ?? ""
+        let target = request.target
         let body = request.httpBody.map(Array.init) ?? []
         var lines = [
-            "\(request.httpMethod ?? "GET") \(path.isEmpty ? "/" : path)\(query) HTTP/1.1",
+            "\(request.httpMethod ?? "GET") \(target.hasPrefix("/") ? "" : "/")\(target) HTTP/1.1",
             "Host: [\(host)]" + (url.port.map { ":\($0)" } ?? ""), "Connection: close",
             "Content-Length: \(body.count)",
         ]

@@ -37,32 +37,6 @@ struct Profile: Equatable {
         }
     }
 
-    struct Mistake: Error {
-        let line: Int
-        let problem: String
-    }
-
-    init(node: String? = nil, from: String? = nil, prefix: String? = nil) {
-        self.node = node
-        self.from = from
-        self.prefix = prefix
-    }
-
-    init(_ text: String) throws(Mistake) {
-        for (index, line) in Profile.lines(of: text).enumerated() {
-            guard let (key, value) = try Profile.entry(line, number: index + 1) else { continue }
-            switch key {
-            case "node": node = value
-            case "from": from = value
-            case "prefix": prefix = value
-            default:
-                let near = didYouMean(key, in: Profile.keys).map { "; " + $0 }
-                throw Mistake(
-                    line: index + 1, problem: "there is no setting `\(key)`" + (near ?? ""))
-            }
-        }
-    }
-
     /// However the editor ends them, and without the mark that some put before a text.
     private static func lines(of text: String) -> [Substring] {
         let text = text.unicodeScalars.first == "\u{FEFF}" ? String(text.dropFirst()) : text
@@ -72,13 +46,13 @@ struct Profile: Equatable {
     /// A key and its value; nil for a line without one.
     private static func entry(
         _ line: Substring, number: Int
-    ) throws(Mistake) -> (key: String, value: String)? {
+    ) throws(LineError) -> (key: String, value: String)? {
         let line = line.trimmingCharacters(in: .whitespaces)
         guard !line.isEmpty, !line.hasPrefix("#") else { return nil }
         let parts = line.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             .map { $0.trimmingCharacters(in: .whitespaces) }
         guard parts.count == 2, let quote = parts[1].first else {
-            throw Mistake(line: number, problem: "expected a key and a value in quotes")
+            throw LineError(line: number, problem: "expected a key and a value in quotes")
         }
         let value: Substring
         var rest: Substring
@@ -86,7 +60,7 @@ struct Profile: Equatable {
             value = parts[1].dropFirst().prefix { $0 != quote }
             rest = parts[1].dropFirst(value.count + 1)
             guard rest.popFirst() == quote else {
-                throw Mistake(line: number, problem: "the value's quotes do not end")
+                throw LineError(line: number, problem: "the value's quotes do not end")
             }
         } else {
             // Release 0.1 took values without quotes.
@@ -95,7 +69,7 @@ struct Profile: Equatable {
         }
         rest = rest.drop(while: \.isWhitespace)
         guard rest.isEmpty || rest.hasPrefix("#") else {
-            throw Mistake(line: number, problem: "there is more behind the value")
+            throw LineError(line: number, problem: "there is more behind the value")
         }
         return (parts[0], String(value))
     }
@@ -127,5 +101,22 @@ struct Profile: Equatable {
         else { return nil }
         let isEverywhere = ["0.0.0.0", "::", "[::]"].contains(settings.api.host)
         return "http://\(isEverywhere ? "127.0.0.1" : settings.api.host):\(settings.api.port)"
+    }
+}
+
+extension Profile {
+    init(_ text: String) throws(LineError) {
+        for (index, line) in Profile.lines(of: text).enumerated() {
+            guard let (key, value) = try Profile.entry(line, number: index + 1) else { continue }
+            switch key {
+            case "node": node = value
+            case "from": from = value
+            case "prefix": prefix = value
+            default:
+                let near = didYouMean(key, in: Profile.keys).map { "; " + $0 }
+                throw LineError(
+                    line: index + 1, problem: "there is no setting `\(key)`" + (near ?? ""))
+            }
+        }
     }
 }

@@ -9,23 +9,8 @@ struct ProposalView {
     let chain: ChainInfo
     let names: NameBook
     let book: AssetBook
-    private var interfaces: [Digest: ContractInterface] = [:]
-
-    /// - Parameter actions: those whose arguments for contracts are to be told in words.
-    init(
-        _ client: Client, _ chain: ChainInfo, home: String?, actions: [ActionJSON] = []
-    ) async throws {
-        self.init(
-            chain: chain, names: NameBook(chain, home: home),
-            book: try await AssetBook(client, chain))
-        interfaces = await client.interfaces(for: actions)
-    }
-
-    init(chain: ChainInfo, names: NameBook, book: AssetBook) {
-        self.chain = chain
-        self.names = names
-        self.book = book
-    }
+    /// By which the arguments of calls are told in words.
+    var interfaces: [Digest: ContractInterface] = [:]
 
     // MARK: One line
 
@@ -300,6 +285,18 @@ struct ProposalView {
     /// Part of the total power in hundredths of a percent, without a fraction type.
     private func share(_ power: Amount, of total: Amount) -> String {
         percentText(UInt128(power.value), of: UInt128(total.value))
+    }
+}
+
+extension ProposalView {
+    /// - Parameter actions: those whose arguments for contracts are to be told in words.
+    init(
+        _ client: Client, _ chain: ChainInfo, home: String?, actions: [ActionJSON] = []
+    ) async throws {
+        self.init(
+            chain: chain, names: NameBook(chain, home: home),
+            book: try await AssetBook(client, chain),
+            interfaces: await client.interfaces(for: actions))
     }
 }
 

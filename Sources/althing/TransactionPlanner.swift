@@ -106,9 +106,8 @@ struct TransactionPlanner {
         let standing: Standing
         if let known { standing = known } else { standing = try await self.standing(of: sender) }
         // The dry run asks for the floor of the price, whatever is offered later.
-        let trialFee = try FeeOffer(
-            named: nil, floor: chain.parameters.priceFloor, toExceed: nil
-        ).fee(forGas: trialGas, chain.text)
+        let trialFee = try FeeOffer(named: nil, floor: chain.parameters.priceFloor)
+            .fee(forGas: trialGas, chain.text)
         let transaction = Transaction(
             chainID: chain.chainID, sender: sender, sequence: standing.sequence,
             validUntil: standing.validUntil, maxFee: trialFee, gasLimit: trialGas,
@@ -126,8 +125,7 @@ struct TransactionPlanner {
             sender: name, transaction: transaction, simulation: simulation,
             balance: standing.balance, actions: actions, authority: standing.authority)
         plan.transaction.gasLimit = min(
-            TransactionPlanner.gasLimit(simulated: simulation.gasUsed.value),
-            chain.parameters.blockGasLimit)
+            GasTrial.limit(simulated: simulation.gasUsed.value), chain.parameters.blockGasLimit)
         let offer = try await offer(isFull: plan.isUnwelcome)
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
@@ -162,10 +160,8 @@ struct TransactionPlanner {
     /// - Parameter isFull: whether the pool may ask for more than the least price.
     func offer(isNamed: Bool = true, isFull: Bool) async throws -> FeeOffer {
         let named = isNamed ? try options.fee.map { try chain.amount($0, "--fee") } : nil
-        let floor = chain.parameters.priceFloor
-        guard isFull else { return FeeOffer(named: named, floor: floor, toExceed: nil) }
-        return FeeOffer(
-            named: named, floor: floor, mempool: try await client.get(Routes.mempool).value)
+        let mempool = isFull ? try await client.get(Routes.mempool).value : nil
+        return FeeOffer(named: named, floor: chain.parameters.priceFloor, mempool: mempool)
     }
 
     /// Asks for the account and the height at the same time.
@@ -186,9 +182,6 @@ struct TransactionPlanner {
         try await client.trusting.get(Routes.account, chain.text(sender))
             .pendingSequence.value
     }
-
-    /// What a transaction asks for after its dry run.
-    static func gasLimit(simulated used: UInt64) -> UInt64 { GasTrial.limit(simulated: used) }
 }
 
 extension UInt64 {

@@ -1,3 +1,4 @@
+import API
 import ArgumentParser
 import Chain
 import Cryptography
@@ -88,8 +89,8 @@ import Testing
     }
 
     @Test func `the gas limit covers a signature and a quarter more`() {
-        #expect(TransactionPlanner.gasLimit(simulated: 20_000) == 38_700)
-        #expect(TransactionPlanner.gasLimit(simulated: .max) == .max)
+        #expect(GasTrial.limit(simulated: 20_000) == 38_700)
+        #expect(GasTrial.limit(simulated: .max) == .max)
     }
 }
 

@@ -38,7 +38,7 @@ import Testing
     func `a bad line is refused by its number and its reason`(
         _ text: String, _ line: Int, _ reason: String
     ) {
-        let mistake = #expect(throws: ScenarioText.Mistake.self) { try ScenarioText(text) }
+        let mistake = #expect(throws: LineError.self) { try ScenarioText(text) }
         #expect(mistake?.line == line)
         #expect(mistake?.problem.contains(reason) == true, "\(mistake?.problem ?? "")")
         #expect(mistake?.problem.contains("\u{1B}") == false)
@@ -72,7 +72,7 @@ import Testing
     func `what does not come as expected is told with its line`(
         _ text: String, _ line: Int, _ problem: String
     ) async throws {
-        let failure = await #expect(throws: ScenarioFailure.self) { _ = try await play(text) }
+        let failure = await #expect(throws: LineError.self) { _ = try await play(text) }
         #expect(failure?.line == line)
         #expect(failure?.problem.contains(problem) == true, "\(failure?.problem ?? "")")
     }

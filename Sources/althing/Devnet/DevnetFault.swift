@@ -31,7 +31,9 @@ enum DevnetFault: Equatable {
     init(_ name: String, _ words: [String], of count: Int) throws(CommandError) {
         switch name {
         case "partition": self = .partition(try Self.groups(words, of: count))
-        case "heal": self = try Self.alone(.heal, name, words)
+        case "heal":
+            guard words.isEmpty else { throw Self.mistake("heal stands alone") }
+            self = .heal
         case "delay":
             let time = try Self.time(name, words)
             guard time <= DevelopmentConditions.delayMax else {
@@ -57,13 +59,6 @@ enum DevnetFault: Equatable {
 
     private static func mistake(_ text: String, hint: String? = nil) -> CommandError {
         CommandError("devnet.usage", text, hint: hint, exit: .usage)
-    }
-
-    private static func alone(
-        _ fault: DevnetFault, _ name: String, _ words: [String]
-    ) throws(CommandError) -> DevnetFault {
-        guard words.isEmpty else { throw mistake("\(name) stands alone") }
-        return fault
     }
 
     private static func time(_ name: String, _ words: [String]) throws(CommandError) -> UInt64 {

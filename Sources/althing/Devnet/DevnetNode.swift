@@ -63,14 +63,17 @@ struct DevnetNode: Sendable {
         return lines.last { $0.hasPrefix("error[") } ?? lines.last ?? "it said nothing"
     }
 
+    /// Nobody waits long for a node on this machine.
+    func client() throws -> Client { try Client(base: api, patience: 2) }
+
     /// What the node says of itself; nil while it does not answer.
     func status() async -> StatusJSON? {
-        try? await Client(base: api, patience: 2).get(Routes.status).value
+        try? await client().get(Routes.status).value
     }
 
     /// The block of a height; nil if it does not have one, or does not answer.
     func block(at height: Height) async -> BlockHeadJSON? {
-        try? await Client(base: api, patience: 2).get(Routes.block, "\(height)").value.first
+        try? await client().get(Routes.block, "\(height)").value.first
     }
 }
 

@@ -114,8 +114,7 @@ struct DevnetWatch {
     private static func powers(_ seen: [Seen]) async -> [PublicKey: UInt64]? {
         let heights = seen.map { $0.status?.height ?? .genesis }
         guard let best = seen.first(where: { $0.status?.height == heights.max() }),
-            let client = try? Client(base: best.node.api, patience: 2),
-            let validators = try? await client.list(Routes.validators, limit: 100)
+            let validators = try? await best.node.client().list(Routes.validators, limit: 100)
         else { return nil }
         return Dictionary(
             validators.map { ($0.networkKey, $0.seat?.power.value ?? 0) }, uniquingKeysWith: max)

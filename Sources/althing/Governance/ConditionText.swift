@@ -11,8 +11,8 @@ enum ConditionText {
         guard parts.count == 2, let written = parts.first else {
             throw malformed(text)
         }
-        let name = written.trimmingSuffix { "<>".contains($0) }
-        let sign = written.dropFirst(name.count)
+        let signs = written.reversed().prefix { "<>".contains($0) }.count
+        let (name, sign) = (written.dropLast(signs), written.suffix(signs))
         switch (name, sign) {
         case ("treasury", ""), ("treasury", ">"):
             let least = try book.parse(parts[1], "--only-if treasury")
@@ -36,16 +36,5 @@ enum ConditionText {
             hint: near.flatMap { text.hasPrefix($0) ? nil : "did you mean `\($0)`?" }
                 ?? "write treasury=100alt (at least), height=9000 (at most) or executed=3",
             exit: .usage)
-    }
-}
-
-extension String {
-    /// Without the characters at its end that a test accepts.
-    fileprivate func trimmingSuffix(while test: (Character) -> Bool) -> Substring {
-        var rest = self[...]
-        while let last = rest.last, test(last) {
-            rest.removeLast()
-        }
-        return rest
     }
 }

@@ -82,8 +82,7 @@ extension GovernanceCommand {
             @OptionGroup var options: ClientOptions
 
             func run() async throws {
-                let client = try options.client()
-                let chain = try await ChainInfo(client)
+                let (client, chain) = try await options.connect()
                 var proposal = try await client.get(Routes.proposal, id).value
                 let view = try await ProposalView(
                     client, chain, home: options.home, actions: proposal.actions)

@@ -121,7 +121,7 @@ extension ValidatorCommand {
                 throw CommandError(
                     "validator.node_behind",
                     "the node has no new block and cannot tell who takes part",
-                    hint: "name the API of another validator's node: --node URL", exit: .refused)
+                    hint: Self.otherNode, exit: .refused)
             }
         }
 
@@ -140,6 +140,8 @@ extension ValidatorCommand {
             }
         }
 
+        private static let otherNode = "name the API of another validator's node: --node URL"
+
         private static let keyInUse = CommandError(
             "validator.key_in_use", "another host votes with this key now",
             hint: "find and stop it; a key that votes on two hosts loses stake", exit: .refused)
@@ -156,13 +158,12 @@ extension ValidatorCommand {
             guard status.nodeID != ownID else {
                 throw CommandError(
                     "validator.own_node", "that is the node of this very home",
-                    hint: "name the API of another validator's node: --node URL", exit: .usage)
+                    hint: Self.otherNode, exit: .usage)
             }
             guard !status.syncing, status.halt == nil, status.view > .zero else {
                 throw CommandError(
                     "validator.node_behind", "the node does not keep up with the chain",
-                    hint: "name the API of another validator's node: --node URL",
-                    exit: .refused)
+                    hint: Self.otherNode, exit: .refused)
             }
             return (status.epoch, status.view)
         }

@@ -11,12 +11,9 @@ import Terminal
 struct ValidatorProof {
     let key: ProvenKey
     let profile: ValidatorProfile
+}
 
-    init(key: ProvenKey, profile: ValidatorProfile) {
-        self.key = key
-        self.profile = profile
-    }
-
+extension ValidatorProof {
     /// From the keys of a home.
     init(
         _ key: borrowing SigningKey, of home: NodeHome, chainID: ChainID, account: Address,

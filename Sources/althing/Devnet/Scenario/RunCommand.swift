@@ -47,7 +47,7 @@ extension DevnetCommand {
             let text = try text()
             guard !show else { return Console.write(text) }
             let steps: ScenarioText
-            do throws(ScenarioText.Mistake) {
+            do throws(LineError) {
                 steps = try ScenarioText(text)
             } catch {
                 throw CommandError(
@@ -92,7 +92,7 @@ extension DevnetCommand {
             var run = ScenarioRun(stage, validators: steps.validators)
             do {
                 try await run.play(steps)
-            } catch let failure as ScenarioFailure {
+            } catch let failure as LineError {
                 throw CommandError(
                     "scenario.failed", "\(scenario), line \(failure.line): \(failure.problem)")
             }
@@ -106,7 +106,7 @@ extension DevnetCommand {
                 DevnetFounder(path: path, validators: steps.validators, firstPort: ports))
             defer { lifeline.cut() }
             do {
-                return try await play(steps, ProcessStage(devnet))
+                return try await play(steps, ProcessStage(devnet: devnet))
             } catch let error as CommandError {
                 let logs = path + "-logs"
                 try? FileManager.default.moveItem(atPath: path + "/logs", toPath: logs)

@@ -14,12 +14,6 @@ protocol ScenarioStage {
     func violations() async throws -> [String]
 }
 
-/// What did not come as expected.
-struct ScenarioFailure: Error, Equatable {
-    let line: Int
-    let problem: String
-}
-
 /// Takes a network through a scenario, and holds it to what the lines expect and to what theory
 /// expects of every fault.
 struct ScenarioRun<Stage: ScenarioStage> {
@@ -27,9 +21,6 @@ struct ScenarioRun<Stage: ScenarioStage> {
     private var outlook: Outlook
     /// Says a line of progress.
     private let say: (String) -> Void
-
-    /// What was under way at a fault may still become final.
-    private static var settling: UInt64 { DevnetWatch.settling }
 
     init(_ stage: Stage, validators: Int, say: @escaping (String) -> Void = Console.note) {
         self.stage = stage
@@ -42,10 +33,10 @@ struct ScenarioRun<Stage: ScenarioStage> {
             let time = DurationText.print(stage.time / 100 * 100)
             say("\(time): \(step.text)")
             if let problem = try await problem(of: step.kind) {
-                throw ScenarioFailure(line: step.line, problem: problem)
+                throw LineError(line: step.line, problem: problem)
             }
             if let violation = try await stage.violations().first {
-                throw ScenarioFailure(line: step.line, problem: violation)
+                throw LineError(line: step.line, problem: violation)
             }
         }
     }
@@ -87,7 +78,8 @@ struct ScenarioRun<Stage: ScenarioStage> {
     }
 
     private func unwanted(for milliseconds: UInt64) async throws -> String? {
-        try await stage.pass(milliseconds: Self.settling)
+        // What was under way at a fault may still become final.
+        try await stage.pass(milliseconds: DevnetWatch.settling)
         let before = await highest()
         let start = stage.time
         while stage.time < start + milliseconds {

@@ -9,10 +9,6 @@ struct ProcessStage: ScenarioStage {
     let devnet: Devnet
     private let start = ContinuousClock.now
 
-    init(_ devnet: Devnet) {
-        self.devnet = devnet
-    }
-
     var time: UInt64 {
         let passed = (ContinuousClock.now - start).components
         return UInt64(passed.seconds) * 1_000 + UInt64(passed.attoseconds / 1_000_000_000_000_000)

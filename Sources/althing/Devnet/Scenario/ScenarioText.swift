@@ -26,12 +26,6 @@ struct ScenarioText {
         case noBlock(UInt64)
     }
 
-    /// A line that is no step.
-    struct Mistake: Error, Equatable {
-        let line: Int
-        let problem: String
-    }
-
     static let validatorsMax = 32
     private static let stepsMax = 1_000
     private static let blocksMax: UInt64 = 10_000
@@ -39,7 +33,7 @@ struct ScenarioText {
     private(set) var validators = 4
     private(set) var steps: [Step] = []
 
-    init(_ text: String) throws(Mistake) {
+    init(_ text: String) throws(LineError) {
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         for (index, line) in lines.enumerated() {
             let words = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace)
@@ -58,11 +52,12 @@ struct ScenarioText {
                 }
             } catch {
                 let hint = error.hint.map { "; \($0)" } ?? ""
-                throw Mistake(line: index + 1, problem: error.message + hint)
+                throw LineError(line: index + 1, problem: error.message + hint)
             }
         }
         guard steps.contains(where: \.expects) else {
-            throw Mistake(line: max(1, lines.count), problem: "nothing is expected of the network")
+            throw LineError(
+                line: max(1, lines.count), problem: "nothing is expected of the network")
         }
     }
 
