@@ -51,6 +51,10 @@ struct KeyGroups {
         let names = try list.split(separator: ",").map(String.init).flatMap { name in
             name.hasPrefix("@") ? try self.names(of: name, in: keystore) : [name]
         }
+        guard !names.isEmpty else {
+            throw CommandError(
+                "from.missing", "which key signs?", hint: "--from names none", exit: .usage)
+        }
         var seen: Set<String> = []
         return names.filter { seen.insert($0).inserted }
     }

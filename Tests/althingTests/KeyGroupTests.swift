@@ -40,6 +40,16 @@ import Testing
         #expect(unknown?.code == "group.unknown")
     }
 
+    @Test(arguments: ["", ","])
+    func `a list without a name is refused`(list: String) throws {
+        let (keystore, folder) = try keystore(["olga"])
+        defer { withExtendedLifetime(folder) {} }
+        let error = #expect(throws: CommandError.self) {
+            _ = try KeyGroups.unknown.names(in: list, in: keystore)
+        }
+        #expect(error?.code == "from.missing")
+    }
+
     private func fail(_ message: String, _ exit: CommandError.Exit = .failed) throws {
         throw CommandError("fee.cannot_pay", message, hint: "Nothing was sent.", exit: exit)
     }
