@@ -22,8 +22,7 @@ extension ScenarioTable {
         var plan = WorldPlan(seed: setting.seed, validators: setting.validators ?? 5)
         plan.latency = 20
         plan.blockInterval = 100
-        plan.epochs = WorldPlan.Epochs(
-            length: 12, seats: plan.validators, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 12, seats: plan.validators)
         plan.faults = [
             .loss(permille: 150),
             .crash(
@@ -52,9 +51,8 @@ extension ScenarioTable {
         plan.heals = false
         plan.milliseconds = 600_000
         return plan
-    } judge: { outcome, violations in
-        outcome.require(
-            outcome.height >= 3, "2.8", "only \(outcome.height) heights in ten minutes",
-            in: &violations)
+    } judge: { outcome, judge in
+        judge.require(
+            outcome.height >= 3, "only \(outcome.height) heights in ten minutes", rule: "2.8")
     }
 }

@@ -29,7 +29,6 @@ public struct Minimizer: Sendable {
         }
     }
 
-    public let original: WorldPlan
     public private(set) var plan: WorldPlan
     public private(set) var reductions: [Reduction] = []
     public private(set) var runs = 0
@@ -45,7 +44,6 @@ public struct Minimizer: Sendable {
         fails: @escaping @Sendable (WorldPlan) -> [Violation] = { World($0).run().violations }
     ) {
         guard let first = fails(plan).first else { return nil }
-        original = plan
         self.plan = plan
         rule = first.rule
         self.fails = fails

@@ -10,7 +10,7 @@ public struct Scenario: Sendable {
     /// What it proves, in one sentence.
     public let title: String
     private let makePlan: @Sendable (inout SeededRandom, Setting) -> WorldPlan
-    private let judgeOutcome: @Sendable (Outcome, inout [Violation]) -> Void
+    private let judgeOutcome: @Sendable (Outcome, inout Judge) -> Void
 
     /// What the person who runs a scenario may choose.
     public struct Setting: Sendable {
@@ -29,11 +29,11 @@ public struct Scenario: Sendable {
 
     /// - Parameters:
     ///   - plan: makes the plan of a seed.
-    ///   - judge: adds a violation for each criterion that is not met.
-    public init(
+    ///   - judge: says what criteria the outcome must meet.
+    init(
         _ name: String, _ title: String,
         plan: @escaping @Sendable (inout SeededRandom, Setting) -> WorldPlan,
-        judge: @escaping @Sendable (Outcome, inout [Violation]) -> Void = { _, _ in }
+        judge: @escaping @Sendable (Outcome, inout Judge) -> Void = { _, _ in }
     ) {
         self.name = name
         self.title = title
@@ -50,18 +50,8 @@ public struct Scenario: Sendable {
 
     /// What is wrong with an outcome: the rules for all, and this scenario's own criterion.
     public func violations(of outcome: Outcome) -> [Violation] {
-        var violations = outcome.violations
-        judgeOutcome(outcome, &violations)
-        return violations
-    }
-}
-
-extension Outcome {
-    /// A line for a criterion that is not met.
-    public func require(
-        _ isMet: Bool, _ rule: String, _ detail: @autoclosure () -> String,
-        in violations: inout [Violation]
-    ) {
-        if !isMet { violations.append(Violation(rule, detail())) }
+        var judge = Judge(name, of: outcome)
+        judgeOutcome(outcome, &judge)
+        return judge.violations
     }
 }

@@ -30,7 +30,7 @@ public enum ScenarioTable {
         var plan = WorldPlan(seed: setting.seed, validators: setting.validators ?? 4)
         plan.latency = random.within(10...50)
         plan.load = WorldPlan.Load(perSecondThousandths: 1_000)
-        plan.epochs = WorldPlan.Epochs(length: 3_600, seats: plan.validators, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 3_600, seats: plan.validators)
         plan.faults = [.crashes(perMinuteThousandths: 50), .loss(permille: 10)]
         plan.retainedHeights = 2_000
         plan.milliseconds = 86_400_000

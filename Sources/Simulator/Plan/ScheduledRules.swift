@@ -11,12 +11,6 @@ public struct ScheduledRules: Hashable, Sendable {
     /// Nodes whose program follows the rules of the genesis alone.
     public var oldNodes: Set<Int>
 
-    public init(firstEpoch: UInt64, lastEpoch: UInt64, oldNodes: Set<Int>) {
-        self.firstEpoch = firstEpoch
-        self.lastEpoch = lastEpoch
-        self.oldNodes = oldNodes
-    }
-
     static let version = ProtocolVersion.hash(of: "simulated")
 
     var plan: UpgradePlan {

@@ -22,15 +22,9 @@ public struct WorldPlan: Sendable {
         /// How many of the nodes sit in each set from epoch 2 on; before that all do.
         public var seats: Int
         /// How much of a set stays in the next one.
-        public var overlapPercent: UInt64
+        public var overlapPercent: UInt64 = 100
         /// What an election returns instead of a set, now and then; the ledger must fall back.
         public var hasGarbage = false
-
-        public init(length: UInt64, seats: Int, overlapPercent: UInt64) {
-            self.length = length
-            self.seats = seats
-            self.overlapPercent = overlapPercent
-        }
     }
 
     /// What clients send.
@@ -67,8 +61,6 @@ public struct WorldPlan: Sendable {
         public var signatureMicroseconds: UInt64 = 60
         /// How many signatures are checked at once.
         public var cores: UInt64 = 8
-
-        public init() {}
     }
 
     public var seed: UInt64

@@ -24,24 +24,22 @@ public enum ByzantineScenarios {
         }
         plan.heals = false
         return plan
-    } judge: { outcome, violations in
-        let name = "S27"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         for offender in plan.corrupted.map(\.node) {
             guard let first = outcome.timeline.proposals.first(where: { $0.node == offender })
             else {
-                violations.append(Violation(name, "node \(offender) never led"))
+                judge.fail("node \(offender) never led")
                 continue
             }
             let most = first.view + 2 * UInt64(plan.validators)
             let proven = outcome.timeline.convictions.first { $0.node == offender }
-            outcome.require(
-                proven.map { $0.view <= most } ?? false, name,
+            judge.require(
+                proven.map { $0.view <= most } ?? false,
                 "evidence against node \(offender), which equivocated in view \(first.view), is in "
-                    + "the block of view \(proven?.view ?? 0), not by view \(most)",
-                in: &violations)
+                    + "the block of view \(proven?.view ?? 0), not by view \(most)")
         }
-        outcome.requireShare(name, percent: 100, in: &violations)
+        judge.requireShare(percent: 100)
     }
 
     /// The first has a unit less than a third of the power; the others share the rest.
@@ -88,7 +86,7 @@ public enum ByzantineScenarios {
         let count = chosen.count == 1 ? random.within(4...7) : random.within(7...9)
         var plan = setting.plan(validators: count, milliseconds: 60_000)
         plan.load.perSecondThousandths = 2_000
-        plan.epochs = WorldPlan.Epochs(length: 30, seats: plan.validators, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 30, seats: plan.validators)
         let nodes = Array(0..<plan.validators).shuffled(using: &random)
         plan.corrupted = zip(nodes, chosen).map { node, index in
             let adversaries = behaviours[index].adversaries
@@ -112,19 +110,18 @@ public enum ByzantineScenarios {
                     .cut(from: others, to: [asker], at: start + down, milliseconds: 11_000)))
         }
         return plan
-    } judge: { outcome, violations in
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        outcome.requireShare("S28", percent: 50, in: &violations)
-        outcome.requireHeal("S28", in: &violations)
+        judge.requireShare(percent: 50)
+        judge.requireHeal()
         // An adversary that never had its chance proves nothing.
         for (index, corruption) in plan.corrupted.enumerated() {
             let isTwin = corruption.behaviour == "twin"
             let twins = plan.corrupted[..<index].count { $0.behaviour == "twin" }
             let facts = outcome.nodes[safe: isTwin ? plan.nodes + twins : corruption.node]
-            outcome.require(
-                (isTwin ? facts?.viewsEntered : facts?.lies) ?? 0 > 0, "S28",
-                "the \(corruption.behaviour) \(corruption.node) did nothing wrong",
-                in: &violations)
+            judge.require(
+                (isTwin ? facts?.viewsEntered : facts?.lies) ?? 0 > 0,
+                "the \(corruption.behaviour) \(corruption.node) did nothing wrong")
         }
     }
 
@@ -155,12 +152,9 @@ public enum ByzantineScenarios {
                     downMilliseconds: random.within(100...2_000)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S29"
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        outcome.require(
-            outcome.expected.contains { $0.rule == "X1" }, name, "there is no fork",
-            in: &violations)
+        judge.require(outcome.expected.contains { $0.rule == "X1" }, "there is no fork")
         // A node that sees the fork stops, and may do so before the other half has heard of it:
         // that half goes on, but never both do.
         let halted = outcome.timeline.halts.map(\.node)
@@ -169,43 +163,37 @@ public enum ByzantineScenarios {
                 if case .partition(.split(let first), _, _) = fault { first } else { nil }
             }.first ?? 0
         let remaining = outcome.honest.filter { !halted.contains($0) }
-        outcome.require(
-            !remaining.contains { $0 < side } || !remaining.contains { $0 >= side }, name,
-            "\(remaining) go on beside a fork", in: &violations)
+        judge.require(
+            !remaining.contains { $0 < side } || !remaining.contains { $0 >= side },
+            "\(remaining) go on beside a fork")
         for node in outcome.honest {
             let halts = outcome.timeline.halts.filter { $0.node == node }
             guard let halt = halts.first else { continue }
-            outcome.require(
-                halts.allSatisfy { Forensics.areLogged($0) }, name,
-                "node \(node) has not both certificates in its log", in: &violations)
+            judge.require(
+                halts.allSatisfy { Forensics.areLogged($0) },
+                "node \(node) has not both certificates in its log")
             // What leaves it last are the two certificates: nodes that hear them stop too.
             for other in halt.told where outcome.honest.contains(other) {
                 let heard =
                     halt.at + (plan.latency + plan.machineTime)
                     * WorldPlan.nanosecondsPerMillisecond
-                outcome.require(
-                    outcome.timeline.halts.contains { $0.node == other && $0.at <= heard }, name,
-                    "node \(other) goes on though node \(node) told it of the fork",
-                    in: &violations)
+                judge.require(
+                    outcome.timeline.halts.contains { $0.node == other && $0.at <= heard },
+                    "node \(other) goes on though node \(node) told it of the fork")
             }
             let later = outcome.timeline.signings.first { $0.node == node && $0.at > halt.at }
-            outcome.require(
-                later == nil, name, "node \(node) votes after its halt", in: &violations)
-            outcome.require(
-                halts.count > 1, name, "node \(node) forgot its halt in a new start",
-                in: &violations)
+            judge.require(later == nil, "node \(node) votes after its halt")
+            judge.require(halts.count > 1, "node \(node) forgot its halt in a new start")
         }
         let culprits = Forensics.culprits(of: outcome.timeline.halts.flatMap(\.logged))
         let seats = outcome.seats(of: 0)
         let power = culprits.reduce(0) { $0 + (seats[safe: Int($1)]?.power ?? 0) }
         let total = seats.reduce(0) { $0 + $1.power }
-        outcome.require(
-            3 * power >= total, name, "the certificates name \(power) of \(total) as culprits",
-            in: &violations)
+        judge.require(3 * power >= total, "the certificates name \(power) of \(total) as culprits")
         let framed = culprits.filter { index in
             !(seats[safe: Int(index)].map { plan.isByzantine($0.node) } ?? false)
         }
-        outcome.require(framed.isEmpty, name, "\(framed) are honest", in: &violations)
+        judge.require(framed.isEmpty, "\(framed) are honest")
     }
 
     // MARK: S45
@@ -218,11 +206,9 @@ public enum ByzantineScenarios {
             Corruption(node: random.below(plan.validators), behaviour: "late-proposer")
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S45"
+    } judge: { outcome, judge in
         guard let late = outcome.plan.corrupted.first?.node else {
-            violations.append(Violation(name, "nobody is late"))
-            return
+            return judge.fail("nobody is late")
         }
         let end = outcome.plan.milliseconds
         let entries = outcome.lastEntries(of: outcome.honest)
@@ -240,12 +226,11 @@ public enum ByzantineScenarios {
                 next.value.at + 3_000_000_000 < end * WorldPlan.nanosecondsPerMillisecond
             else { continue }
             splits += 1
-            outcome.require(
-                committed.contains(next.key), name,
-                "view \(view) was split, and view \(next.key) of an honest leader is not final",
-                in: &violations)
+            judge.require(
+                committed.contains(next.key),
+                "view \(view) was split, and view \(next.key) of an honest leader is not final")
         }
-        outcome.require(splits >= 3, name, "\(splits) views were split", in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(splits >= 3, "\(splits) views were split")
+        judge.requireHeal()
     }
 }

@@ -16,19 +16,15 @@ enum CompactScenarios {
             ]
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "compact"
+    } judge: { outcome, judge in
         let honest = outcome.honest.map { outcome.nodes[$0] }
         let named = honest.reduce(0) { $0 + $1.namedTransactions }
         let missing = honest.reduce(0) { $0 + $1.missingTransactions }
-        outcome.require(
-            missing > 0 && named > 20 * missing, name,
-            "\(missing) of \(named) named transactions were missing", in: &violations)
-        outcome.requireNoTimeouts(
-            name, but: outcome.plan.corrupted.map(\.node), in: &violations)
-        outcome.require(
-            outcome.included > 2_000, name, "\(outcome.included) transactions were included",
-            in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(
+            missing > 0 && named > 20 * missing,
+            "\(missing) of \(named) named transactions were missing")
+        judge.requireNoTimeouts(but: outcome.plan.corrupted.map(\.node))
+        judge.require(outcome.included > 2_000, "\(outcome.included) transactions were included")
+        judge.requireHeal()
     }
 }

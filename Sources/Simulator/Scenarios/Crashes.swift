@@ -20,15 +20,12 @@ enum CrashScenarios {
             .crash(node: $0, at: 10_000, downMilliseconds: nil)
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S04"
+    } judge: { outcome, judge in
         let end = outcome.plan.milliseconds
-        outcome.requireNoFinality(name, from: 12_000, to: end, in: &violations)
+        judge.requireNoFinality(from: 12_000, to: end)
         for (node, seconds) in outcome.timeline.sent.enumerated() {
             let most = seconds.prefix(Int(end / 1_000)).max() ?? 0
-            outcome.require(
-                most <= 1_000_000, name, "node \(node) sent \(most) bytes in a second",
-                in: &violations)
+            judge.require(most <= 1_000_000, "node \(node) sent \(most) bytes in a second")
         }
         for node in 0..<outcome.plan.nodes {
             let sizes = outcome.timeline.sizes.filter {
@@ -37,16 +34,15 @@ enum CrashScenarios {
             guard let first = sizes.first, let last = sizes.last,
                 last.at - first.at >= (end - 150_000) * WorldPlan.nanosecondsPerMillisecond
             else {
-                violations.append(Violation(name, "the disk of node \(node) was not measured"))
+                judge.fail("the disk of node \(node) was not measured")
                 continue
             }
-            outcome.require(
-                last.bytes <= first.bytes + 5_000_000, name,
+            judge.require(
+                last.bytes <= first.bytes + 5_000_000,
                 "the disk of node \(node) grew from \(first.bytes) to \(last.bytes) bytes "
-                    + "in an hour",
-                in: &violations)
+                    + "in an hour")
         }
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeal()
     }
 
     private static let allNullified = Scenario(
@@ -66,16 +62,15 @@ enum CrashScenarios {
                     node: node, at: random.within(8_200...9_400), downMilliseconds: nil))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S09"
+    } judge: { outcome, judge in
         for node in outcome.honest {
             let view = outcome.timeline.view(of: node, at: outcome.plan.milliseconds)
-            outcome.require(
+            judge.require(
                 outcome.timeline.signings.contains {
                     $0.node == node && $0.isNullify && $0.view == view
-                }, name, "node \(node) did not give up view \(view)", in: &violations)
+                }, "node \(node) did not give up view \(view)")
         }
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeal()
     }
 
     private static let hail = Scenario(
@@ -86,11 +81,9 @@ enum CrashScenarios {
         // Ten seeds make the thousand.
         plan.faults = [.scripted(.hail(count: 100))]
         return plan
-    } judge: { outcome, violations in
-        outcome.require(
-            outcome.timeline.hails == 100, "S10", "\(outcome.timeline.hails) crashes of all",
-            in: &violations)
-        outcome.requireHeal("S10", in: &violations)
+    } judge: { outcome, judge in
+        judge.require(outcome.timeline.hails == 100, "\(outcome.timeline.hails) crashes of all")
+        judge.requireHeal()
     }
 
     private static let everyStep = Scenario(
@@ -99,7 +92,7 @@ enum CrashScenarios {
         var plan = setting.plan(validators: 4, milliseconds: 30_000)
         plan.blockInterval = 250
         plan.load.perSecondThousandths = 4_000
-        plan.epochs = WorldPlan.Epochs(length: 16, seats: 4, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 16, seats: 4)
         let step = Step.allCases[Int(setting.seed) % Step.allCases.count]
         let isRare = [.boundarySynced, .instanceBegun, .stateSynced].contains(step)
         let count = isRare ? random.within(1...2) : random.within(1...12)
@@ -109,11 +102,11 @@ enum CrashScenarios {
             plan.faults.append(.crashAt(step, node: node, count: count))
         }
         return plan
-    } judge: { outcome, violations in
-        outcome.require(
-            outcome.crashes >= outcome.plan.faults.count, "S11",
-            "\(outcome.crashes) crashes of \(outcome.plan.faults.count)", in: &violations)
-        outcome.requireHeal("S11", in: &violations)
+    } judge: { outcome, judge in
+        judge.require(
+            outcome.crashes >= outcome.plan.faults.count,
+            "\(outcome.crashes) crashes of \(outcome.plan.faults.count)")
+        judge.requireHeal()
     }
 
     private static let failedSync = Scenario(
@@ -126,28 +119,21 @@ enum CrashScenarios {
                     node: random.below(plan.validators), at: random.within(5_000...10_000)))
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S13"
+    } judge: { outcome, judge in
         guard let node = outcome.plan.faults.first?.nodes.first,
             let end = outcome.timeline.lives.first(where: { $0.kind == .crash })
-        else {
-            violations.append(Violation(name, "no sync failed"))
-            return
-        }
-        outcome.require(
-            outcome.crashes == 1 && end.node == node, name, "\(outcome.crashes) processes ended",
-            in: &violations)
+        else { return judge.fail("no sync failed") }
+        judge.require(
+            outcome.crashes == 1 && end.node == node, "\(outcome.crashes) processes ended")
         // Nothing leaves it after that moment, and nobody but it loses a view.
         let second = Int(end.at / 1_000_000_000) + 1
         let healed = Int(outcome.plan.milliseconds / 1_000)
         let sent = outcome.timeline.sent[safe: node] ?? []
         let late = sent.prefix(healed).dropFirst(second).reduce(0, +)
-        outcome.require(late == 0, name, "it sent \(late) bytes afterwards", in: &violations)
-        outcome.requireNoTimeouts(
-            name, but: [node], to: outcome.plan.milliseconds, in: &violations)
-        outcome.requireHeights(
-            name, 30, from: 10_000, to: outcome.plan.milliseconds, in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(late == 0, "it sent \(late) bytes afterwards")
+        judge.requireNoTimeouts(but: [node], to: outcome.plan.milliseconds)
+        judge.requireHeights(30, from: 10_000, to: outcome.plan.milliseconds)
+        judge.requireHeal()
     }
 
     private static let lostLog = Scenario(
@@ -163,27 +149,23 @@ enum CrashScenarios {
                     downMilliseconds: random.within(10...1_500)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S14"
+    } judge: { outcome, judge in
         guard let node = outcome.plan.faults.first?.nodes.first,
             let start = outcome.timeline.lives.last(where: {
                 $0.kind == .start && $0.node == node
             })
-        else {
-            violations.append(Violation("S14", "what the plan wants did not happen"))
-            return
-        }
+        else { return judge.fail("what the plan wants did not happen") }
         // Some moments may fall into a time when it is down.
         let starts = outcome.timeline.lives.filter {
             $0.kind == .start && $0.node == node && $0.at > 0
         }
-        outcome.require(
-            outcome.crashes >= 2 && starts.count >= 2, name,
-            "\(outcome.crashes) crashes, \(starts.count) new starts", in: &violations)
-        outcome.require(
-            outcome.timeline.signings.contains { $0.node == node && $0.at > start.at }, name,
-            "node \(node) does not vote any more", in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(
+            outcome.crashes >= 2 && starts.count >= 2,
+            "\(outcome.crashes) crashes, \(starts.count) new starts")
+        judge.require(
+            outcome.timeline.signings.contains { $0.node == node && $0.at > start.at },
+            "node \(node) does not vote any more")
+        judge.requireHeal()
     }
 
     private static let dayWithout = Scenario(
@@ -197,11 +179,9 @@ enum CrashScenarios {
                 node: $0, at: random.within(19_000...19_100), downMilliseconds: nil)
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S44"
+    } judge: { outcome, judge in
         guard let healed = outcome.timeline.healedAt else {
-            violations.append(Violation("S44", "what the plan wants did not happen"))
-            return
+            return judge.fail("what the plan wants did not happen")
         }
         for node in outcome.honest {
             let before = outcome.timeline.view(of: node, at: outcome.plan.milliseconds)
@@ -210,24 +190,19 @@ enum CrashScenarios {
                     $0.node == node && $0.at >= healed
                 })
             else {
-                violations.append(Violation(name, "node \(node) is in no view"))
+                judge.fail("node \(node) is in no view")
                 continue
             }
-            outcome.require(
-                after.view + 1 >= before && after.view <= before + 1, name,
-                "node \(node) was in view \(before) and starts in \(after.view)",
-                in: &violations)
+            judge.require(
+                after.view + 1 >= before && after.view <= before + 1,
+                "node \(node) was in view \(before) and starts in \(after.view)")
         }
-        outcome.require(
-            outcome.crashes == outcome.plan.validators, name, "\(outcome.crashes) crashes",
-            in: &violations)
-        outcome.requireNoFinality(
-            name, from: 21_000, to: outcome.plan.milliseconds, in: &violations)
+        judge.require(outcome.crashes == outcome.plan.validators, "\(outcome.crashes) crashes")
+        judge.requireNoFinality(from: 21_000, to: outcome.plan.milliseconds)
         let soonest = healed + outcome.plan.leaderTimeout * 1_000_000
         let early = outcome.timeline.timeouts.filter { $0.at >= healed && $0.at < soonest }
-        outcome.require(
-            early.isEmpty, name, "\(early.count) views were given up at once", in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(early.isEmpty, "\(early.count) views were given up at once")
+        judge.requireHeal()
     }
 
     private static let betweenRecords = Scenario(
@@ -241,12 +216,9 @@ enum CrashScenarios {
                 .crashAt(step, node: node, count: count + random.below(2)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S46"
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        outcome.require(
-            outcome.crashes >= plan.validators, name, "\(outcome.crashes) crashes",
-            in: &violations)
+        judge.require(outcome.crashes >= plan.validators, "\(outcome.crashes) crashes")
         let wait =
             (plan.timing.advanceTimeout + plan.retryInterval + 2 * plan.latency) * 1_000_000
         for start in outcome.timeline.lives where start.kind == .start && start.at > 0 {
@@ -265,10 +237,9 @@ enum CrashScenarios {
             let dies = outcome.timeline.lives.contains {
                 $0.kind == .crash && $0.node == start.node && $0.at > start.at && $0.at <= end
             }
-            outcome.require(
-                isHeard || moves || dies, name, "node \(start.node) is silent", in: &violations)
+            judge.require(isHeard || moves || dies, "node \(start.node) is silent")
         }
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeal()
     }
 
     private static let longStretch = Scenario(
@@ -286,17 +257,15 @@ enum CrashScenarios {
                     downMilliseconds: random.within(100...2_000)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S51"
+    } judge: { outcome, judge in
         let end = outcome.plan.milliseconds
-        outcome.requireNoFinality(name, from: 11_000, to: end, in: &violations)
+        judge.requireNoFinality(from: 11_000, to: end)
         for node in outcome.honest {
             let lost =
                 outcome.timeline.view(of: node, at: end)
                 - outcome.timeline.view(of: node, at: 11_000)
-            outcome.require(
-                lost > 264, name, "node \(node) gave up only \(lost) views", in: &violations)
+            judge.require(lost > 264, "node \(node) gave up only \(lost) views")
         }
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeal()
     }
 }

@@ -35,74 +35,98 @@ extension WorldPlan {
     }
 
     func allBut(_ node: Int) -> [Int] { (0..<nodes).filter { $0 != node } }
+
+    /// The faults by which no proposal of any validator has its justification.
+    var bareProposals: [Fault] { (0..<validators).map { .scripted(.bareProposals(node: $0)) } }
+
+    var hasBareProposals: Bool {
+        faults.contains { if case .scripted(.bareProposals) = $0 { true } else { false } }
+    }
 }
 
-extension Outcome {
+/// Holds an outcome against the criteria of one scenario. What is not met is a violation of the
+/// rule that has the scenario's name.
+struct Judge {
+    private let name: String
+    private let outcome: Outcome
+    /// Those of the rules for all, then those of the criteria.
+    private(set) var violations: [Violation]
+
+    init(_ name: String, of outcome: Outcome) {
+        self.name = name
+        self.outcome = outcome
+        violations = outcome.violations
+    }
+
+    mutating func fail(_ detail: String) { require(false, detail) }
+
+    mutating func require(_ isMet: Bool, _ detail: @autoclosure () -> String, rule: String? = nil) {
+        if !isMet { violations.append(Violation(rule ?? name, detail())) }
+    }
+
     /// Progress within H of <doc:SimulatedWorld#Healing> after the faults.
-    func requireHeal(_ rule: String, in violations: inout [Violation]) {
-        guard let healing else { return }
-        require(
-            healing.took <= healing.bound, rule,
-            "progress took \(healing.took) ms of \(healing.bound) after the faults",
-            in: &violations)
+    mutating func requireHeal() {
+        guard let healing = outcome.healing, healing.took > healing.bound else { return }
+        fail("progress took \(healing.took) ms of \(healing.bound) after the faults")
     }
 
     /// No height becomes final between two moments.
-    func requireNoFinality(
-        _ rule: String, from start: UInt64, to end: UInt64, in violations: inout [Violation]
-    ) {
-        let (before, after) = (timeline.height(at: start), timeline.height(at: end))
-        require(
-            before == after, rule, "heights \(before + 1)...\(after) became final",
-            in: &violations)
+    mutating func requireNoFinality(from start: UInt64, to end: UInt64) {
+        let (before, after) = (outcome.timeline.height(at: start), outcome.timeline.height(at: end))
+        require(before == after, "heights \(before + 1)...\(after) became final")
     }
 
     /// Nobody but some nodes gives up a view of another leader than these.
-    func requireNoTimeouts(
-        _ rule: String, of nodes: [Int] = [], but leaders: [Int], from start: UInt64 = 0,
-        to end: UInt64 = .max / 2_000_000,
-        in violations: inout [Violation]
+    mutating func requireNoTimeouts(
+        of nodes: [Int] = [], but leaders: [Int], to end: UInt64 = .max / 2_000_000
     ) {
         let unit = WorldPlan.nanosecondsPerMillisecond
-        let wrong = timeline.timeouts.first {
-            $0.at >= start * unit && $0.at <= end * unit && !leaders.contains($0.leader)
-                && !nodes.contains($0.node)
+        let wrong = outcome.timeline.timeouts.first {
+            $0.at <= end * unit && !leaders.contains($0.leader) && !nodes.contains($0.node)
         }
         guard let wrong else { return }
-        violations.append(
-            Violation(
-                rule,
-                "node \(wrong.node) gave up view \(wrong.view) of leader \(wrong.leader) "
-                    + "after \(wrong.at / unit) ms"))
+        fail(
+            "node \(wrong.node) gave up view \(wrong.view) of leader \(wrong.leader) "
+                + "after \(wrong.at / unit) ms")
+    }
+
+    /// Nobody signs a nullify vote, for whatever reason.
+    mutating func requireNoNullifyVotes() {
+        guard let given = outcome.timeline.signings.first(where: \.isNullify) else { return }
+        fail("node \(given.node) gave up view \(given.view)")
     }
 
     /// At least so many heights more between two moments.
-    func requireHeights(
-        _ rule: String, _ least: UInt64, from start: UInt64, to end: UInt64,
-        in violations: inout [Violation]
-    ) {
-        let (first, last) = (timeline.height(at: start), timeline.height(at: end))
+    mutating func requireHeights(_ least: UInt64, from start: UInt64, to end: UInt64) {
+        let (first, last) = (outcome.timeline.height(at: start), outcome.timeline.height(at: end))
         let gained = last > first ? last - first : 0
+        require(gained >= least, "\(gained) heights from \(start) to \(end) ms are below \(least)")
+    }
+
+    /// A node has a height by a moment.
+    mutating func requireHeight(_ height: UInt64, of node: Int, by most: UInt64) {
+        let reached = outcome.timeline.reached(height, by: node)
         require(
-            gained >= least, rule,
-            "\(gained) heights from \(start) to \(end) ms are below \(least)",
-            in: &violations)
+            reached.map { $0 <= most } ?? false,
+            "node \(node) had height \(height) at \(reached ?? 0), not by \(most) ms")
     }
 
     /// So many percent of the blocks that the honest leaders alone would have made in the time: of
     /// what the same network makes without a fault, the share of their slots.
-    func requireShare(_ rule: String, percent: UInt64, in violations: inout [Violation]) {
+    mutating func requireShare(percent: UInt64) {
+        let plan = outcome.plan
         let usual = World(plan.faultFree).run().timeline.height(at: plan.milliseconds)
-        let made = timeline.height(at: plan.milliseconds)
+        let made = outcome.timeline.height(at: plan.milliseconds)
         let count = UInt64(plan.validators)
         let slots = count - UInt64(plan.corrupted.count)
         require(
-            made * count * 100 >= usual * slots * percent, rule,
-            "\(made) blocks are below \(percent) % of \(slots) in \(count) of \(usual)",
-            in: &violations)
-        require(usual > 0 && !plan.corrupted.isEmpty, rule, "nobody is Byzantine", in: &violations)
+            made * count * 100 >= usual * slots * percent,
+            "\(made) blocks are below \(percent) % of \(slots) in \(count) of \(usual)")
+        require(usual > 0 && !plan.corrupted.isEmpty, "nobody is Byzantine")
     }
+}
 
+extension Outcome {
     /// Who has the seats of an epoch, in their order: by power, then by key.
     func seats(of epoch: UInt64) -> [Seating.Seat] {
         let cast = Cast(plan)

@@ -26,38 +26,27 @@ enum EpochScenarios {
         var plan = setting.plan(validators: count, milliseconds: 60_000)
         plan.validators = count
         plan.blockInterval = 250
-        plan.epochs = WorldPlan.Epochs(
-            length: 20, seats: count, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 20, seats: count)
         plan.upgrade = ScheduledRules(
             firstEpoch: random.within(1...3), lastEpoch: 5,
             oldNodes: [random.below(plan.validators)])
         return plan
-    } judge: { outcome, violations in
-        let name = "S40"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         guard let upgrade = plan.upgrade, let old = upgrade.oldNodes.first else {
-            violations.append(Violation(name, "nothing is scheduled"))
-            return
+            return judge.fail("nothing is scheduled")
         }
         // Everybody led in the first epoch: who knows the rules is ready by its end.
         let last = boundary(of: upgrade.firstEpoch - 1, plan)
         let end = outcome.timeline.commits.filter { $0.node == old }.map(\.height).max() ?? 0
-        outcome.require(
-            end == last, name, "the old program ends at \(end) and not at the boundary \(last)",
-            in: &violations)
-        outcome.require(
-            outcome.timeline.happened == 1, name,
-            "\(outcome.timeline.happened) nodes stopped", in: &violations)
+        judge.require(end == last, "the old program ends at \(end) and not at the boundary \(last)")
+        judge.require(outcome.timeline.happened == 1, "\(outcome.timeline.happened) nodes stopped")
         let vote = outcome.timeline.signings.first {
             $0.node == old && $0.epoch >= upgrade.firstEpoch
         }
-        outcome.require(
-            vote == nil, name, "the old program votes under rules that it does not know",
-            in: &violations)
-        outcome.require(
-            outcome.height >= last + 40, name, "only \(outcome.height) heights came",
-            in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(vote == nil, "the old program votes under rules that it does not know")
+        judge.require(outcome.height >= last + 40, "only \(outcome.height) heights came")
+        judge.requireHeal()
     }
 
     /// The last height of an epoch.
@@ -70,10 +59,9 @@ enum EpochScenarios {
         "Sets that share all, two thirds, one third or nothing: the next epoch begins at once."
     ) { random, setting in
         rotating(setting, overlap: [100, 67, 34, 0][Int(setting.seed % 4)], milliseconds: 40_000)
-    } judge: { outcome, violations in
-        let name = "S20"
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        outcome.requireNoTimeouts(name, but: [], to: plan.milliseconds, in: &violations)
+        judge.requireNoTimeouts(but: [], to: plan.milliseconds)
         var checked = 0
         for epoch in 0..<outcome.epochs {
             let last = boundary(of: epoch, plan)
@@ -85,12 +73,10 @@ enum EpochScenarios {
             let most =
                 2 * plan.blockInterval + 2 * plan.latency + 3 * plan.latency + plan.machineTime
             let took = (first.at - end.at) / WorldPlan.nanosecondsPerMillisecond
-            outcome.require(
-                took <= most, name, "epoch \(epoch + 1) begins \(took) ms after the last block",
-                in: &violations)
+            judge.require(took <= most, "epoch \(epoch + 1) begins \(took) ms after the last block")
         }
-        outcome.require(checked >= 4, name, "\(checked) epochs ended", in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(checked >= 4, "\(checked) epochs ended")
+        judge.requireHeal()
     }
 
     private static let lastLeaderDies = Scenario(
@@ -99,8 +85,7 @@ enum EpochScenarios {
     ) { random, setting in
         var plan = setting.plan(validators: random.within(4...7), milliseconds: 60_000)
         plan.blockInterval = 250
-        plan.epochs = WorldPlan.Epochs(
-            length: 16, seats: plan.validators, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 16, seats: plan.validators)
         for epoch in [0, 1, 3] as [UInt64] {
             plan.faults.append(
                 .scripted(
@@ -108,31 +93,26 @@ enum EpochScenarios {
                         epoch: epoch, downMilliseconds: random.within(100...6_000))))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S21"
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        outcome.require(
-            outcome.timeline.happened == 3, name,
-            "\(outcome.timeline.happened) boundary blocks were left alone", in: &violations)
+        judge.require(
+            outcome.timeline.happened == 3,
+            "\(outcome.timeline.happened) boundary blocks were left alone")
         for epoch in [0, 1, 3] as [UInt64] {
             let last = boundary(of: epoch, plan)
             let again = outcome.timeline.proposals.contains {
                 $0.epoch == epoch && $0.height == nil
             }
-            outcome.require(again, name, "block \(last) was not proposed again", in: &violations)
+            judge.require(again, "block \(last) was not proposed again")
             let hashes = Set(
                 outcome.timeline.commits.lazy.filter { $0.height == last }.map(\.hash))
-            outcome.require(
-                hashes.count == 1, name, "\(hashes.count) blocks end epoch \(epoch)",
-                in: &violations)
+            judge.require(hashes.count == 1, "\(hashes.count) blocks end epoch \(epoch)")
         }
         let beyond = outcome.timeline.commits.first {
             $0.height > boundary(of: $0.epoch, plan)
         }
-        outcome.require(
-            beyond == nil, name, "height \(beyond?.height ?? 0) is beyond its epoch",
-            in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(beyond == nil, "height \(beyond?.height ?? 0) is beyond its epoch")
+        judge.requireHeal()
     }
 
     private static let everyBoundaryStep = Scenario(
@@ -141,7 +121,7 @@ enum EpochScenarios {
         var plan = setting.plan(validators: 4, milliseconds: 40_000)
         plan.blockInterval = 250
         let length: UInt64 = 16
-        plan.epochs = WorldPlan.Epochs(length: length, seats: 4, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: length, seats: 4)
         let epoch: UInt64 = random.within(1...2)
         let end = length * epoch
         // With the boundary's block, with what is below it while votes are cast for it, and with
@@ -158,22 +138,18 @@ enum EpochScenarios {
             plan.faults.append(.scripted(.crashAtHeight(step, height: height)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S22"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let deaths = outcome.timeline.lives.filter { $0.kind == .crash }
-        outcome.require(
-            Set(deaths.map(\.node)) == Set(0..<plan.validators), name,
-            "\(deaths.map(\.node)) died", in: &violations)
+        judge.require(
+            Set(deaths.map(\.node)) == Set(0..<plan.validators), "\(deaths.map(\.node)) died")
         var end: UInt64 = 0
         for case .scripted(.crashAtHeight(_, let height)) in plan.faults { end = height }
-        outcome.require(
-            deaths.allSatisfy { $0.height + 2 >= end && $0.height <= end }, name,
-            "they died with the heights \(deaths.map(\.height)) and not around \(end)",
-            in: &violations)
-        outcome.require(
-            outcome.epochs >= 4, name, "epoch \(outcome.epochs) is the last", in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(
+            deaths.allSatisfy { $0.height + 2 >= end && $0.height <= end },
+            "they died with the heights \(deaths.map(\.height)) and not around \(end)")
+        judge.require(outcome.epochs >= 4, "epoch \(outcome.epochs) is the last")
+        judge.requireHeal()
     }
 
     private static let longAway = Scenario(
@@ -183,44 +159,33 @@ enum EpochScenarios {
         // An epoch of 16 blocks, some of them the missing leader's.
         var plan = setting.plan(validators: 5, milliseconds: 10_000 + away * 9_000 + 30_000)
         plan.blockInterval = 250
-        plan.epochs = WorldPlan.Epochs(
-            length: 16, seats: plan.validators, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 16, seats: plan.validators)
         plan.faults = [
             .crash(
                 node: random.below(plan.validators), at: 10_000,
                 downMilliseconds: away * 9_000)
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S23"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         guard let node = plan.faults.first?.nodes.first,
             let end = outcome.timeline.lives.first(where: { $0.kind == .crash }),
             let start = outcome.timeline.lives.first(where: {
                 $0.kind == .start && $0.at > end.at
             })
-        else {
-            violations.append(Violation("S23", "what the plan wants did not happen"))
-            return
-        }
+        else { return judge.fail("what the plan wants did not happen") }
         let back = start.at / WorldPlan.nanosecondsPerMillisecond
         let height = outcome.timeline.height(at: back)
         let length = plan.epochs?.length ?? 1
         let missed = height / length - end.height / length
-        outcome.require(
-            missed >= (plan.milliseconds - 40_000) / 9_000, name, "\(missed) epochs went by",
-            in: &violations)
+        judge.require(missed >= (plan.milliseconds - 40_000) / 9_000, "\(missed) epochs went by")
         let transfer =
             (height - start.height)
             * (plan.machines.executionMilliseconds + plan.machines.syncMilliseconds)
         // One hint for each epoch, at most one a second.
         let most = back + 10_000 + transfer + missed * 1_000
-        let reached = outcome.timeline.reached(height, by: node)
-        outcome.require(
-            reached.map { $0 <= most } ?? false, name,
-            "node \(node) had height \(height) at \(reached ?? 0), not by \(most) ms",
-            in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeight(height, of: node, by: most)
+        judge.requireHeal()
     }
 
     /// Four of sixteen nodes sit in each set from epoch 2 on: the first four are needed again in
@@ -242,19 +207,17 @@ enum EpochScenarios {
                     downMilliseconds: random.within(7_500...8_500)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S24"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let lives = outcome.timeline.lives
         let unit = WorldPlan.nanosecondsPerMillisecond
-        outcome.require(
-            plan.leavers.count == 8, name, "\(plan.leavers.count) nodes leave", in: &violations)
+        judge.require(plan.leavers.count == 8, "\(plan.leavers.count) nodes leave")
         for node in plan.leavers.sorted() {
             let began = lives.last { $0.node == node && $0.kind == .epoch }
             let end = lives.last { $0.node == node }
-            outcome.require(
-                end?.kind == .crash && end?.at ?? .max <= (began?.at ?? 0) + 1_000 * unit, name,
-                "node \(node) did not leave at once and for good", in: &violations)
+            judge.require(
+                end?.kind == .crash && end?.at ?? .max <= (began?.at ?? 0) + 1_000 * unit,
+                "node \(node) did not leave at once and for good")
         }
         for epoch in [3, 4] as [UInt64] {
             guard
@@ -262,7 +225,7 @@ enum EpochScenarios {
                     $0.height == boundary(of: epoch - 1, plan)
                 })
             else {
-                violations.append(Violation(name, "epoch \(epoch - 1) does not end"))
+                judge.fail("epoch \(epoch - 1) does not end")
                 continue
             }
             for seat in Seating(plan).seats(of: Epoch(epoch)) {
@@ -275,18 +238,15 @@ enum EpochScenarios {
                 let joined = lives.first {
                     $0.node == seat.node && $0.kind != .crash && $0.epoch >= epoch
                 }
-                outcome.require(
-                    joined.map { $0.at <= most } ?? false, name,
+                judge.require(
+                    joined.map { $0.at <= most } ?? false,
                     "node \(seat.node) began epoch \(epoch) after \((joined?.at ?? 0) / unit) ms, "
-                        + "not by \(most / unit)",
-                    in: &violations)
+                        + "not by \(most / unit)")
             }
         }
         let height = outcome.timeline.height(at: plan.milliseconds)
-        outcome.require(
-            height > boundary(of: 3, plan), name, "the chain stands at height \(height)",
-            in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(height > boundary(of: 3, plan), "the chain stands at height \(height)")
+        judge.requireHeal()
     }
 
     private static let badElection = Scenario(
@@ -296,13 +256,11 @@ enum EpochScenarios {
             setting, overlap: random.pick([100, 67, 34, 0]), milliseconds: 60_000)
         plan.epochs?.hasGarbage = true
         return plan
-    } judge: { outcome, violations in
+    } judge: { outcome, judge in
         // Two failed elections at least, of each kind one.
-        outcome.require(
-            outcome.epochs >= 8, "S25", "only \(outcome.epochs) epochs", in: &violations)
-        outcome.requireNoTimeouts(
-            "S25", but: [], to: outcome.plan.milliseconds, in: &violations)
-        outcome.requireHeal("S25", in: &violations)
+        judge.require(outcome.epochs >= 8, "only \(outcome.epochs) epochs")
+        judge.requireNoTimeouts(but: [], to: outcome.plan.milliseconds)
+        judge.requireHeal()
     }
 
     /// A node whose signer's record is gone after a crash.
@@ -311,8 +269,7 @@ enum EpochScenarios {
     ) -> WorldPlan {
         var plan = setting.plan(validators: random.within(4...7), milliseconds: 60_000)
         plan.blockInterval = 250
-        plan.epochs = WorldPlan.Epochs(
-            length: 40, seats: plan.validators, overlapPercent: 100)
+        plan.epochs = WorldPlan.Epochs(length: 40, seats: plan.validators)
         let node = random.below(plan.validators)
         plan.faults = [
             .lostSigner(node: node, from: 0),
@@ -324,37 +281,30 @@ enum EpochScenarios {
     }
 
     /// Nothing is signed before the next epoch begins, and then it is.
-    private static func requireSilence(
-        _ name: String, _ outcome: Outcome, in violations: inout [Violation]
-    ) {
+    private static func requireSilence(_ outcome: Outcome, _ judge: inout Judge) {
         guard let node = outcome.plan.faults.first?.nodes.first,
             let end = outcome.timeline.lives.first(where: { $0.kind == .crash })
-        else {
-            violations.append(Violation(name, "no record was lost"))
-            return
-        }
+        else { return judge.fail("no record was lost") }
         let later = outcome.timeline.signings.filter { $0.node == node && $0.at > end.at }
-        outcome.require(
-            later.allSatisfy { $0.epoch > end.epoch }, name,
-            "node \(node) signed in epoch \(end.epoch)", in: &violations)
-        outcome.require(
-            !later.isEmpty, name, "node \(node) never votes again", in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(
+            later.allSatisfy { $0.epoch > end.epoch }, "node \(node) signed in epoch \(end.epoch)")
+        judge.require(!later.isEmpty, "node \(node) never votes again")
+        judge.requireHeal()
     }
 
     private static let movedKey = Scenario(
         "S41", "A key comes to a machine without its record: it signs nothing until the next epoch."
     ) { random, setting in
         losing(setting, &random, down: 5_000...8_000)
-    } judge: { outcome, violations in
-        requireSilence("S41", outcome, in: &violations)
+    } judge: { outcome, judge in
+        requireSilence(outcome, &judge)
     }
 
     private static let lostRecords = Scenario(
         "S14b", "Log and record are both deleted: the node is silent until the next epoch."
     ) { random, setting in
         losing(setting, &random, down: 10...500)
-    } judge: { outcome, violations in
-        requireSilence("S14b", outcome, in: &violations)
+    } judge: { outcome, judge in
+        requireSilence(outcome, &judge)
     }
 }

@@ -16,16 +16,15 @@ enum IdlerScenarios {
         plan.powers = (0..<plan.validators).map { strangers.contains($0) ? 1 : 1_000 }
         plan.corrupted = strangers.map { Corruption(node: $0, behaviour: "idler") }
         return plan
-    } judge: { outcome, violations in
-        let name = "S53"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let heights = outcome.timeline.height(at: plan.milliseconds)
-        outcome.requireNoTimeouts(name, but: plan.corrupted.map(\.node), in: &violations)
+        judge.requireNoTimeouts(but: plan.corrupted.map(\.node))
         // Without strangers it is two blocks a second.
         if plan.revision >= .two {
-            outcome.require(heights >= 105, name, "only \(heights) heights", in: &violations)
+            judge.require(heights >= 105, "only \(heights) heights")
         } else {
-            outcome.require(heights <= 30, name, "as many as \(heights) heights", in: &violations)
+            judge.require(heights <= 30, "as many as \(heights) heights")
         }
     }
 }

@@ -16,42 +16,35 @@ enum LivenessScenarios {
         plan.machines.syncMilliseconds = 1
         plan.load.perSecondThousandths = 4_000
         return plan
-    } judge: { outcome, violations in
-        let name = "S01"
-        outcome.requireNoTimeouts(name, but: [], in: &violations)
-        let given = outcome.timeline.signings.first(where: \.isNullify)
-        outcome.require(
-            given == nil, name, "node \(given?.node ?? 0) gave up view \(given?.view ?? 0)",
-            in: &violations)
+    } judge: { outcome, judge in
+        judge.requireNoTimeouts(but: [])
+        judge.requireNoNullifyVotes()
         // The views of the last three delays are on their way.
-        outcome.require(
-            outcome.height + 4 >= outcome.views, name,
-            "\(outcome.height) heights in \(outcome.views) views", in: &violations)
+        judge.require(
+            outcome.height + 4 >= outcome.views,
+            "\(outcome.height) heights in \(outcome.views) views")
         let final = Set(outcome.timeline.commits.map(\.view))
-        outcome.require(
-            final == Set(1...UInt64(max(1, final.count))), name,
-            "\(final.count) views up to \(final.max() ?? 0) are final", in: &violations)
+        judge.require(
+            final == Set(1...UInt64(max(1, final.count))),
+            "\(final.count) views up to \(final.max() ?? 0) are final")
         // Between regions the delays are others.
         guard !outcome.plan.hasRegions else { return }
         let latency = outcome.plan.latency
         let start: UInt64 = 1_000_000_000
         let slowest = outcome.timeline.finals.lazy.filter { $0.at > start }.map(\.took).max() ?? 0
-        outcome.require(
-            slowest <= 3 * latency * 1_200_000, name,
-            "finality took \(slowest / 1_000) µs", in: &violations)
+        judge.require(slowest <= 3 * latency * 1_200_000, "finality took \(slowest / 1_000) µs")
         let entries = outcome.lastEntries(of: outcome.honest)
         for (view, entry) in entries.sorted(by: { $0.key < $1.key }) where entry.at > start {
             guard let next = entries[view + 1] else { continue }
-            outcome.require(
-                next.at - entry.at <= 2 * latency * 1_200_000, name,
-                "view \(view) took \((next.at - entry.at) / 1_000) µs", in: &violations)
+            judge.require(
+                next.at - entry.at <= 2 * latency * 1_200_000,
+                "view \(view) took \((next.at - entry.at) / 1_000) µs")
         }
         let least = (outcome.plan.milliseconds - 1_000) * 10 / (2 * latency * 12)
-        outcome.require(
-            entries.count >= least, name, "\(entries.count) views of \(least)", in: &violations)
-        outcome.require(
-            outcome.timeline.finals.count >= Int(least) * outcome.plan.validators, name,
-            "\(outcome.timeline.finals.count) times a node saw a block final", in: &violations)
+        judge.require(entries.count >= least, "\(entries.count) views of \(least)")
+        judge.require(
+            outcome.timeline.finals.count >= Int(least) * outcome.plan.validators,
+            "\(outcome.timeline.finals.count) times a node saw a block final")
     }
 
     private static let leaderCrashed = Scenario(
@@ -60,12 +53,10 @@ enum LivenessScenarios {
         var plan = setting.plan(validators: 4, milliseconds: 120_000)
         plan.faults = [.dead(node: random.below(plan.validators), from: 10_000)]
         return plan
-    } judge: { outcome, violations in
-        let name = "S02"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         guard let dead = plan.deadNodes.first else {
-            violations.append(Violation("S02", "what the plan wants did not happen"))
-            return
+            return judge.fail("what the plan wants did not happen")
         }
         let entries = outcome.lastEntries(of: outcome.honest)
         let died = outcome.timeline.view(of: dead, at: 10_000)
@@ -81,14 +72,11 @@ enum LivenessScenarios {
                 (isSkipped ? 3 * plan.latency : plan.leaderTimeout + plan.latency)
                 + plan.machineTime
             if isSkipped { late += 1 } else { early += 1 }
-            outcome.require(
-                lost <= most, name, "view \(view) of the dead leader cost \(lost) ms of \(most)",
-                in: &violations)
+            judge.require(
+                lost <= most, "view \(view) of the dead leader cost \(lost) ms of \(most)")
         }
-        outcome.require(
-            early > 4 && late > 10, name, "\(early) and \(late) views of the dead leader",
-            in: &violations)
-        outcome.requireNoTimeouts(name, but: [dead], in: &violations)
+        judge.require(early > 4 && late > 10, "\(early) and \(late) views of the dead leader")
+        judge.requireNoTimeouts(but: [dead])
     }
 
     private static let someCrashed = Scenario(
@@ -106,8 +94,7 @@ enum LivenessScenarios {
             if Seating(tried).isTolerable { plan = tried }
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S03"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let powers = Seating(plan).genesisPowers
         let total = powers.reduce(0, +)
@@ -116,19 +103,14 @@ enum LivenessScenarios {
         let end = plan.milliseconds
         guard gone > 0, let before = outcome.timeline.blockTime(from: 2_000, to: 30_000),
             let after = outcome.timeline.blockTime(from: end - 45_000, to: end)
-        else {
-            violations.append(Violation(name, "no blocks"))
-            return
-        }
+        else { return judge.fail("no blocks") }
         // A view that is passed over costs 3δ (S02); each of the living has so many before its own.
         let dead = UInt64(plan.deadNodes.count)
         let alive = UInt64(plan.validators) - dead
         let skips = dead * (3 * plan.latency + plan.machineTime) * 1_000 / alive
         let most = before * total / (total - gone) + skips
-        outcome.require(
-            after <= most, name, "a block takes \(after) µs of \(most), \(before) before",
-            in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.require(after <= most, "a block takes \(after) µs of \(most), \(before) before")
+        judge.requireHeal()
     }
 
     private static let lossyLinks = Scenario(
@@ -139,11 +121,10 @@ enum LivenessScenarios {
             .loss(permille: 300), .duplication(permille: 200), .jitter(3 * plan.latency),
         ]
         return plan
-    } judge: { outcome, violations in
+    } judge: { outcome, judge in
         // 0.2 views a second.
-        outcome.requireHeights(
-            "S18", outcome.plan.milliseconds / 5_000, from: 0, to: outcome.plan.milliseconds,
-            in: &violations)
+        judge.requireHeights(
+            outcome.plan.milliseconds / 5_000, from: 0, to: outcome.plan.milliseconds)
     }
 
     private static let slowValidator = Scenario(
@@ -156,26 +137,20 @@ enum LivenessScenarios {
             .scripted(.slowLink(node: node, milliseconds: 0, megabits: 1)),
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S19"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let usual = World(plan.faultFree).run()
         guard let with = outcome.timeline.blockTime(from: 2_000, to: plan.milliseconds),
             let without = usual.timeline.blockTime(from: 2_000, to: plan.milliseconds),
             let slow = plan.faults.first?.nodes.first
-        else {
-            violations.append(Violation(name, "no blocks"))
-            return
-        }
-        outcome.require(
-            with * 100 <= without * 105, name, "a block takes \(with) µs instead of \(without)",
-            in: &violations)
+        else { return judge.fail("no blocks") }
+        judge.require(with * 100 <= without * 105, "a block takes \(with) µs instead of \(without)")
         let behind =
             outcome.timeline.height(at: plan.milliseconds)
             - outcome.timeline.height(of: slow, at: plan.milliseconds)
-        outcome.require(
-            behind <= 32 || outcome.nodes[slow].rangesReplayed > 0, name,
-            "the slow node is \(behind) behind", in: &violations)
+        judge.require(
+            behind <= 32 || outcome.nodes[slow].rangesReplayed > 0,
+            "the slow node is \(behind) behind")
     }
 
     /// S26: the power that stays is exactly two thirds, or a unit above.
@@ -202,20 +177,18 @@ enum LivenessScenarios {
         plan.powers = powers
         plan.faults = [.crash(node: 0, at: 10_000, downMilliseconds: nil)]
         return plan
-    } judge: { outcome, violations in
-        let name = "S26"
+    } judge: { outcome, judge in
         guard let powers = outcome.plan.powers else {
-            violations.append(Violation("S26", "what the plan wants did not happen"))
-            return
+            return judge.fail("what the plan wants did not happen")
         }
         let total = powers.reduce(0, +)
         let end = outcome.plan.milliseconds
         if 3 * (total - powers[0]) > 2 * total {
-            outcome.requireHeights(name, 10, from: 11_000, to: end, in: &violations)
+            judge.requireHeights(10, from: 11_000, to: end)
         } else {
-            outcome.requireNoFinality(name, from: 11_000, to: end, in: &violations)
+            judge.requireNoFinality(from: 11_000, to: end)
         }
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeal()
     }
 
     private static let distant = Scenario(
@@ -229,12 +202,10 @@ enum LivenessScenarios {
                 .slowLink(node: random.below(plan.validators), milliseconds: 60, megabits: nil))
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S50"
-        outcome.requireNoTimeouts(name, but: [], in: &violations)
+    } judge: { outcome, judge in
+        judge.requireNoTimeouts(but: [])
         guard let node = outcome.plan.faults.first?.nodes.first else {
-            violations.append(Violation("S50", "what the plan wants did not happen"))
-            return
+            return judge.fail("what the plan wants did not happen")
         }
         var led: Set<UInt64> = []
         for entry in outcome.timeline.entries where entry.leader == node {
@@ -242,9 +213,8 @@ enum LivenessScenarios {
         }
         let final = Set(outcome.timeline.commits.map(\.view))
         let lost = led.subtracting(final).filter { $0 + 4 < outcome.views }
-        outcome.require(led.count >= 2, name, "\(led.count) slots", in: &violations)
-        outcome.require(
-            lost.isEmpty, name, "it lost the views \(lost.sorted())", in: &violations)
+        judge.require(led.count >= 2, "\(led.count) slots")
+        judge.require(lost.isEmpty, "it lost the views \(lost.sorted())")
     }
 
     private static let small = Scenario(
@@ -258,11 +228,10 @@ enum LivenessScenarios {
                     downMilliseconds: random.within(50...1_000)))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S52"
+    } judge: { outcome, judge in
         // Two blocks a second, before anything happens.
-        outcome.requireHeights(name, 17, from: 0, to: 10_000, in: &violations)
-        outcome.requireNoTimeouts(name, but: [], to: 10_000, in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeights(17, from: 0, to: 10_000)
+        judge.requireNoTimeouts(but: [], to: 10_000)
+        judge.requireHeal()
     }
 }

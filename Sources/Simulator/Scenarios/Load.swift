@@ -12,32 +12,26 @@ enum LoadScenarios {
         plan.retainedHeights = 64
         plan.heals = false
         return plan
-    } judge: { outcome, violations in
-        let name = "S31"
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        outcome.requireNoTimeouts(name, but: [], in: &violations)
+        judge.requireNoTimeouts(but: [])
         let half = plan.leaderTimeout / 2
         let slow = outcome.viewTime.value(permille: 990) / 1_000_000
-        outcome.require(
-            slow <= half, name, "the slowest views take \(slow) ms of \(half)", in: &violations)
+        judge.require(slow <= half, "the slowest views take \(slow) ms of \(half)")
         // The pools are never empty: most blocks are as full as the fullest.
         let counts = outcome.timeline.commits.filter { $0.node == 0 }.map(\.transactions).sorted()
         let middle = counts[safe: counts.count / 2] ?? 0
-        outcome.require(
-            middle > 5 && middle + 3 >= counts.last ?? 0, name,
-            "blocks have \(middle) transactions of \(counts.last ?? 0)", in: &violations)
+        judge.require(
+            middle > 5 && middle + 3 >= counts.last ?? 0,
+            "blocks have \(middle) transactions of \(counts.last ?? 0)")
         let sizes = outcome.timeline.sizes.filter { $0.node == 0 && $0.at > 600_000_000_000 }
         guard let first = sizes.first, let last = sizes.last,
             last.at - first.at >= 45 * 60_000_000_000
-        else {
-            violations.append(Violation(name, "the disks were not measured"))
-            return
-        }
-        outcome.require(
-            last.bytes * 10 <= first.bytes * 13, name,
+        else { return judge.fail("the disks were not measured") }
+        judge.require(
+            last.bytes * 10 <= first.bytes * 13,
             "a node held \(first.bytes) bytes after 10 minutes, \(last.bytes) in the end: "
-                + "\(first.parts), \(last.parts)",
-            in: &violations)
+                + "\(first.parts), \(last.parts)")
     }
 
     private static let heavyBlock = Scenario(
@@ -48,27 +42,22 @@ enum LoadScenarios {
             .scripted(.heavyBlock(height: 20, milliseconds: random.within(1_600...4_000)))
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S32"
-        outcome.require(
-            outcome.timeline.happened == 1, name, "no block was heavy", in: &violations)
+    } judge: { outcome, judge in
+        judge.require(outcome.timeline.happened == 1, "no block was heavy")
         let lost = Set(outcome.timeline.timeouts.map(\.view))
-        outcome.require(
-            lost.count <= 2, name, "\(lost.count) views were given up: \(lost.sorted())",
-            in: &violations)
+        judge.require(lost.count <= 2, "\(lost.count) views were given up: \(lost.sorted())")
         // It was nullified, or its notarization came later than a leader's time.
         let entries = outcome.lastEntries(of: outcome.honest)
         let slowest =
             entries.compactMap { view, entry in
                 entries[view + 1].map { $0.at - entry.at }
             }.max() ?? 0
-        outcome.require(
-            slowest >= outcome.plan.leaderTimeout * WorldPlan.nanosecondsPerMillisecond, name,
-            "the longest view took \(slowest / 1_000_000) ms", in: &violations)
+        judge.require(
+            slowest >= outcome.plan.leaderTimeout * WorldPlan.nanosecondsPerMillisecond,
+            "the longest view took \(slowest / 1_000_000) ms")
         // Two a second again.
-        outcome.requireHeights(
-            name, 50, from: 30_000, to: outcome.plan.milliseconds, in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeights(50, from: 30_000, to: outcome.plan.milliseconds)
+        judge.requireHeal()
     }
 
     private static let wrongClocks = Scenario(
@@ -82,18 +71,14 @@ enum LoadScenarios {
             .clockSkew(500),
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S34"
+    } judge: { outcome, judge in
         guard let node = outcome.plan.faults.first?.nodes.first else {
-            violations.append(Violation("S34", "what the plan wants did not happen"))
-            return
+            return judge.fail("what the plan wants did not happen")
         }
-        outcome.requireNoTimeouts(
-            name, but: [node], to: outcome.plan.milliseconds, in: &violations)
+        judge.requireNoTimeouts(but: [node], to: outcome.plan.milliseconds)
         // Its views may be lost, at most a quarter, each for the longer timeout.
-        outcome.requireHeights(
-            name, 70, from: 20_000, to: outcome.plan.milliseconds, in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeights(70, from: 20_000, to: outcome.plan.milliseconds)
+        judge.requireHeal()
     }
 
     private static let twice = Scenario(
@@ -103,14 +88,14 @@ enum LoadScenarios {
         plan.milliseconds = 20_000
         plan.keepsTimeline = true
         return plan
-    } judge: { outcome, violations in
+    } judge: { outcome, judge in
         let again = World(outcome.plan).run()
-        outcome.require(
-            again.trace.digest == outcome.trace.digest && again.events == outcome.events, "S43",
-            "\(again.events) events instead of \(outcome.events)", in: &violations)
-        outcome.require(
-            again.timeline.commits.map(\.hash) == outcome.timeline.commits.map(\.hash), "S43",
-            "the second run has other blocks", in: &violations)
+        judge.require(
+            again.trace.digest == outcome.trace.digest && again.events == outcome.events,
+            "\(again.events) events instead of \(outcome.events)")
+        judge.require(
+            again.timeline.commits.map(\.hash) == outcome.timeline.commits.map(\.hash),
+            "the second run has other blocks")
     }
 
     private static let bursts = Scenario(
@@ -127,21 +112,16 @@ enum LoadScenarios {
         }
         plan.heals = false
         return plan
-    } judge: { outcome, violations in
-        outcome.requireNoTimeouts("S47", but: [], in: &violations)
-        let given = outcome.timeline.signings.first(where: \.isNullify)
-        outcome.require(
-            given == nil, "S47", "node \(given?.node ?? 0) gave up view \(given?.view ?? 0)",
-            in: &violations)
+    } judge: { outcome, judge in
+        judge.requireNoTimeouts(but: [])
+        judge.requireNoNullifyVotes()
         // The chain was idle when bursts came, and at work after them.
         let times = outcome.timeline.commits.filter { $0.node == 0 }.map(\.at)
         let gaps = zip(times.dropFirst(), times).map { ($0 - $1) / 1_000_000 }
-        outcome.require(
+        judge.require(
             gaps.contains { $0 >= outcome.plan.idleInterval }
-                && gaps.contains { $0 < outcome.plan.idleInterval }, "S47",
-            "blocks came \(gaps.min() ?? 0) to \(gaps.max() ?? 0) ms after one another",
-            in: &violations)
-        outcome.require(
-            outcome.included > 20, "S47", "\(outcome.included) transactions", in: &violations)
+                && gaps.contains { $0 < outcome.plan.idleInterval },
+            "blocks came \(gaps.min() ?? 0) to \(gaps.max() ?? 0) ms after one another")
+        judge.require(outcome.included > 20, "\(outcome.included) transactions")
     }
 }

@@ -13,33 +13,25 @@ enum OutlierScenarios {
                     node: random.below(plan.validators), height: random.within(8...20)))
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S33"
+    } judge: { outcome, judge in
         let end = outcome.plan.milliseconds
         let alarms = outcome.timeline.lives.filter { $0.kind == .alarm }
         guard let node = outcome.plan.divergentNodes.first,
             let alarm = alarms.first(where: { $0.node == node })
-        else {
-            violations.append(Violation(name, "no alarm"))
-            return
-        }
-        outcome.require(
-            alarms.count == 1, name, "\(alarms.count) alarms", in: &violations)
+        else { return judge.fail("no alarm") }
+        judge.require(alarms.count == 1, "\(alarms.count) alarms")
         let vote = outcome.timeline.signings.first {
             $0.node == node && $0.at > alarm.at
                 && $0.at <= end * WorldPlan.nanosecondsPerMillisecond
         }
-        outcome.require(
-            vote == nil, name, "node \(node) votes after its alarm", in: &violations)
+        judge.require(vote == nil, "node \(node) votes after its alarm")
         // What is wrong shows in the first block: nothing that rests on it is committed.
-        outcome.require(
-            alarm.at <= 20_000_000_000, name, "the alarm comes after \(alarm.at) ns",
-            in: &violations)
-        outcome.requireNoTimeouts(name, of: [node], but: [node], to: end, in: &violations)
+        judge.require(alarm.at <= 20_000_000_000, "the alarm comes after \(alarm.at) ns")
+        judge.requireNoTimeouts(of: [node], but: [node], to: end)
         // Three of four views have a block, and the fourth its timeout.
-        outcome.requireHeights(name, 30, from: 20_000, to: end, in: &violations)
+        judge.requireHeights(30, from: 20_000, to: end)
         // With sound execution it comes back. Bans and penalties are X7.
-        outcome.requireHeal(name, in: &violations)
+        judge.requireHeal()
     }
 
     /// What only one node would include makes it impatient in idle views, for 2n views at most
@@ -61,13 +53,11 @@ enum OutlierScenarios {
                         node: nodes[1], at: start + random.below(20_000 as UInt64))))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S48"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let given = outcome.timeline.privateTransactions
         guard let node = given.first?.node, let silent = plan.corrupted.first?.node else {
-            violations.append(Violation(name, "nobody has a transaction of its own"))
-            return
+            return judge.fail("nobody has a transaction of its own")
         }
         let isUnheard = plan.faults.contains(.scripted(.unheardProposals(node: node)))
         // Its own views are lost where nobody hears its proposals.
@@ -79,14 +69,13 @@ enum OutlierScenarios {
             let isExcused = given.contains {
                 $0.at <= timeout.at && timeout.view <= $0.view + span
             }
-            outcome.require(
-                isExcused, name,
-                "node \(timeout.node) gave up view \(timeout.view) of leader \(timeout.leader)",
-                in: &violations)
+            judge.require(
+                isExcused,
+                "node \(timeout.node) gave up view \(timeout.view) of leader \(timeout.leader)")
         }
-        outcome.require(
-            isUnheard || outcome.included >= given.count, name,
-            "\(outcome.included) of \(given.count) transactions are in blocks", in: &violations)
+        judge.require(
+            isUnheard || outcome.included >= given.count,
+            "\(outcome.included) of \(given.count) transactions are in blocks")
     }
 
     private static let jailed = Scenario(
@@ -97,19 +86,15 @@ enum OutlierScenarios {
         let count = [plan.validators, (plan.validators + 2) / 3, 1][Int(setting.seed % 3)]
         plan.excluded = Set(nodes.prefix(count))
         return plan
-    } judge: { outcome, violations in
-        let name = "S49"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let end = plan.milliseconds
-        guard !plan.excluded.isEmpty else {
-            violations.append(Violation(name, "nobody is in jail"))
-            return
-        }
+        guard !plan.excluded.isEmpty else { return judge.fail("nobody is in jail") }
         guard 3 * (plan.validators - plan.excluded.count) > 2 * plan.validators else {
             // Blocks as if nobody were: two a second, less what views take.
-            outcome.requireNoTimeouts(name, but: [], in: &violations)
-            outcome.requireHeights(name, 95, from: 0, to: end, in: &violations)
-            outcome.requireHeal(name, in: &violations)
+            judge.requireNoTimeouts(but: [])
+            judge.requireHeights(95, from: 0, to: end)
+            judge.requireHeal()
             return
         }
         // So that the rest proves something: one alone is passed over, at the cost of S02.
@@ -117,17 +102,15 @@ enum OutlierScenarios {
         let final = Set(outcome.timeline.commits.map(\.view))
         let entries = outcome.lastEntries(of: outcome.honest)
         for (view, entry) in entries where jailed.contains(entry.leader) {
-            outcome.require(
-                !final.contains(view), name, "node \(entry.leader) in jail led view \(view)",
-                in: &violations)
+            judge.require(!final.contains(view), "node \(entry.leader) in jail led view \(view)")
             // In the first view the nodes have yet to find one another.
             guard view > 1, let next = entries[view + 1] else { continue }
             let lost = (next.at - entry.at) / WorldPlan.nanosecondsPerMillisecond
-            outcome.require(
-                lost <= 3 * plan.latency + plan.machineTime, name,
-                "view \(view) of a leader in jail cost \(lost) ms", in: &violations)
+            judge.require(
+                lost <= 3 * plan.latency + plan.machineTime,
+                "view \(view) of a leader in jail cost \(lost) ms")
         }
-        outcome.requireNoTimeouts(name, but: jailed, in: &violations)
-        outcome.requireHeal(name, in: &violations)
+        judge.requireNoTimeouts(but: jailed)
+        judge.requireHeal()
     }
 }

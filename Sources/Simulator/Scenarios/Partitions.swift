@@ -47,38 +47,35 @@ enum PartitionScenarios {
                     at: UInt64($0) + random.below(1_000 as UInt64), milliseconds: window))
         }
         return plan
-    } judge: { outcome, violations in
-        let name = "S05"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let timeline = outcome.timeline
-        outcome.require(
-            !timeline.deafenings.isEmpty && timeline.deafenings.count == plan.faults.count, name,
-            "\(timeline.deafenings.count) views were to be split", in: &violations)
+        judge.require(
+            !timeline.deafenings.isEmpty && timeline.deafenings.count == plan.faults.count,
+            "\(timeline.deafenings.count) views were to be split")
         for split in timeline.deafenings {
             let nullifiers = Set(
                 timeline.signings.lazy.filter {
                     $0.isNullify && $0.view == split.view && $0.at <= split.end
                 }.map(\.node))
-            outcome.require(
-                nullifiers == Set(split.deaf), name,
-                "\(nullifiers.sorted()) gave up view \(split.view), not \(split.deaf)",
-                in: &violations)
+            judge.require(
+                nullifiers == Set(split.deaf),
+                "\(nullifiers.sorted()) gave up view \(split.view), not \(split.deaf)")
             let end = split.end / WorldPlan.nanosecondsPerMillisecond
             // Nobody of them gave it up, and those who did are no quorum: it is notarized.
             for node in split.others {
                 let left = timeline.left(split.view, by: node)
-                outcome.require(
-                    left.map { $0 < end } ?? false, name,
-                    "node \(node) has no notarization of view \(split.view)", in: &violations)
+                judge.require(
+                    left.map { $0 < end } ?? false,
+                    "node \(node) has no notarization of view \(split.view)")
             }
             let most = end + plan.retryInterval + 2 * plan.latency + plan.machineTime
             for node in split.deaf {
                 let left = timeline.left(split.view, by: node)
-                outcome.require(
-                    left.map { $0 >= end && $0 <= most } ?? false, name,
+                judge.require(
+                    left.map { $0 >= end && $0 <= most } ?? false,
                     "node \(node) left view \(split.view) after \(left ?? 0) ms, not from "
-                        + "\(end) to \(most)",
-                    in: &violations)
+                        + "\(end) to \(most)")
             }
         }
     }
@@ -97,34 +94,29 @@ enum PartitionScenarios {
                     milliseconds: 4_300))
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S06"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         guard case .scripted(.cut(_, let to, let start, let length)) = plan.faults.first,
             let node = to.first
-        else {
-            violations.append(Violation("S06", "what the plan wants did not happen"))
-            return
-        }
+        else { return judge.fail("what the plan wants did not happen") }
         let end = start + length
         let view = outcome.timeline.view(of: node, at: end)
-        outcome.require(
-            outcome.timeline.timeouts.contains { $0.node == node && $0.view == view }, name,
-            "node \(node) did not give up view \(view)", in: &violations)
+        judge.require(
+            outcome.timeline.timeouts.contains { $0.node == node && $0.view == view },
+            "node \(node) did not give up view \(view)")
         // No nullification forms: the others do not give it up.
-        outcome.require(
-            !outcome.timeline.timeouts.contains { $0.node != node && $0.view <= view }, name,
-            "another node gave up view \(view)", in: &violations)
+        judge.require(
+            !outcome.timeline.timeouts.contains { $0.node != node && $0.view <= view },
+            "another node gave up view \(view)")
         // The next notarization comes within a block interval; a fetch takes up to 2 s.
         let fetch = 2_000 + 2 * plan.latency
         let most =
             end + plan.blockInterval + 2 * plan.latency + fetch + 2 * plan.latency
             + plan.machineTime
         let left = outcome.timeline.left(view, by: node)
-        outcome.require(
-            left.map { $0 <= most } ?? false, name,
-            "node \(node) left view \(view) after \(left ?? 0) ms, not by \(most)",
-            in: &violations)
+        judge.require(
+            left.map { $0 <= most } ?? false,
+            "node \(node) left view \(view) after \(left ?? 0) ms, not by \(most)")
     }
 
     private static let skippedView = Scenario(
@@ -132,18 +124,11 @@ enum PartitionScenarios {
     ) { random, setting in
         var plan = setting.plan(validators: random.pick([4, 7]), milliseconds: 120_000)
         plan.faults = windows(of: plan, &random)
-        if setting.seed % 2 == 1 {
-            for node in 0..<plan.validators {
-                plan.faults.append(.scripted(.bareProposals(node: node)))
-            }
-        }
+        if setting.seed % 2 == 1 { plan.faults += plan.bareProposals }
         return plan
-    } judge: { outcome, violations in
-        let name = "S07"
+    } judge: { outcome, judge in
         let plan = outcome.plan
-        let isBare = plan.faults.contains {
-            if case .scripted(.bareProposals) = $0 { true } else { false }
-        }
+        let isBare = plan.hasBareProposals
         for end in ends(of: plan) {
             // The view in which the network is whole again may be lost already.
             let start = end + plan.retryInterval + 2 * plan.latency + plan.machineTime
@@ -151,14 +136,11 @@ enum PartitionScenarios {
             let height = outcome.timeline.height(at: end)
             let next = outcome.timeline.commits.first { $0.height > height }
             let most = view + (isBare ? 2 : 1)
-            outcome.require(
-                next.map { $0.view <= most } ?? false, name,
-                "after \(end) ms view \(next?.view ?? 0) is final, not one up to \(most)",
-                in: &violations)
+            judge.require(
+                next.map { $0.view <= most } ?? false,
+                "after \(end) ms view \(next?.view ?? 0) is final, not one up to \(most)")
         }
-        outcome.require(
-            !isBare || outcome.timeline.happened > 0, name, "no justification was withheld",
-            in: &violations)
+        judge.require(!isBare || outcome.timeline.happened > 0, "no justification was withheld")
     }
 
     private static let goneProposer = Scenario(
@@ -174,17 +156,13 @@ enum PartitionScenarios {
             .scripted(.diesAfterProposal(node: order[0], count: random.within(2...6))),
         ]
         return plan
-    } judge: { outcome, violations in
-        let name = "S08"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         guard case .scripted(.cut(let from, _, _, _)) = plan.faults.first, let gone = from.first,
             let last = outcome.timeline.proposals.last(where: {
                 $0.node == gone && $0.at < plan.milliseconds * 1_000_000
             }), let height = last.height
-        else {
-            violations.append(Violation(name, "the proposer did not die"))
-            return
-        }
+        else { return judge.fail("the proposer did not die") }
         let most =
             last.at / 1_000_000 + 3 * plan.latency + 2_000 + 2 * plan.latency + plan.machineTime
         for node in plan.allBut(gone) {
@@ -195,10 +173,9 @@ enum PartitionScenarios {
                 $0.node == node && $0.height == height
             }
             let at = (reached?.at ?? 0) / 1_000_000
-            outcome.require(
-                commit != nil && reached != nil && at <= most, name,
-                "node \(node) had block \(height) final at \(at), not by \(most) ms",
-                in: &violations)
+            judge.require(
+                commit != nil && reached != nil && at <= most,
+                "node \(node) had block \(height) final at \(at), not by \(most) ms")
         }
     }
 
@@ -213,10 +190,10 @@ enum PartitionScenarios {
                 .split(firstGroup: plan.validators / 2), start: 5_000, milliseconds: 600_000)
         ]
         return plan
-    } judge: { outcome, violations in
+    } judge: { outcome, judge in
         let end = outcome.plan.milliseconds
-        outcome.requireNoFinality("S15", from: 7_000, to: end, in: &violations)
-        outcome.requireHeal("S15", in: &violations)
+        judge.requireNoFinality(from: 7_000, to: end)
+        judge.requireHeal()
     }
 
     private static let majority = Scenario(
@@ -230,19 +207,17 @@ enum PartitionScenarios {
         ]
         plan.latency = random.within(5...100)
         return plan
-    } judge: { outcome, violations in
-        let name = "S16"
+    } judge: { outcome, judge in
         let plan = outcome.plan
         let end = plan.milliseconds
         // Every view of the missing costs its timeout for a third of the time at most.
-        outcome.requireHeights(name, 60, from: 5_000, to: end, in: &violations)
+        judge.requireHeights(60, from: 5_000, to: end)
         // Three missing leaders in a row at most, each for its timeout, which grows by a fifth.
         let times = outcome.timeline.commits.filter { $0.node == 0 && $0.at >= 5_000_000_000 }
             .map { $0.at / WorldPlan.nanosecondsPerMillisecond }.filter { $0 <= end }
         let gap = zip(times.dropFirst(), times).map { $0 - $1 }.max() ?? end
         let most = 3 * 2 * plan.leaderTimeout + plan.blockInterval
-        outcome.require(
-            gap <= most, name, "nothing was final for \(gap) ms of \(most)", in: &violations)
+        judge.require(gap <= most, "nothing was final for \(gap) ms of \(most)")
         let height = outcome.timeline.height(at: end)
         let mine = plan.validators * 7 / 10
         for node in mine..<plan.validators {
@@ -250,11 +225,7 @@ enum PartitionScenarios {
             let transfer =
                 behind * (plan.machines.executionMilliseconds + plan.machines.syncMilliseconds)
             let most = end + 10_000 + transfer
-            let reached = outcome.timeline.reached(height, by: node)
-            outcome.require(
-                reached.map { $0 <= most } ?? false, name,
-                "node \(node) had height \(height) at \(reached ?? 0), not by \(most) ms",
-                in: &violations)
+            judge.requireHeight(height, of: node, by: most)
         }
     }
 
@@ -267,10 +238,9 @@ enum PartitionScenarios {
         case 2: return ring(setting, of: 5)
         default: return ring(setting, of: 7)
         }
-    } judge: { outcome, violations in
-        outcome.requireHeights(
-            "S17", 10, from: 0, to: outcome.plan.milliseconds, in: &violations)
-        outcome.requireHeal("S17", in: &violations)
+    } judge: { outcome, judge in
+        judge.requireHeights(10, from: 0, to: outcome.plan.milliseconds)
+        judge.requireHeal()
     }
 
     /// Each node is not heard by the next one: a quorum hears everybody.

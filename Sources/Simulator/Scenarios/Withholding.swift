@@ -16,12 +16,11 @@ enum WithholdingScenarios {
             Corruption(node: Int(setting.seed) % plan.validators, behaviour: "repeater")
         ]
         return plan
-    } judge: { outcome, violations in
-        outcome.requireShare("repeated", percent: 50, in: &violations)
-        outcome.requireHeal("repeated", in: &violations)
+    } judge: { outcome, judge in
+        judge.requireShare(percent: 50)
+        judge.requireHeal()
         let missing = outcome.honest.reduce(0) { $0 + outcome.nodes[$1].missingTransactions }
-        outcome.require(
-            missing >= 10, "repeated", "\(missing) transactions were missing", in: &violations)
+        judge.require(missing >= 10, "\(missing) transactions were missing")
     }
 
     /// Most leaders have next to no power, and half and more of the coming views. Three of the four
@@ -39,8 +38,8 @@ enum WithholdingScenarios {
         // A phantom's view costs a leader's timeout, and they grow where few views are final.
         plan.progressHeights = 4
         return plan
-    } judge: { outcome, violations in
+    } judge: { outcome, judge in
         let made = outcome.timeline.height(at: outcome.plan.milliseconds)
-        outcome.require(made >= 20, "phantoms", "only \(made) heights", in: &violations)
+        judge.require(made >= 20, "only \(made) heights")
     }
 }
