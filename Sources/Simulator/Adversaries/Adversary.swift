@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Consensus
 import Cryptography
 import Host
@@ -9,14 +10,12 @@ import Replica
 /// and an adversary changes what leaves it; its signer signs anything.
 ///
 /// One file for each; `AdversaryLibrary` has them by name.
-public protocol Adversary {
-    init()
-
+protocol Adversary {
     /// What leaves instead of a message of the honest code: nothing, the same, or other messages.
     mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet)
 
-    /// A message arrives. False: the honest code does not hear it.
-    mutating func hears(_ message: PeerMessage, from sender: Int, as puppet: inout Puppet) -> Bool
+    /// A message arrives, which the honest code hears next.
+    mutating func hears(_ message: PeerMessage, from sender: Int, as puppet: inout Puppet)
 
     /// The honest code entered a view.
     mutating func entered(_ view: View, as puppet: inout Puppet)
@@ -26,27 +25,23 @@ public protocol Adversary {
 }
 
 extension Adversary {
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
-        for recipient in recipients { puppet.send(message, to: recipient) }
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
+        puppet.pass(message, to: recipients)
     }
 
-    public mutating func hears(
-        _ message: PeerMessage, from sender: Int, as puppet: inout Puppet
-    ) -> Bool { true }
+    mutating func hears(_ message: PeerMessage, from sender: Int, as puppet: inout Puppet) {}
 
-    public mutating func entered(_ view: View, as puppet: inout Puppet) {}
+    mutating func entered(_ view: View, as puppet: inout Puppet) {}
 
-    public mutating func tick(as puppet: inout Puppet) {}
+    mutating func tick(as puppet: inout Puppet) {}
 }
 
 /// A Byzantine node as its adversary sees and uses it.
-public struct Puppet {
+struct Puppet {
     private let node: SimulatedNode
     /// Milliseconds of virtual time.
-    public let milliseconds: UInt64
-    public var random: SeededRandom
+    let milliseconds: UInt64
+    var random: SeededRandom
     var frames: [(frame: Frame, recipient: Int, delay: UInt64)] = []
     var signed: [(statement: Statement, view: View, instance: Digest)] = []
 
@@ -56,20 +51,18 @@ public struct Puppet {
         self.random = random
     }
 
-    public var endpoint: Int { node.endpoint }
-    public var instance: Instance { node.instance }
+    var instance: Instance { node.instance }
     /// The own seat, or nil in an epoch in which the node only follows.
-    public var seat: UInt16? { node.ownIndex }
-    public var view: View { node.view }
-    public var genesisHash: Digest { node.genesisHash }
+    var seat: UInt16? { node.ownIndex }
+    var view: View { node.view }
     /// The last committed block.
-    public var head: BlockSummary { node.head }
+    var head: BlockSummary { node.head }
 
     /// Who is connected, in order.
-    public var peers: [Int] { node.connections.keys.sorted() }
+    var peers: [Int] { node.connections.keys.sorted() }
 
     /// How long the others wait for a proposal in this view, in milliseconds.
-    public var patience: UInt64 {
+    var patience: UInt64 {
         let reached = Backoff.multiplier(
             current: node.view, lastFinalized: node.replica.facts.finalizedView,
             timing: node.timing)
@@ -77,17 +70,17 @@ public struct Puppet {
     }
 
     /// One way to the others, in milliseconds.
-    public var latency: UInt64 { node.latency }
+    var latency: UInt64 { node.latency }
 
     /// Whether a peer is in the half that hears one story in this view.
-    public func isFirstHalf(_ peer: Int, in view: View) -> Bool {
+    func isFirstHalf(_ peer: Int, in view: View) -> Bool {
         (UInt64(peer) + view.value) % 2 == 0
     }
 
     // MARK: Making
 
     /// A vote with the own key, whatever was signed before; nil without a seat.
-    public mutating func vote(_ statement: Statement, in view: View) -> Vote? {
+    mutating func vote(_ statement: Statement, in view: View) -> Vote? {
         guard let seat = node.ownIndex, let key = node.consensusKey else { return nil }
         signed.append((statement, view, node.instance.id))
         let message = statement.signBytes(instance: node.instance.id, view: view)
@@ -97,28 +90,51 @@ public struct Puppet {
     }
 
     /// A block with its body, wherever the node has it.
-    public func block(_ hash: Digest) -> Block? {
+    func block(_ hash: Digest) -> Block? {
         node.executor.execution(of: hash)?.block ?? BlockStore(node.disk).block(hash)
     }
 
-    /// Builds and executes a block as the honest builder does; nil if its parent was not executed.
-    public func build(_ job: BlockDraft) -> Block? {
-        node.executor.build(job, shouldStop: { false })?.block
+    /// A valid block without transactions for the view of a proposal, signed and justified as that
+    /// one; nil if its parent is not known or was not executed here.
+    ///
+    /// - Parameter sibling: the header whose parent it builds on.
+    mutating func rival(
+        of proposal: BlockProposal, beside sibling: Header, at timestamp: Timestamp
+    ) -> PeerMessage? {
+        guard let header = proposal.header, let parent = parent(of: sibling) else { return nil }
+        let draft = BlockDraft(
+            instance: instance.id, epoch: header.epoch, view: header.view,
+            parentView: sibling.parentView, parent: parent, timestamp: timestamp,
+            proposer: header.proposer, candidates: [])
+        guard let block = node.executor.build(draft, shouldStop: { false })?.block,
+            let vote = vote(.notarize(block.header.candidate), in: header.view)
+        else { return nil }
+        return .proposal(
+            BlockProposal(
+                vote: vote, header: block.header, body: block.body.encoded(),
+                justification: proposal.justification))
+    }
+
+    /// What the block below a header is, if it is known here.
+    private func parent(of header: Header) -> BlockSummary? {
+        if header.parentHash == head.hash { return head }
+        if header.parentHash == instance.base.hash { return instance.base }
+        return block(header.parentHash)?.header.summary
     }
 
     // MARK: Sending
 
     /// Sends a message as it is to each of these.
-    public mutating func pass(_ message: PeerMessage, to recipients: [Int]) {
+    mutating func pass(_ message: PeerMessage, to recipients: [Int]) {
         for recipient in recipients { send(message, to: recipient) }
     }
 
-    public mutating func send(_ message: PeerMessage, to recipient: Int) {
+    mutating func send(_ message: PeerMessage, to recipient: Int) {
         send(message.encoded(), on: message.channel, to: recipient)
     }
 
     /// Sends a message when so many milliseconds have passed.
-    public mutating func send(
+    mutating func send(
         _ message: PeerMessage, to recipient: Int, afterMilliseconds delay: UInt64
     ) {
         let frame = Frame(channel: message.channel, bytes: message.encoded())
@@ -126,10 +142,18 @@ public struct Puppet {
     }
 
     /// Sends any bytes.
-    public mutating func send(
+    mutating func send(
         _ bytes: [UInt8], on channel: PeerMessage.Channel, to recipient: Int
     ) {
         frames.append((Frame(channel: channel, bytes: bytes), recipient, 0))
+    }
+}
+
+extension PeerMessage {
+    /// The vote that it is, or that of the leader whose proposal it is.
+    var carriedVote: Vote? {
+        if case .proposal(let proposal) = self { return proposal.vote }
+        return if case .vote(let vote) = self { vote } else { nil }
     }
 }
 
@@ -165,7 +189,7 @@ public enum AdversaryLibrary {
 
     public static var names: [String] { makers.map(\.name) }
 
-    public static func make(_ name: String) -> (any Adversary)? {
+    static func make(_ name: String) -> (any Adversary)? {
         makers.first { $0.name == name }?.make()
     }
 }

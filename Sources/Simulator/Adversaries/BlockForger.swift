@@ -5,7 +5,7 @@ import Cryptography
 import Replica
 
 /// As leader: blocks that are wrong in one of many ways, each signed as if it were right (B12).
-public struct BlockForger: Adversary {
+struct BlockForger: Adversary {
     /// What is wrong with a block.
     private enum Flaw: CaseIterable {
         case stateRoot, receiptsRoot, nextSet, setHash, gasUsed, gasLimit, past, future, height
@@ -13,11 +13,7 @@ public struct BlockForger: Adversary {
         case evidence
     }
 
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .proposal(let proposal) = message, let header = proposal.header else {
             return puppet.pass(message, to: recipients)
         }

@@ -4,12 +4,8 @@ import Replica
 
 /// As leader: shows its vote to all and the block to one, and gives no block to anybody who asks
 /// (B7).
-public struct BodyWithholder: Adversary {
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+struct BodyWithholder: Adversary {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .proposal(let proposal) where proposal.header != nil:
             let lucky = recipients.first { puppet.isFirstHalf($0, in: proposal.vote.view) }

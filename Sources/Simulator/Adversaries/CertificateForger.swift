@@ -4,12 +4,8 @@ import Replica
 
 /// Certificates that are none (B14): of too little power, of signatures that are not there, of
 /// signers who do not exist, of another block, partial ones that claim to be whole.
-public struct CertificateForger: Adversary {
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+struct CertificateForger: Adversary {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .certificate(let certificate) = message, puppet.random.chance(500) else {
             return puppet.pass(message, to: recipients)
         }

@@ -2,15 +2,10 @@ import Chain
 import Replica
 
 /// Votes of every kind for every view, to different halves (B3).
-public struct Conflicter: Adversary {
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+struct Conflicter: Adversary {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .vote(let vote) = message else {
-            for recipient in recipients { puppet.send(message, to: recipient) }
-            return
+            return puppet.pass(message, to: recipients)
         }
         let opposite: Statement
         switch vote.statement {

@@ -5,37 +5,20 @@ import Replica
 
 /// Votes for both sides of every view (B2): for its block to one half, for another block to the
 /// other, whether there is one or not, and to give the view up to everybody.
-public struct DoubleVoter: Adversary {
+struct DoubleVoter: Adversary {
     private static let kept = 16
     /// What others proposed or voted for.
     private var heard: [(view: View, candidate: Candidate)] = []
 
-    public init() {}
-
-    public mutating func hears(
-        _ message: PeerMessage, from sender: Int, as puppet: inout Puppet
-    ) -> Bool {
-        switch message {
-        case .vote(let vote): note(vote)
-        case .proposal(let proposal): note(proposal.vote)
-        case .certificate, .blockRequest, .blockResponse, .blockTransactionsRequest,
-            .blockTransactionsResponse, .certificateRequest,
-            .certificateResponse, .evidence, .transactions, .rangeRequest, .rangeResponse,
-            .epochHint:
-            break
+    mutating func hears(_ message: PeerMessage, from sender: Int, as puppet: inout Puppet) {
+        guard let vote = message.carriedVote, let candidate = vote.statement.candidate else {
+            return
         }
-        return true
-    }
-
-    private mutating func note(_ vote: Vote) {
-        guard let candidate = vote.statement.candidate else { return }
         heard.append((vote.view, candidate))
         if heard.count > DoubleVoter.kept { heard.removeFirst() }
     }
 
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .vote(let vote) = message, case .notarize(let candidate) = vote.statement else {
             return puppet.pass(message, to: recipients)
         }

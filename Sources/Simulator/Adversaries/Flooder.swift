@@ -4,15 +4,13 @@ import Cryptography
 import Replica
 
 /// As many messages as the links take, of every kind, that look right until they are checked (B16).
-public struct Flooder: Adversary {
+struct Flooder: Adversary {
     private static let perTick = 24
 
-    public init() {}
-
-    public mutating func tick(as puppet: inout Puppet) {
+    mutating func tick(as puppet: inout Puppet) {
         for _ in 0..<Flooder.perTick {
             guard let message = garbage(as: &puppet) else { return }
-            for peer in puppet.peers { puppet.send(message, to: peer) }
+            puppet.pass(message, to: puppet.peers)
         }
     }
 

@@ -4,14 +4,10 @@ import Replica
 
 /// Votes for the blocks of others and proposes none: each of its turns costs everybody the leader's
 /// timeout, and who only counts votes sees nothing wrong (B4).
-public struct Idler: Adversary {
+struct Idler: Adversary {
     private var turn: View?
 
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .proposal(let proposal): turn = proposal.vote.view
         // Its own vote would show the others that there is a block.

@@ -4,20 +4,16 @@ import Replica
 
 /// As leader: proposes just before the others' patience ends, to some a moment earlier than to
 /// others (B13): votes to notarize and to give up meet.
-public struct LateProposer: Adversary {
+struct LateProposer: Adversary {
     /// How much before and after the end of their patience, at most.
     private static let marginMax: UInt64 = 60
     private var enteredAt: UInt64 = 0
 
-    public init() {}
-
-    public mutating func entered(_ view: View, as puppet: inout Puppet) {
+    mutating func entered(_ view: View, as puppet: inout Puppet) {
         enteredAt = puppet.milliseconds
     }
 
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .proposal(let proposal) = message else {
             return puppet.pass(message, to: recipients)
         }

@@ -6,7 +6,7 @@ import Replica
 
 /// As leader: names the transactions of its blocks so that nobody can complete them, or does not
 /// give what it named (B7, B12, B15 with compact proposals).
-public struct Misnamer: Adversary {
+struct Misnamer: Adversary {
     private enum Lie: CaseIterable {
         /// A transaction that does not exist, in a block that is signed with it.
         case unknown
@@ -18,11 +18,7 @@ public struct Misnamer: Adversary {
         case none
     }
 
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .proposal(let proposal):
             let named = named(proposal, puppet.random.pick(Lie.allCases), as: &puppet)

@@ -7,18 +7,16 @@ import Replica
 /// As leader of coming views: votes for blocks that do not exist. In a few it shows a true block,
 /// to all but one, and gives it to nobody; else it is silent (B7, B16). Where what is asked for
 /// first is asked for always, that one never comes to ask for the block that exists.
-public struct Phantom: Adversary {
+struct Phantom: Adversary {
     /// Every so many views it shows what it has built.
     private static let period: UInt64 = 6
 
     private var saidThrough = View.zero
     private var instance: Digest?
 
-    public init() {}
-
     private static func isPhantom(_ view: View) -> Bool { view.value % period != 0 }
 
-    public mutating func entered(_ view: View, as puppet: inout Puppet) {
+    mutating func entered(_ view: View, as puppet: inout Puppet) {
         if instance != puppet.instance.id {
             instance = puppet.instance.id
             saidThrough = .zero
@@ -39,9 +37,7 @@ public struct Phantom: Adversary {
         }
     }
 
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .proposal(let proposal):
             let view = proposal.vote.view

@@ -4,14 +4,10 @@ import Replica
 
 /// Claims what it has not, and serves ranges that are not the chain (B19): heights out of order,
 /// blocks left out, a finalization of another block, none at all.
-public struct RangeLiar: Adversary {
+struct RangeLiar: Adversary {
     private var oldFinalization: Certificate?
 
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .rangeResponse(let response) = message else {
             return puppet.pass(message, to: recipients)
         }

@@ -4,12 +4,8 @@ import Replica
 
 /// As leader: proposes without the certificates that justify it, and answers no question for one
 /// (B8, P4).
-public struct ReasonWithholder: Adversary {
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+struct ReasonWithholder: Adversary {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .proposal(let proposal):
             let bare = BlockProposal(

@@ -4,12 +4,8 @@ import Replica
 
 /// Votes and certificates under other epochs (B10): of the one before, the next, and one that will
 /// not come for long.
-public struct Reconfigurer: Adversary {
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+struct Reconfigurer: Adversary {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         puppet.pass(message, to: recipients)
         let epoch = puppet.random.pick([
             puppet.instance.epoch.advanced(by: 1), puppet.instance.epoch.lowered(by: 1),

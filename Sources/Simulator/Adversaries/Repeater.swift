@@ -7,18 +7,14 @@ import Replica
 /// As leader: shows the whole block to all but one, and to that one the names alone, again and
 /// again, of transactions that it tells nobody; else it is silent (B7 with compact proposals).
 /// Where a copy makes its receiver wait anew, that one never has a block that the others notarized.
-public struct Repeater: Adversary {
+struct Repeater: Adversary {
     /// Below what a receiver gives a leader.
     private static let intervalMilliseconds: UInt64 = 500
 
     private var repeated: (proposal: BlockProposal, victim: Int)?
     private var repeatedAt: UInt64 = 0
 
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .proposal(let proposal):
             show(proposal, to: recipients, as: &puppet)
@@ -55,7 +51,7 @@ public struct Repeater: Adversary {
         repeatedAt = puppet.milliseconds
     }
 
-    public mutating func tick(as puppet: inout Puppet) {
+    mutating func tick(as puppet: inout Puppet) {
         guard let repeated,
             puppet.milliseconds >= repeatedAt + Repeater.intervalMilliseconds
         else { return }

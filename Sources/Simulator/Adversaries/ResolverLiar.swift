@@ -4,22 +4,19 @@ import Cryptography
 import Replica
 
 /// Answers questions wrongly: other blocks, other certificates, nothing, too late or never (B15).
-public struct ResolverLiar: Adversary {
+struct ResolverLiar: Adversary {
     private var late: [(message: PeerMessage, recipient: Int)] = []
     private var lastBlock: [UInt8]?
     private var lastCertificate: Certificate?
 
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         switch message {
         case .certificate(let certificate):
             lastCertificate = certificate
             puppet.pass(message, to: recipients)
         case .blockResponse(let response):
-            answer(message, wrong: .blockResponse(wrong(response)), to: recipients, as: &puppet)
+            let other = BlockResponse(hash: response.hash, block: lastBlock)
+            answer(message, wrong: .blockResponse(other), to: recipients, as: &puppet)
             lastBlock = response.block ?? lastBlock
         case .certificateResponse(let response):
             let other = CertificateResponse(
@@ -38,10 +35,6 @@ public struct ResolverLiar: Adversary {
         }
     }
 
-    private func wrong(_ response: BlockResponse) -> BlockResponse {
-        BlockResponse(hash: response.hash, block: lastBlock)
-    }
-
     private mutating func answer(
         _ message: PeerMessage, wrong: PeerMessage, to recipients: [Int],
         as puppet: inout Puppet
@@ -54,7 +47,7 @@ public struct ResolverLiar: Adversary {
         }
     }
 
-    public mutating func tick(as puppet: inout Puppet) {
+    mutating func tick(as puppet: inout Puppet) {
         guard puppet.random.chance(20) else { return }
         for item in late { puppet.send(item.message, to: item.recipient) }
         late = []

@@ -4,12 +4,8 @@ import Replica
 
 /// Votes to a minority only, everything else to all (B6): some hold a certificate that others
 /// cannot form, and time out (P3).
-public struct Selective: Adversary {
-    public init() {}
-
-    public mutating func send(
-        _ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet
-    ) {
+struct Selective: Adversary {
+    mutating func send(_ message: PeerMessage, to recipients: [Int], as puppet: inout Puppet) {
         guard case .vote(let vote) = message else {
             return puppet.pass(message, to: recipients)
         }

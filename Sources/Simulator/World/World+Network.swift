@@ -66,7 +66,6 @@ extension World {
         _ frame: Frame, to recipient: Int, by node: SimulatedNode, after delay: UInt64 = 0
     ) {
         guard let connection = node.connections[recipient] else { return }
-        node.facts.messagesSent += 1
         // A frame has a header and a tag of its own on the wire (<doc:WireProtocol#Frames>).
         let size = frame.bytes.count + 24
         node.facts.bytesSent += UInt64(size)
@@ -94,11 +93,7 @@ extension World {
             penalize(key, .forged, by: node)
             return
         }
-        if node.adversary != nil {
-            var hears = true
-            act(as: node) { hears = $0.hears(message, from: sender, as: &$1) }
-            guard hears else { return }
-        }
+        act(as: node) { $0.hears(message, from: sender, as: &$1) }
         give(.received(message, from: Peer(key: key)), to: node)
     }
 
