@@ -26,7 +26,9 @@ enum Forensics {
         }
     }
 
-    private static func isContradiction(_ a: Statement, _ b: Statement) -> Bool {
+    /// Whether no honest validator signs both in one view. All checkers ask here, and none asks the
+    /// code that it checks.
+    static func isContradiction(_ a: Statement, _ b: Statement) -> Bool {
         switch (a, b) {
         case (.nullify, .finalize), (.finalize, .nullify): true
         case (.nullify, .nullify), (.nullify, .notarize), (.notarize, .nullify): false

@@ -69,7 +69,7 @@ struct VoteBook: Sendable {
         let earlier = statements[key, default: []]
         guard !earlier.contains(statement) else { return }
         if !byzantine.contains(signer) {
-            for other in earlier where isContradiction(other, statement) {
+            for other in earlier where Forensics.isContradiction(other, statement) {
                 fail("X3", "signer \(signer) in view \(view): \(other) and \(statement)")
             }
             checkReason(of: statement, in: view, by: signer)
@@ -79,11 +79,11 @@ struct VoteBook: Sendable {
         signers[claim, default: []].insert(signer)
         if signers[claim]?.count == 1 { byView[view, default: []].append(statement) }
         guard let all = signers[claim], isQuorum(all) else { return }
-        for other in byView[view, default: []] where other != statement {
+        for other in byView[view, default: []] where Forensics.isContradiction(statement, other) {
             guard let those = signers[Claim(view: view, statement: other)], isQuorum(those) else {
                 continue
             }
-            checkQuorums(view, statement, other)
+            fail("X4", "two quorums in view \(view): \(statement) and \(other)")
         }
     }
 
@@ -125,28 +125,6 @@ struct VoteBook: Sendable {
         }
     }
 
-    private mutating func checkQuorums(_ view: View, _ a: Statement, _ b: Statement) {
-        switch (a, b) {
-        case (.nullify, .finalize), (.finalize, .nullify), (.notarize, .notarize),
-            (.finalize, .finalize):
-            fail("X4", "two quorums in view \(view): \(a) and \(b)")
-        case (.notarize(let x), .finalize(let y)), (.finalize(let x), .notarize(let y)):
-            if x != y { fail("X4", "two quorums in view \(view): \(a) and \(b)") }
-        case (.notarize, .nullify), (.nullify, .notarize), (.nullify, .nullify): return
-        }
-    }
-
-    private func isContradiction(_ a: Statement, _ b: Statement) -> Bool {
-        switch (a, b) {
-        case (.nullify, .finalize), (.finalize, .nullify): true
-        case (.notarize(let x), .notarize(let y)): x != y
-        case (.finalize(let x), .finalize(let y)): x != y
-        case (.notarize(let x), .finalize(let y)): x != y
-        case (.finalize(let x), .notarize(let y)): x != y
-        case (.nullify, .nullify), (.nullify, .notarize), (.notarize, .nullify): false
-        }
-    }
-
     /// A certificate left an honest node: only of votes that were signed.
     mutating func sent(_ certificate: Certificate) {
         let claim = Claim(view: certificate.view, statement: certificate.statement)
@@ -177,8 +155,6 @@ struct VoteBook: Sendable {
             fail("X5", "view \(claim.view) is final without a notarization")
         }
     }
-
-    var finalizedViews: Int { finalized.count }
 
     /// Forgets views that nobody will vote in any more, so that long runs stay small.
     mutating func prune(below view: View) {

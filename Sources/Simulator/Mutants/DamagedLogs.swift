@@ -26,19 +26,11 @@ enum DamagedLogs {
             ("a flipped bit in the middle", damaged(size + 30), nil),
         ]
         return cases.compactMap { name, bytes, records in
-            let found = read(bytes)
+            let found = try? LogFrame.scan(bytes, instance: instance, isLastSegment: true, first: 1)
+                .records.count
             guard found != records else { return nil }
             let text = found.map { "\($0) records" } ?? "no log"
             return Violation("S12", "\(name) is read as \(text)")
-        }
-    }
-
-    private static func read(_ bytes: [UInt8]) -> Int? {
-        do {
-            return try LogFrame.scan(bytes, instance: instance, isLastSegment: true, first: 1)
-                .records.count
-        } catch {
-            return nil
         }
     }
 }

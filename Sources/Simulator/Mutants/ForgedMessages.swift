@@ -6,10 +6,20 @@ import Replica
 
 /// What a liar sends to the door (B11, B14, B15), and what the door must say to it.
 enum ForgedMessages {
+    /// What the door is given, whether it must let it pass, and what is wrong if it does otherwise.
+    private typealias Case = (job: VerificationJob, isSound: Bool, detail: String)
+
     static func violations() -> [Violation] {
         let set = TwinScenario.validators(powers: [1, 1, 1, 1])
         let instance = TwinScenario.instance(of: set, number: 1)
-        return votes(instance) + certificates(instance) + ranges(instance)
+        let rules = [
+            ("B11", votes(instance)), ("B14", certificates(instance)), ("B15", ranges(instance)),
+        ]
+        return rules.flatMap { rule, cases in
+            cases.filter { passes($0.job, instance) != $0.isSound }.map {
+                Violation(rule, $0.detail)
+            }
+        }
     }
 
     private static func passes(_ job: VerificationJob, _ instance: Instance) -> Bool {
@@ -34,7 +44,7 @@ enum ForgedMessages {
         Candidate(parentView: .zero, blockHash: Digest(.block, [tag]))
     }
 
-    private static func votes(_ instance: Instance) -> [Violation] {
+    private static func votes(_ instance: Instance) -> [Case] {
         let said = Statement.notarize(candidate(1))
         let other = Statement.notarize(candidate(2))
         let signature = signature(said, View(3), 1, instance)
@@ -44,12 +54,10 @@ enum ForgedMessages {
                     epoch: instance.epoch, view: View(3), signer: 1, statement: statement,
                     signature: signature))
         }
-        var violations: [Violation] = []
-        if !passes(vote(said), instance) { violations.append(Violation("B11", "refuses a vote")) }
-        if passes(vote(other), instance) {
-            violations.append(Violation("B11", "takes another content for a checked vote"))
-        }
-        return violations
+        return [
+            (vote(said), true, "refuses a vote"),
+            (vote(other), false, "takes another content for a checked vote"),
+        ]
     }
 
     private static func certificate(
@@ -66,27 +74,19 @@ enum ForgedMessages {
             })
     }
 
-    private static func certificates(_ instance: Instance) -> [Violation] {
-        let statement = Statement.nullify
-        func passes(_ signers: [UInt16], forging forged: UInt16?) -> Bool {
-            let certificate = certificate(
-                statement, signers: signers, forging: forged, instance)
-            return self.passes(.certificates([certificate], header: nil), instance)
+    private static func certificates(_ instance: Instance) -> [Case] {
+        func job(_ signers: [UInt16], forging forged: UInt16?) -> VerificationJob {
+            let certificate = certificate(.nullify, signers: signers, forging: forged, instance)
+            return .certificates([certificate], header: nil)
         }
-        var violations: [Violation] = []
-        if !passes([0, 1, 2], forging: nil) {
-            violations.append(Violation("B14", "refuses a certificate"))
-        }
-        if passes([0, 1, 2], forging: 2) {
-            violations.append(Violation("B14", "takes a certificate with a forged signature"))
-        }
-        if passes([0, 1], forging: nil) {
-            violations.append(Violation("B14", "takes a certificate below the quorum"))
-        }
-        return violations
+        return [
+            (job([0, 1, 2], forging: nil), true, "refuses a certificate"),
+            (job([0, 1, 2], forging: 2), false, "takes a certificate with a forged signature"),
+            (job([0, 1], forging: nil), false, "takes a certificate below the quorum"),
+        ]
     }
 
-    private static func ranges(_ instance: Instance) -> [Violation] {
+    private static func ranges(_ instance: Instance) -> [Case] {
         let endpoint = TwinEndpoint(
             index: 0, signer: 0, instance: instance,
             timing: Timing(blockInterval: 500, idleInterval: 0))
@@ -101,14 +101,12 @@ enum ForgedMessages {
                 headers: [])
             return .range(response, first: Height(1), parent: instance.base.hash)
         }
-        var violations: [Violation] = []
-        if !passes(job(block.hash), instance) {
-            violations.append(Violation("B15", "refuses a range"))
-        }
-        if passes(job(candidate(1).blockHash), instance) {
-            violations.append(
-                Violation("B15", "takes a range that another block's finality proves"))
-        }
-        return violations
+        return [
+            (job(block.hash), true, "refuses a range"),
+            (
+                job(candidate(1).blockHash), false,
+                "takes a range that another block's finality proves"
+            ),
+        ]
     }
 }

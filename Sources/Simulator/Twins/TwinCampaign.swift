@@ -64,17 +64,7 @@ public enum TwinCampaign {
         public let twinLeads: Int
         /// Messages across a partition come late instead of never.
         public let isLate: Bool
-        public let revision: Revision
-
-        public init(
-            width: Width, views: Int, twinLeads: Int, isLate: Bool, revision: Revision = .newest
-        ) {
-            self.revision = revision
-            self.width = width
-            self.views = views
-            self.twinLeads = twinLeads
-            self.isLate = isLate
-        }
+        public var revision = Revision.newest
 
         public var description: String {
             "\(width.partitions.count) partitions × \(views) views, twin leads \(twinLeads), "
@@ -173,12 +163,7 @@ public enum TwinCampaign {
     /// More than a third twinned: two of four, and a partition under which each half has a quorum.
     /// A sound checker finds the fork, and the engines report it (S29).
     public static func fork(revision: Revision = .newest) -> TwinOutcome {
-        let set = TwinScenario.validators(powers: [1, 1, 1, 1])
-        let instance = TwinScenario.instance(
-            of: set, leaders: [0, 1, 2, 3], revision: revision)
         // Endpoints 0, 1 and 4, 5 are the runs of the twinned; 2 and 3 are honest.
-        let scenario = TwinScenario(
-            instance: instance, twinned: [0, 1], partitions: [[0, 0, 0, 1, 1, 1]])
-        return run(scenario)
+        run(.ofFour(twinned: [0, 1], partitions: [[0, 0, 0, 1, 1, 1]], revision: revision))
     }
 }

@@ -62,7 +62,8 @@ struct TwinChecker: Sendable {
         let bit = UInt64(1) << UInt64(signer)
         if isHonest(signer) {
             for entry in views[index]
-            where entry.signers & bit != 0 && TwinChecker.conflict(entry.statement, statement) {
+            where entry.signers & bit != 0 && Forensics.isContradiction(entry.statement, statement)
+            {
                 fail("X3", "honest \(signer) in view \(view): \(entry.statement), \(statement)")
             }
             checkReason(of: statement, in: view, by: signer)
@@ -73,8 +74,9 @@ struct TwinChecker: Sendable {
             views[index].append(Entry(statement: statement, signers: bit))
         }
         guard isQuorum(signers(of: statement, in: view.value)) else { return }
-        for entry in views[index] where entry.statement != statement && isQuorum(entry.signers) {
-            checkQuorums(statement, entry.statement, in: view)
+        for entry in views[index]
+        where Forensics.isContradiction(statement, entry.statement) && isQuorum(entry.signers) {
+            fail("X4", "two quorums in view \(view): \(statement), \(entry.statement)")
         }
     }
 
@@ -102,28 +104,6 @@ struct TwinChecker: Sendable {
             {
                 fail("2.5", "\(signer) in \(view) built on \(parent), which nobody notarized")
             }
-        }
-    }
-
-    private mutating func checkQuorums(_ a: Statement, _ b: Statement, in view: View) {
-        let isConflict =
-            switch (a, b) {
-            case (.nullify, .finalize), (.finalize, .nullify): true
-            case (.notarize(let x), .notarize(let y)), (.finalize(let x), .finalize(let y)),
-                (.notarize(let x), .finalize(let y)), (.finalize(let x), .notarize(let y)):
-                x != y
-            case (.notarize, .nullify), (.nullify, .notarize), (.nullify, .nullify): false
-            }
-        if isConflict { fail("X4", "two quorums in view \(view): \(a), \(b)") }
-    }
-
-    private static func conflict(_ a: Statement, _ b: Statement) -> Bool {
-        switch (a, b) {
-        case (.nullify, .finalize), (.finalize, .nullify): true
-        case (.notarize(let x), .notarize(let y)), (.finalize(let x), .finalize(let y)),
-            (.notarize(let x), .finalize(let y)), (.finalize(let x), .notarize(let y)):
-            x != y
-        case (.nullify, .nullify), (.nullify, .notarize), (.notarize, .nullify): false
         }
     }
 
@@ -189,7 +169,7 @@ struct TwinChecker: Sendable {
         var index = Int(view.value) + 1
         while index < views.count {
             // The order of signing must not matter: entries are summed, not chained.
-            var sum = Words(0, 0)
+            var sum: (a: UInt64, b: UInt64) = (0, 0)
             for entry in views[index] {
                 var part = TaggedHasher(.logRecord)
                 part.update(entry.statement.kind.rawValue)
@@ -197,22 +177,12 @@ struct TwinChecker: Sendable {
                 part.update(entry.statement.candidate?.blockHash ?? .zero)
                 part.update(entry.signers)
                 let words = part.finalize().words
-                sum = Words(sum.a &+ words.w0, sum.b &+ words.w1)
+                sum = (sum.a &+ words.w0, sum.b &+ words.w1)
             }
             hasher.update(UInt64(index))
             hasher.update(sum.a)
             hasher.update(sum.b)
             index += 1
-        }
-    }
-
-    private struct Words {
-        let a: UInt64
-        let b: UInt64
-
-        init(_ a: UInt64, _ b: UInt64) {
-            self.a = a
-            self.b = b
         }
     }
 }

@@ -51,12 +51,9 @@ struct TwinExhaustion {
     }
 
     mutating func run() {
-        let set = TwinScenario.validators(powers: [1, 1, 1, 1])
         var leaders: [UInt16] = [1, 2, 3]
         leaders.insert(0, at: which.twinLeads - 1)
-        var scenario = TwinScenario(
-            instance: TwinScenario.instance(of: set, leaders: leaders, revision: which.revision),
-            twinned: [0], partitions: [])
+        var scenario = TwinScenario.ofFour(leaders: leaders, twinned: [0], revision: which.revision)
         scenario.isLate = which.isLate
         descend(from: TwinRun(scenario), weight: 1, isSymmetric: true)
     }

@@ -27,12 +27,6 @@ public struct TwinScenario: Sendable {
     /// Draws the order of delivery, losses and restarts; nil: in order, without losses.
     public var seed: UInt64?
 
-    public init(instance: Instance, twinned: [UInt16], partitions: [[UInt8]]) {
-        self.instance = instance
-        self.twinned = twinned
-        self.partitions = partitions
-    }
-
     public var endpoints: Int { instance.validators.count + twinned.count }
 
     static let epochMilliseconds: UInt64 = 1_000_000
@@ -65,6 +59,17 @@ public struct TwinScenario: Sendable {
         } catch {
             preconditionFailure("the powers make a set: \(error)")
         }
+    }
+
+    /// Four validators of equal power, who lead the first views in this order.
+    static func ofFour(
+        leaders: [UInt16] = [0, 1, 2, 3], twinned: [UInt16], partitions: [[UInt8]] = [],
+        revision: Revision
+    ) -> TwinScenario {
+        let set = validators(powers: [1, 1, 1, 1])
+        return TwinScenario(
+            instance: instance(of: set, leaders: leaders, revision: revision), twinned: twinned,
+            partitions: partitions)
     }
 
     /// The instance whose first views have these leaders, each validator once.

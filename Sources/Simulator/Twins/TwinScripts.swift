@@ -5,13 +5,6 @@ import Cryptography
 /// Single situations that random scenarios seldom isolate, because another rule would repair them a
 /// moment later.
 enum TwinScripts {
-    private static func run(_ revision: Revision) -> TwinRun {
-        let set = TwinScenario.validators(powers: [1, 1, 1, 1])
-        let instance = TwinScenario.instance(
-            of: set, leaders: [0, 1, 2, 3], revision: revision)
-        return TwinRun(TwinScenario(instance: instance, twinned: [], partitions: []))
-    }
-
     private static func behind(_ run: TwinRun, _ view: UInt64) -> [Int] {
         run.endpoints.filter { $0.engine.currentView < View(view) }.map(\.index)
     }
@@ -19,7 +12,7 @@ enum TwinScripts {
     /// R11: a validator that votes in a view that the others have left is told at once what ended
     /// it.
     static func straggler(_ revision: Revision) -> [Violation] {
-        var run = run(revision)
+        var run = TwinRun(.ofFour(twinned: [], revision: revision))
         run.runPhase([0, 0, 0, 1])
         run.groups = [0, 0, 0, 0]
         run.fire(.retry, of: run.endpoints[3])
@@ -32,7 +25,7 @@ enum TwinScripts {
 
     /// 2.10: the votes of a view reach one validator only; its certificate must reach all.
     static func selectiveVotes(_ revision: Revision) -> [Violation] {
-        var run = run(revision)
+        var run = TwinRun(.ofFour(twinned: [], revision: revision))
         run.isLost = { packet, recipient in
             if case .vote = packet { return recipient != 0 }
             return false
@@ -48,7 +41,7 @@ enum TwinScripts {
 
     /// R5 (P2): one validator sees the notarization, two have given the view up, one is silent.
     static func lateNotarization(_ revision: Revision) -> [Violation] {
-        var run = run(revision)
+        var run = TwinRun(.ofFour(twinned: [], revision: revision))
         // Votes for the block reach the leader alone, and its certificate nobody.
         run.isLost = { packet, recipient in
             switch packet {
@@ -98,12 +91,8 @@ enum TwinScripts {
 
     /// 2.14: two proposals of one leader that reach everybody are evidence for everybody.
     static func equivocation(_ revision: Revision) -> [Violation] {
-        let set = TwinScenario.validators(powers: [1, 1, 1, 1])
-        let instance = TwinScenario.instance(
-            of: set, leaders: [0, 1, 2, 3], revision: revision)
-        let scenario = TwinScenario(
-            instance: instance, twinned: [0], partitions: [[0, 0, 0, 0, 0]])
-        let outcome = TwinCampaign.run(scenario)
+        let outcome = TwinCampaign.run(
+            .ofFour(twinned: [0], partitions: [[0, 0, 0, 0, 0]], revision: revision))
         guard outcome.culprits == [0] else {
             return [Violation("2.14", "nobody holds evidence against the leader")]
         }
@@ -113,10 +102,7 @@ enum TwinScripts {
     /// R6: one validator has voted for the other of two blocks, and then sees the notarization. It
     /// goes on with the others, and does not make final what it had not voted for.
     static func dividedLeader(_ revision: Revision) -> [Violation] {
-        let set = TwinScenario.validators(powers: [1, 1, 1, 1])
-        let instance = TwinScenario.instance(
-            of: set, leaders: [0, 1, 2, 3], revision: revision)
-        var run = TwinRun(TwinScenario(instance: instance, twinned: [0], partitions: []))
+        var run = TwinRun(.ofFour(twinned: [0], revision: revision))
         // What is final already is voted on no more.
         run.isLost = { packet, _ in
             if case .vote(let vote) = packet { return vote.value.kind == .finalize }
