@@ -5,8 +5,6 @@ import Cryptography
 struct Measurements: Sendable {
     var submitted = 0
     var admitted = 0
-    var refused = 0
-    var rejected = 0
     var evidence = 0
     var invalidProposals = 0
     private(set) var transactions = 0
@@ -27,10 +25,7 @@ struct Measurements: Sendable {
     }
 
     /// How long it took since the block was built, if that is remembered.
-    @discardableResult
-    mutating func finalized(
-        _ header: Header, _ node: SimulatedNode, at now: UInt64
-    ) -> UInt64? {
+    mutating func finalized(_ header: Header, at now: UInt64) -> UInt64? {
         guard let built = builtAt[header.hash] else { return nil }
         finality.add(now - built.time)
         return now - built.time
@@ -45,7 +40,7 @@ struct Measurements: Sendable {
         highestView[epoch.value] = max(highestView[epoch.value] ?? view, view)
     }
 
-    mutating func committed(_ block: Block, _ node: SimulatedNode) {
+    mutating func committed(_ block: Block) {
         guard block.header.height > highestCommitted else { return }
         highestCommitted = block.header.height
         blocks += 1
@@ -64,8 +59,6 @@ public struct Histogram: Sendable {
     private var counts = [UInt64](repeating: 0, count: 3_840)
     public private(set) var count: UInt64 = 0
     public private(set) var max: UInt64 = 0
-
-    public init() {}
 
     /// 64 buckets for each power of two.
     private static func bucket(_ value: UInt64) -> Int {

@@ -154,10 +154,6 @@ public struct Timeline: Sendable {
 
     let isKept: Bool
 
-    init(isKept: Bool) {
-        self.isKept = isKept
-    }
-
     mutating func count(_ bytes: UInt64, sentBy node: Int, at now: UInt64) {
         guard isKept else { return }
         let second = Int(now / 1_000_000_000)

@@ -4,12 +4,7 @@ public struct Trace: Sendable {
     public private(set) var digest: UInt64 = 0xCBF2_9CE4_8422_2325
     public private(set) var lines: [String] = []
     public let keepsLines: Bool
-    private let linesMax: Int
-
-    init(keepsLines: Bool, linesMax: Int = 100_000) {
-        self.keepsLines = keepsLines
-        self.linesMax = linesMax
-    }
+    private static let linesMax = 100_000
 
     mutating func mix(_ value: UInt64) {
         digest = (digest ^ value) &* 0x0000_0100_0000_01B3
@@ -19,6 +14,6 @@ public struct Trace: Sendable {
     mutating func note(_ line: @autoclosure () -> String) {
         guard keepsLines else { return }
         lines.append(line())
-        if lines.count > linesMax { lines.removeFirst(linesMax / 2) }
+        if lines.count > Trace.linesMax { lines.removeFirst(Trace.linesMax / 2) }
     }
 }

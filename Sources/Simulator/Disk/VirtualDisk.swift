@@ -111,10 +111,7 @@ public struct VirtualDisk: Sendable {
         files[name]?.bytes[bit / 8] ^= 1 << UInt8(bit % 8)
     }
 
-    /// How much the files and the rows hold.
-    public var byteCount: Int { byteCounts.reduce(0, +) }
-
-    /// The same by part: all files, then each column.
+    /// How much the disk holds: all files, then each column.
     public var byteCounts: [Int] {
         let inFiles = names.reduce(0) { $0 + (files[$1]?.bytes.count ?? 0) }
         return [inFiles] + rows.map(\.byteCount)

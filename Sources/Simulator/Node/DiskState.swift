@@ -9,15 +9,8 @@ import StateTree
 struct DiskState: CommittedState {
     let root: TreeRoot
     let height: Height
-    private let values: RowTable
-    private let nodes: RowTable
-
-    init(root: TreeRoot, height: Height, values: RowTable, nodes: RowTable) {
-        self.root = root
-        self.height = height
-        self.values = values
-        self.nodes = nodes
-    }
+    let values: RowTable
+    let nodes: RowTable
 
     func value(for key: [UInt8]) -> [UInt8]? { values[key] }
 
@@ -26,7 +19,4 @@ struct DiskState: CommittedState {
     func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
         values.first(from: lower, to: upper).map { StateEntry(key: $0.key, value: $0.value) }
     }
-
-    /// How many entries the state has.
-    var count: Int { values.count }
 }

@@ -1,10 +1,3 @@
-import Chain
-import Consensus
-import Cryptography
-import Host
-import Ledger
-import Replica
-
 /// A thread that does one job after the other; what takes long ends in an event of its own.
 struct Machine<Job: Sendable, Work: Sendable>: Sendable {
     var waiting: [Job] = []

@@ -17,7 +17,6 @@ final class SimulatedNode {
     var nextNetworkKey: PublicKey?
     let consensusKey: PublicKey?
     let isByzantine: Bool
-    let genesisHash: Digest
     let timing: Timing
     /// One way to the others, in milliseconds.
     let latency: UInt64
@@ -80,7 +79,6 @@ final class SimulatedNode {
         networkKey = cast.members[member].networkKey
         consensusKey = cast.members[member].consensusKey
         isByzantine = plan.isByzantine(member)
-        genesisHash = cast.genesisHash
         timing = plan.timing
         latency = plan.latency
         disk = NodeDisk(retainedHeights: plan.retainedHeights)
@@ -145,18 +143,13 @@ final class SimulatedNode {
 /// What one node has done, for measurements.
 public struct NodeFacts: Hashable, Sendable {
     public var bytesSent: UInt64 = 0
-    public var messagesSent: UInt64 = 0
     public var signatureChecks: UInt64 = 0
     public var viewsEntered: UInt64 = 0
     public var timeouts: UInt64 = 0
-    public var restarts: UInt64 = 0
-    public var blocksExecuted: UInt64 = 0
     public var rangesReplayed: UInt64 = 0
     /// How often its adversary did anything but what the honest code would have done.
     public var lies: UInt64 = 0
     /// Transactions that proposals named since the last start, and those that were not here.
     public var namedTransactions: UInt64 = 0
     public var missingTransactions: UInt64 = 0
-
-    public init() {}
 }

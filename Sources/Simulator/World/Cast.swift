@@ -118,6 +118,14 @@ struct Cast: Sendable {
         return parameters
     }
 
+    /// A transaction with the one signature of a client or an operator.
+    func sign(_ content: Transaction, with key: PublicKey) -> SignedTransaction {
+        let signature = ToySignature.sign(content.signBytes(genesisHash: genesisHash), with: key)
+        return SignedTransaction(
+            transaction: content,
+            signatures: [TransactionSignature(key: key, signature: signature)])
+    }
+
     /// The node with a consensus key.
     func node(ofConsensusKey key: PublicKey) -> Int? {
         members.firstIndex { $0.consensusKey == key }

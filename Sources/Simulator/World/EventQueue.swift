@@ -75,8 +75,6 @@ struct EventQueue: Sendable {
     private var slots: [ScheduledEvent?] = []
     private var free: [Int] = []
 
-    var count: Int { heap.count }
-
     mutating func insert(_ event: ScheduledEvent) {
         let slot: Int
         if let reused = free.popLast() {

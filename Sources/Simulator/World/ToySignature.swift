@@ -17,11 +17,7 @@ public enum ToySignature {
         return Signature(digest + digest)
     }
 
-    static func isValid(_ signature: Signature, _ message: [UInt8], _ key: PublicKey) -> Bool {
-        sign(message, with: key) == signature
-    }
-
     public static let check = SignatureCheck { signature, message, key in
-        isValid(signature, message, key)
+        sign(message, with: key) == signature
     }
 }

@@ -10,11 +10,6 @@ struct Frame: Sendable {
 /// Links between endpoints that delay, lose, repeat, reorder and queue what they carry, and
 /// partitions that come and go.
 struct VirtualNetwork: Sendable {
-    /// When copies of a frame arrive, and how long the sender's queue is by then.
-    struct Delivery {
-        var times: [UInt64] = []
-    }
-
     /// What waits on a link for longer is dropped, as a full send queue does.
     private static let queueNanosecondsMax: UInt64 = 20_000_000_000
 

@@ -105,7 +105,7 @@ extension World {
         node.rules = Rules(over: node.published)
         checker.finalized(header, block.body.transactions, by: node.member)
         checker.committed(header.height, root: node.published.root.hash, by: node.member)
-        measurements.committed(block, node)
+        measurements.committed(block)
         endHail(header.height)
         if timeline.isKept {
             timeline.commits.append(

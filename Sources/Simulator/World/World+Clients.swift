@@ -3,19 +3,7 @@ import Cryptography
 import Ledger
 import Replica
 
-/// The people who send transactions.
-struct Clients: Sendable {
-    let cast: Cast
-    let load: WorldPlan.Load
-    /// The last ones that were sent, to be sent again by the careless.
-    var recent: [SignedTransaction] = []
-
-    init(cast: Cast, load: WorldPlan.Load) {
-        self.cast = cast
-        self.load = load
-    }
-}
-
+// The people who send transactions.
 extension World {
     func scheduleClients() {
         let rate = plan.load.perSecondThousandths
@@ -42,8 +30,8 @@ extension World {
     func clientTransaction(for node: SimulatedNode) -> SignedTransaction {
         let transaction = drawTransaction(for: node)
         measurements.submitted += 1
-        clients.recent.append(transaction)
-        if clients.recent.count > 64 { clients.recent.removeFirst(32) }
+        recentTransactions.append(transaction)
+        if recentTransactions.count > 64 { recentTransactions.removeFirst(32) }
         let delay = plan.machines.signatureMicroseconds * 1_000
         schedule(.admission([transaction], from: nil), to: node, after: delay)
         return transaction
@@ -67,7 +55,7 @@ extension World {
             ])
         let permille = plan.revision >= .two ? plan.load.poolPermille : 0
         if permille > 0, chances.clients.chance(permille) { usePool(by: &content, at: node) }
-        guard isInvalid else { return sign(content, client) }
+        guard isInvalid else { return cast.sign(content, with: client.key) }
         switch chances.clients.below(7) {
         case 0: content.sequence = next + chances.clients.within(1...80)
         case 1: content.sequence = next > 0 ? next - 1 : next
@@ -79,7 +67,7 @@ extension World {
                     to: recipient.address, asset: .native, amount: Amount(Cast.clientWealth * 20))
             ]
         case 5:
-            if let again = clients.recent.last { return again }
+            if let again = recentTransactions.last { return again }
         default:
             let other = chances.clients.pick(cast.clients)
             return SignedTransaction(
@@ -90,7 +78,7 @@ extension World {
                         signature: ToySignature.sign([1, 2, 3], with: other.key))
                 ])
         }
-        return sign(content, client)
+        return cast.sign(content, with: client.key)
     }
 
     private func nextSequence(of client: Cast.Client, at node: SimulatedNode) -> UInt64 {
@@ -99,15 +87,5 @@ extension World {
         return max(
             waiting ?? 0,
             Queries.nextSequence(of: client.address, at: height, over: node.published))
-    }
-
-    private func sign(_ content: Transaction, _ client: Cast.Client) -> SignedTransaction {
-        let message = content.signBytes(genesisHash: cast.genesisHash)
-        return SignedTransaction(
-            transaction: content,
-            signatures: [
-                TransactionSignature(
-                    key: client.key, signature: ToySignature.sign(message, with: client.key))
-            ])
     }
 }

@@ -45,7 +45,7 @@ extension World {
         case .serve(let request, let key):
             serve(request, to: node.names.connection(to: key, of: sender), by: node)
         case .admitted: measurements.admitted += 1
-        case .refused: measurements.refused += 1
+        case .refused: return
         case .penalize(let key, let offence):
             penalize(node.names.connection(to: key, of: sender), offence, by: node)
         case .report(let report): note(report, by: node)
@@ -117,7 +117,7 @@ extension World {
     private func measure(_ headers: [Header], finalizedBy node: SimulatedNode) {
         guard !node.isByzantine else { return }
         for header in headers {
-            guard let took = measurements.finalized(header, node, at: now), timeline.isKept else {
+            guard let took = measurements.finalized(header, at: now), timeline.isKept else {
                 continue
             }
             timeline.finals.append(
@@ -170,19 +170,14 @@ extension World {
         let height = node.head.height.advanced(by: 1)
         var isForgeryReported = false
         for transaction in transactions {
-            if source != nil, script.privateTransactions.contains(transaction.id) {
-                measurements.rejected += 1
-                continue
-            }
+            if source != nil, script.privateTransactions.contains(transaction.id) { continue }
             do throws(Rejection) {
                 try Ledger.admit(
                     transaction, at: height, over: node.published, rules: node.rules)
             } catch {
-                measurements.rejected += 1
                 continue
             }
             guard let verified = verifiedTransaction(transaction, by: node) else {
-                measurements.rejected += 1
                 if let source, !isForgeryReported {
                     isForgeryReported = true
                     give(.forgedTransaction(from: Peer(key: source)), to: node)

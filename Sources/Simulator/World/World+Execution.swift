@@ -55,7 +55,6 @@ extension World {
     private func verdict(
         on block: Block, by node: SimulatedNode, with executor: inout BlockExecutor<DiskState>
     ) -> Verdict {
-        node.facts.blocksExecuted += 1
         let verdict = executor.execute(block) { verifiedTransaction($0, by: node) }
         return verdict == .valid && isDivergent(node, at: block.header.height) ? .invalid : verdict
     }

@@ -31,21 +31,13 @@ extension World {
             schedule(.partition(partition), afterMilliseconds: start)
             schedule(.reconnection, afterMilliseconds: start + milliseconds)
         case .clockStep(let member, let at, let milliseconds):
-            for node in nodes where node.member == member {
-                scheduleMachine(.clockStep(milliseconds: milliseconds), node, at: at)
-            }
+            scheduleMachines(.clockStep(milliseconds: milliseconds), of: member, at: at)
         case .crash(let member, let at, let down):
-            for node in nodes where node.member == member {
-                scheduleMachine(.crash(downMilliseconds: down), node, at: at)
-            }
+            scheduleMachines(.crash(downMilliseconds: down), of: member, at: at)
         case .dead(let member, let from):
-            for node in nodes where node.member == member && from > 0 {
-                scheduleMachine(.crash(downMilliseconds: nil), node, at: from)
-            }
+            if from > 0 { scheduleMachines(.crash(downMilliseconds: nil), of: member, at: from) }
         case .newNetworkKey(let member, let at):
-            for node in nodes where node.member == member {
-                scheduleMachine(.newNetworkKey, node, at: at)
-            }
+            scheduleMachines(.newNetworkKey, of: member, at: at)
         case .slowNode(let member, let factor):
             for node in nodes where node.member == member { node.slowness = max(1, factor) }
         case .scripted(let fault): startScript(fault)
@@ -56,27 +48,22 @@ extension World {
         }
     }
 
-    private func scheduleMachine(
-        _ occurrence: Occurrence, _ node: SimulatedNode, at milliseconds: UInt64
+    /// Twins have two machines.
+    private func scheduleMachines(
+        _ occurrence: Occurrence, of member: Int, at milliseconds: UInt64
     ) {
-        schedule(
-            occurrence, to: node, at: milliseconds * WorldPlan.nanosecondsPerMillisecond,
-            outlivesProcess: true)
-    }
-
-    private func scheduleAfter(
-        _ milliseconds: UInt64, _ occurrence: Occurrence, _ node: SimulatedNode
-    ) {
-        schedule(
-            occurrence, to: node, after: milliseconds * WorldPlan.nanosecondsPerMillisecond,
-            outlivesProcess: true)
+        for node in nodes where node.member == member {
+            schedule(
+                occurrence, to: node, at: milliseconds * WorldPlan.nanosecondsPerMillisecond,
+                outlivesProcess: true)
+        }
     }
 
     private func scheduleRandomCrash(of node: SimulatedNode) {
         let rate = faults.crashesPerMinuteThousandths
         guard rate > 0 else { return }
         let mean = 60_000_000 / rate
-        scheduleAfter(chances.faults.within(1...2 * mean), .randomCrash, node)
+        schedule(.randomCrash, to: node, afterMilliseconds: chances.faults.within(1...2 * mean))
     }
 
     func crashAtRandom(_ node: SimulatedNode) {
@@ -91,7 +78,7 @@ extension World {
     ///
     /// - Parameter down: until it is back; nil: until the healing.
     func crash(_ node: SimulatedNode, downMilliseconds down: UInt64?) {
-        if let down { scheduleAfter(down, .restart, node) }
+        if let down { schedule(.restart, to: node, afterMilliseconds: down) }
         guard node.isUp else { return }
         crashes += 1
         trace.note("\(now / 1_000_000) \(node.endpoint) crash")

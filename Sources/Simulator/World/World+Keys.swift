@@ -27,10 +27,7 @@ extension World {
         } else {
             return
         }
-        schedule(
-            .newNetworkKey, to: node,
-            after: World.patienceMilliseconds * WorldPlan.nanosecondsPerMillisecond,
-            outlivesProcess: true)
+        schedule(.newNetworkKey, to: node, afterMilliseconds: World.patienceMilliseconds)
     }
 
     private func edit(
@@ -44,14 +41,7 @@ extension World {
                 of: person.operatorAddress, at: height.advanced(by: 1), over: state),
             validUntil: height.advanced(by: 200), maxFee: Amount(10_000), gasLimit: 1_000_000,
             actions: [.staking(.editValidator(ValidatorEdit(profile: profile)))])
-        let message = content.signBytes(genesisHash: cast.genesisHash)
-        return SignedTransaction(
-            transaction: content,
-            signatures: [
-                TransactionSignature(
-                    key: person.operatorKey,
-                    signature: ToySignature.sign(message, with: person.operatorKey))
-            ])
+        return cast.sign(content, with: person.operatorKey)
     }
 
     /// A process starts with the key that its operator has put into the home.

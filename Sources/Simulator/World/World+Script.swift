@@ -125,8 +125,6 @@ struct ActiveScript: Sendable {
 }
 
 extension World {
-    private static let millisecond = WorldPlan.nanosecondsPerMillisecond
-
     // MARK: Schedule
 
     func startScript(_ fault: ScriptedFault) {

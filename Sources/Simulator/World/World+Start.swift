@@ -11,7 +11,6 @@ extension World {
     func start(_ node: SimulatedNode) {
         node.incarnation += 1
         node.isUp = true
-        node.facts.restarts += 1
         node.votes = Machine()
         node.blocks = Machine()
         node.ledger = Machine()

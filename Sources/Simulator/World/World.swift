@@ -37,12 +37,12 @@ public final class World {
     var network: VirtualNetwork
     var checker: Checker
     var trace: Trace
-    var measurements: Measurements
+    var measurements = Measurements()
     var timeline: Timeline
     var script: ActiveScript
-    var clients: Clients
+    /// The last transactions that clients sent, to be sent again by the careless.
+    var recentTransactions: [SignedTransaction] = []
     let nodes: [SimulatedNode]
-    /// By network key: several for twins.
     /// By network key; twins have one.
     var endpoints: [PublicKey: [Int]]
 
@@ -70,10 +70,8 @@ public final class World {
         chances = Chances(seed: plan.seed)
         checker = Checker(plan, cast: cast)
         trace = Trace(keepsLines: keepsTrace)
-        measurements = Measurements()
         timeline = Timeline(isKept: plan.keepsTimeline)
         script = ActiveScript(plan)
-        clients = Clients(cast: cast, load: plan.load)
         deadMembers = plan.deadNodes.union(plan.leavers)
             .union(plan.upgrade?.oldNodes ?? [])
         faults = ActiveFaults(plan)
@@ -173,10 +171,12 @@ public final class World {
                 incarnation: outlivesProcess ? nil : node.incarnation, occurrence: occurrence))
     }
 
-    /// What the world does to itself.
-    func schedule(_ occurrence: Occurrence, afterMilliseconds delay: UInt64) {
+    /// What happens to a machine whether its process runs or not; without one, to the world itself.
+    func schedule(
+        _ occurrence: Occurrence, to node: SimulatedNode? = nil, afterMilliseconds delay: UInt64
+    ) {
         schedule(
-            occurrence, to: nodes[0], after: delay * WorldPlan.nanosecondsPerMillisecond,
+            occurrence, to: node ?? nodes[0], after: delay * WorldPlan.nanosecondsPerMillisecond,
             outlivesProcess: true)
     }
 
