@@ -33,9 +33,9 @@ final class Cluster {
         let peerPorts = Array(ports[..<count])
         self.program = program
         self.accounts = accounts
-        genesis = Members(ports: peerPorts)
-            .genesis(
-                accounts: accounts, blockInterval: blockInterval, idleInterval: idleInterval)
+        genesis = Members(ports: peerPorts).genesis(
+            accounts: accounts,
+            [("consensus.blockInterval", blockInterval), ("consensus.idleInterval", idleInterval)])
         client = HTTPClient(connectionsPerNode: connectionsPerNode)
         addresses = ports[count...].map { "http://127.0.0.1:\($0)" }
         processes = [Process?](repeating: nil, count: count)

@@ -11,11 +11,8 @@ struct ContractFigures {
     private let repetitions: Int
 
     static func measure(isQuick: Bool, into report: inout Report) {
-        let accounts = Accounts(count: 500)
-        let genesis = Members(ports: [1, 2, 3, 4]).genesis(
-            accounts: accounts, blockInterval: 100, idleInterval: 1_000)
         var figures = ContractFigures(
-            chain: LedgerChain(genesis, accounts: accounts), repetitions: isQuick ? 3 : 9)
+            chain: LedgerChain(accounts: 500), repetitions: isQuick ? 3 : 9)
         figures.measureCalls(into: &report)
         figures.measureSwaps(into: &report)
         figures.measureGas(into: &report)

@@ -77,37 +77,14 @@ enum CoreFigures {
     }
 
     private static func ledger(_ time: Int64) -> Int64 {
-        let members = Members(ports: [1, 2, 3, 4])
-        let accounts = Accounts(count: 1_000)
-        let genesis = members.genesis(
-            accounts: accounts, blockInterval: 100, idleInterval: 1_000)
-        var state = MemoryState()
-        state.apply(Ledger.genesis(genesis).changes)
-        var transfers = Transfers(genesis: genesis, accounts: accounts)
+        var chain = LedgerChain(accounts: 1_000)
+        var transfers = Transfers(genesis: chain.genesis, accounts: chain.accounts)
         var spent: Int64 = 0
         var count = 0
-        var height: UInt64 = 0
-        // Within the first epoch: the blocks here know no other.
-        let last = genesis.parameters.epochLength - 1
-        while spent < time, height < last {
-            height += 1
-            let block = transfers.next(1_000, isSigned: false).map { Verified.restored($0) }
-            let context = BlockContext(
-                height: Height(height), view: View(height), parentView: View(height - 1),
-                headerTime: Timestamp(genesis.time.value + 100 * height),
-                parentTimestamp: Timestamp(genesis.time.value + 100 * (height - 1)),
-                proposer: 0, gasLimit: genesis.parameters.blockGasLimit)
-            let watch = Stopwatch()
-            do {
-                let execution = try Ledger.execute(block, context: context, over: state)
-                spent += watch.microseconds
-                precondition(
-                    execution.receipts.allSatisfy { $0.status == .ok },
-                    "the transfers are valid")
-                state.apply(execution.changes)
-            } catch {
-                preconditionFailure("the block is valid: \(error)")
-            }
+        // The chain stays in its first epoch, so that the figure is that of transfers alone.
+        while spent < time, chain.height < chain.genesis.parameters.epochLength - 1 {
+            let block = transfers.next(1_000, isSigned: false)
+            spent += chain.append(block, after: 100).time / 1_000
             count += block.count
         }
         return perSecond(count, spent)

@@ -9,16 +9,13 @@ enum ClosingFigures {
     /// The medians of the blocks that end the votes, in nanoseconds.
     static func measure(_ ballots: [Int]) -> [Int64] {
         // A deposit is at most a thousandth of the supply.
-        let accounts = Accounts(count: 64)
-        let genesis = Members(ports: Array(1...4)).genesis(
-            accounts: accounts, blockInterval: 100, idleInterval: 1_000)
-        var chain = LedgerChain(genesis, accounts: accounts)
+        var chain = LedgerChain(accounts: 64)
         let draft = ProposalDraft(
             title: "A vote", body: "", decisions: [], deposit: Amount(10_000_000))
         for count in ballots {
             chain.append([chain.transaction([.submitProposal(draft)], from: 0)])
             chain.append()
-            var proposal = last(of: chain)
+            var proposal = chain.proposal(GovernanceQueries.lastProposal(over: chain.state))
             guard var vote = proposal.vote else { preconditionFailure("the vote is open") }
             chain.write { state in
                 vote.cast(count, on: proposal.id, in: &state)
@@ -28,7 +25,7 @@ enum ClosingFigures {
         }
         return ballots.indices.map { index in
             let id = ProposalID(UInt64(index) + 1)
-            guard let vote = GovernanceQueries.proposal(id, over: chain.state)?.proposal.vote else {
+            guard let vote = chain.proposal(id).vote else {
                 preconditionFailure("the vote is open: \(id)")
             }
             let wait = vote.end.value - chain.time.value
@@ -43,14 +40,6 @@ enum ClosingFigures {
             chain.append()
             return times.sorted()[times.count / 2]
         }
-    }
-
-    private static func last(of chain: LedgerChain) -> Proposal {
-        let id = GovernanceQueries.lastProposal(over: chain.state)
-        guard let view = GovernanceQueries.proposal(id, over: chain.state) else {
-            preconditionFailure("the proposal is there: \(id)")
-        }
-        return view.proposal
     }
 }
 
@@ -88,26 +77,12 @@ struct HookFigures {
 
     init(count: Int) {
         half = count / 2
-        let accounts = Accounts(count: 64)
-        let genesis = Members(ports: Array(1...4)).genesis(
-            accounts: accounts, blockInterval: 100, idleInterval: 1_000)
-        var parameters = genesis.parameters
-        do throws(ParameterProblem) {
-            for track in Track.allCases {
-                try parameters.set(
-                    "gov.\(track.parameterPrefix)Places", to: .integer(UInt64(Self.places)))
-            }
-            try parameters.set("gov.paramDelay", to: .integer(60 * Milliseconds.day))
-            try parameters.set("staking.unbonding", to: .integer(120 * Milliseconds.day))
-        } catch {
-            preconditionFailure("the parameters exist: \(error)")
-        }
-        chain = LedgerChain(
-            Genesis(
-                chainID: genesis.chainID, revision: genesis.revision, time: genesis.time,
-                prefix: genesis.prefix, nativeAsset: genesis.nativeAsset, parameters: parameters,
-                accounts: genesis.accounts, validators: genesis.validators),
-            accounts: accounts)
+        let places = Track.allCases.map { ("gov.\($0.parameterPrefix)Places", UInt64(Self.places)) }
+        let times: [(String, UInt64)] = [
+            ("gov.paramDelay", 60 * Milliseconds.day),
+            ("staking.unbonding", 120 * Milliseconds.day),
+        ]
+        chain = LedgerChain(accounts: 64, places + times)
     }
 
     /// Nanoseconds of blocks with dry runs, and of one in which very much is due.
@@ -136,7 +111,7 @@ struct HookFigures {
         let length = chain.genesis.parameters.epochLength
         var times: [Int64] = []
         for _ in 0..<2 * length {
-            times.append(chain.append())
+            times.append(chain.append().time)
         }
         times.sort()
         // All votes of the first kinds end at once, and all decisions are due.
@@ -152,12 +127,9 @@ struct HookFigures {
     private mutating func queue(_ count: Int) {
         let ids = submit(count, change("staking.minDelegation", .integer(2)))
         for id in ids {
-            guard let view = GovernanceQueries.proposal(id, over: chain.state) else {
-                preconditionFailure("the proposal is there: \(id)")
-            }
             let ballot = Action.castBallot(
                 BallotCast(
-                    proposal: id, contentHash: view.proposal.contentHash,
+                    proposal: id, contentHash: chain.proposal(id).contentHash,
                     weights: BallotWeights(yes: 10_000)))
             chain.append((0..<4).map { chain.transaction([ballot], from: $0) })
         }

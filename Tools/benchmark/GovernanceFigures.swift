@@ -40,12 +40,6 @@ enum GovernanceFigures {
     private static func microseconds(_ nanoseconds: Int64) -> String {
         "\((nanoseconds + 500) / 1_000) µs"
     }
-
-    private static func milliseconds(_ nanoseconds: Int64) -> String {
-        let hundredths = (nanoseconds + 5_000) / 10_000
-        let rest = hundredths % 100
-        return "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest) ms"
-    }
 }
 
 /// Votes of accounts that each have stake with 16 validators, and each name the next four of a ring
@@ -58,11 +52,8 @@ private struct VoteFigures {
     private var chain: LedgerChain
 
     init(voters: Int) {
-        let accounts = Accounts(count: voters)
         // All blocks fit into the first epoch.
-        let genesis = Members(ports: Array(1...Self.validators)).genesis(
-            accounts: accounts, blockInterval: 100, idleInterval: 1_000)
-        chain = LedgerChain(genesis, accounts: accounts)
+        chain = LedgerChain(accounts: voters, validators: Self.validators)
     }
 
     struct Times {
@@ -89,14 +80,12 @@ private struct VoteFigures {
             title: "A vote", body: "", decisions: [], deposit: Amount(10_000_000))
         chain.append([chain.transaction([.submitProposal(draft)], from: 0)])
         chain.append()
-        guard let view = GovernanceQueries.proposal(ProposalID(1), over: chain.state) else {
-            preconditionFailure("the proposal is there")
-        }
+        let proposal = chain.proposal(ProposalID(1))
         func ballot(_ weights: BallotWeights) -> [Action] {
             [
                 .castBallot(
                     BallotCast(
-                        proposal: view.proposal.id, contentHash: view.proposal.contentHash,
+                        proposal: proposal.id, contentHash: proposal.contentHash,
                         weights: weights, reason: "for these good reasons"))
             ]
         }
@@ -121,7 +110,7 @@ private struct VoteFigures {
             let transfer = chain.transaction([payment], from: first)
             alone.append(
                 chain.executionTime(of: block[0]) - chain.executionTime(of: transfer))
-            whole += chain.append(block)
+            whole += chain.append(block).time
         }
         return (whole / Int64(chain.accounts.count), alone.sorted()[alone.count / 2])
     }

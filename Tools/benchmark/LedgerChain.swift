@@ -9,15 +9,25 @@ struct LedgerChain {
     let genesis: Genesis
     let accounts: Accounts
     private(set) var state = MemoryState()
-    private var height: UInt64 = 0
+    private let election: Election
+    private(set) var height: UInt64 = 0
     /// Of the last block.
     private(set) var time: Timestamp
 
-    init(_ genesis: Genesis, accounts: Accounts) {
+    init(_ genesis: Genesis, accounts: Accounts, election: Election = .standing) {
+        self.election = election
         self.genesis = genesis
         self.accounts = accounts
         time = genesis.time
         state.apply(Ledger.genesis(genesis).changes)
+    }
+
+    /// - Parameter values: parameters beside the usual intervals.
+    init(accounts count: Int, validators: Int = 4, _ values: [(String, UInt64)] = []) {
+        let accounts = Accounts(count: count)
+        let members = Members(ports: Array(1...validators))
+        self.init(
+            members.genesis(accounts: accounts, Members.intervals + values), accounts: accounts)
     }
 
     // MARK: Blocks
@@ -42,7 +52,8 @@ struct LedgerChain {
         let verified = transactions.map { Verified.restored($0) }
         let watch = Stopwatch()
         do {
-            let execution = try Ledger.execute(verified, context: context, over: state)
+            let execution = try Ledger.execute(
+                verified, context: context, over: state, election: election)
             let time = watch.nanoseconds
             for receipt in execution.receipts where receipt.status != .ok {
                 preconditionFailure("the transactions are valid: \(receipt.status)")
@@ -55,16 +66,16 @@ struct LedgerChain {
 
     /// Executes a block and takes over what it did.
     ///
-    /// - Returns: how long the execution took in nanoseconds.
+    /// - Returns: how long the execution took in nanoseconds, and how many records it wrote.
     @discardableResult
     mutating func append(
         _ transactions: [SignedTransaction] = [], after milliseconds: UInt64 = 1
-    ) -> Int64 {
+    ) -> (time: Int64, records: Int) {
         let (execution, time) = execute(transactions, after: milliseconds)
         state.apply(execution.changes)
         height += 1
         self.time = self.time.advanced(by: milliseconds)
-        return time
+        return (time, execution.changes.writes.count)
     }
 
     /// How long a transaction takes in a block of its own without the tree, in nanoseconds: the
@@ -94,25 +105,26 @@ struct LedgerChain {
         state.apply(StateTree.apply(writing.takeWrites(), version: height, over: state))
     }
 
+    func proposal(_ id: ProposalID) -> Proposal {
+        guard let view = GovernanceQueries.proposal(id, over: state) else {
+            preconditionFailure("the proposal is there: \(id)")
+        }
+        return view.proposal
+    }
+
     // MARK: Transactions
 
-    /// An account's next transaction, or a later one, with bytes that are no signature.
+    /// An account's next transaction, with bytes that are no signature.
     func transaction(
-        _ actions: [Action], from account: Int, gas: UInt64 = 400_000, ahead: UInt64 = 0
+        _ actions: [Action], from account: Int, gas: UInt64 = 400_000
     ) -> SignedTransaction {
         let sequence = Lanes.nextSequence(
             of: accounts.addresses[account], lane: 0, at: Height(height + 1),
             in: State(over: state))
         let transaction = Transaction(
             chainID: genesis.chainID, sender: accounts.addresses[account],
-            sequence: sequence + ahead, validUntil: Height(.max),
+            sequence: sequence, validUntil: Height(.max),
             maxFee: Amount(gas / 1_000), gasLimit: gas, actions: actions)
-        return SignedTransaction(
-            transaction: transaction,
-            signatures: [
-                TransactionSignature(
-                    key: accounts.publicKey(account),
-                    signature: Signature([UInt8](repeating: 7, count: 64)))
-            ])
+        return accounts.sign(transaction, by: account, genesisHash: nil)
     }
 }

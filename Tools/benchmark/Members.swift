@@ -7,6 +7,8 @@ import Node
 struct Members {
     /// Where each listens for peers.
     let ports: [Int]
+    /// How much more each bonds than the one before it.
+    var bondStep: UInt64 = 0
 
     private static func seed(_ kind: UInt8, _ index: Int) -> [UInt8] {
         [kind, UInt8(index)] + [UInt8](repeating: 0xBE, count: 30)
@@ -16,16 +18,19 @@ struct Members {
 
     static func networkSeed(_ index: Int) -> [UInt8] { seed(2, index) }
 
-    /// - Parameters:
-    ///   - blockInterval: in milliseconds, as `idleInterval`.
-    func genesis(accounts: Accounts, blockInterval: UInt64, idleInterval: UInt64) -> Genesis {
+    /// The pace of chains that run in this process, in milliseconds.
+    static let intervals: [(String, UInt64)] = [
+        ("consensus.blockInterval", 100), ("consensus.idleInterval", 1_000),
+    ]
+
+    /// - Parameter values: the parameters that differ from those of a development chain.
+    func genesis(accounts: Accounts, _ values: [(String, UInt64)] = intervals) -> Genesis {
         guard let chainID = ChainID("benchmark") else {
             preconditionFailure("the name has the form of a chain's")
         }
         var parameters = Parameters(kind: .development)
         do throws(ParameterProblem) {
-            try parameters.set("consensus.blockInterval", to: .integer(blockInterval))
-            try parameters.set("consensus.idleInterval", to: .integer(idleInterval))
+            for (name, value) in values { try parameters.set(name, to: .integer(value)) }
         } catch {
             preconditionFailure("the parameters exist: \(error)")
         }
@@ -35,7 +40,7 @@ struct Members {
                 consensusKey: SigningKey(seed: Members.consensusSeed(index)),
                 networkKey: SigningKey(seed: Members.networkSeed(index)).publicKey,
                 endpoint: "127.0.0.1:\(port)", moniker: "validator\(index + 1)",
-                commission: 500, selfBond: Amount(10_000_000_000))
+                commission: 500, selfBond: Amount(10_000_000_000 + bondStep * UInt64(index)))
         }
         let now = UInt64(Date().timeIntervalSince1970) * 1_000
         return Genesis(

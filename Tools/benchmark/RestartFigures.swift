@@ -12,11 +12,7 @@ struct RestartFigures {
         try cluster.startAll()
         try await cluster.wait(for: 1)
         var plan = cluster.transfers
-        let first = plan.sender
-        let signed = await plan.nextConcurrently(Int(blocks) * 8)
-        let queues = Transfers.batches(
-            of: signed, firstSender: first, accounts: cluster.accounts.count,
-            nodes: cluster.addresses.count, size: 1)
+        let queues = await plan.queues(of: Int(blocks) * 8, nodes: cluster.addresses.count, size: 1)
         let load = Load(
             client: cluster.client, addresses: cluster.addresses, window: 4,
             microsecondsMax: 600_000_000, heightMax: blocks)

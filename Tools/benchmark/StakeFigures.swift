@@ -15,26 +15,21 @@ enum StakeFigures {
 
     static func measure(isQuick: Bool, into report: inout Report) {
         let most = isQuick ? 100_000 : 1_000_000
-        let keys = StakeChain.keys(for: most)
+        let accounts = Accounts(count: StakeChain.accounts(for: most))
         for count in [10, 1_000, most] {
-            var chain = StakeChain(validators: validators, keys: keys, delegations: count)
+            var chain = StakeChain(validators: validators, accounts: accounts, delegations: count)
             chain.delegate()
             chain.settle()
             let ends = chain.times(ofEpochs: 11)
             let middle = ends.atEnd[ends.atEnd.count / 2]
             let longest = ends.atEnd[ends.atEnd.count - 1]
             report.add(
-                "epoch's end, \(count) delegations", thousandths: middle.time, digits: 2, "ms",
+                "epoch's end, \(count) delegations",
+                thousandths: middle.time / 1_000, digits: 2, "ms",
                 "one core, \(validators) validators, \(middle.records) records written, tree "
                     + "included; at most \(milliseconds(longest.time)); another empty block "
                     + milliseconds(ends.between))
         }
-    }
-
-    private static func milliseconds(_ microseconds: Int64) -> String {
-        let hundredths = (microseconds + 5) / 10
-        let rest = hundredths % 100
-        return "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest) ms"
     }
 }
 
@@ -45,94 +40,33 @@ private struct StakeChain {
     private static let epochLength: UInt64 = 128
     private static let gasLimit: UInt64 = 1_200_000
     private static let perBlock = 48
+    private static let blockMilliseconds: UInt64 = 100
 
     private let delegations: Int
-    private let validators: [Address]
-    private let keys: [PublicKey]
-    private let genesis: Genesis
-    private var state = MemoryState()
-    private var height: UInt64 = 0
+    private var chain: LedgerChain
 
-    /// The accounts that so many delegations need.
-    static func keys(for delegations: Int) -> [PublicKey] {
-        let accounts = (delegations + perAccount - 1) / perAccount
-        return (0..<accounts).map { SigningKey(seed: Accounts.seed($0)).publicKey }
+    /// How many accounts so many delegations need.
+    static func accounts(for delegations: Int) -> Int {
+        (delegations + perAccount - 1) / perAccount
     }
 
-    init(validators count: Int, keys: [PublicKey], delegations: Int) {
+    init(validators: Int, accounts: Accounts, delegations: Int) {
         self.delegations = delegations
-        let genesis = Self.genesis(validators: count, keys)
-        self.keys = keys
-        self.genesis = genesis
-        validators = genesis.validators.map(\.operatorAddress)
-        state.apply(Ledger.genesis(genesis).changes)
-    }
-
-    private static func genesis(validators: Int, _ keys: [PublicKey]) -> Genesis {
-        func seed(_ kind: UInt8, _ index: Int) -> [UInt8] {
-            [kind, UInt8(index)] + [UInt8](repeating: 0xCE, count: 30)
-        }
-        guard let chainID = ChainID("benchmark") else {
-            preconditionFailure("the name has the form of a chain's")
-        }
-        var parameters = Parameters(kind: .development)
-        do throws(ParameterProblem) {
-            try parameters.set("consensus.epochLength", to: .integer(epochLength))
-            try parameters.set("staking.maxValidators", to: .integer(UInt64(validators)))
-        } catch {
-            preconditionFailure("the parameters exist: \(error)")
-        }
-        let entries = (0..<validators).map { index in
-            GenesisEntry(
-                chainID: chainID, operatorKey: SigningKey(seed: seed(3, index)),
-                consensusKey: SigningKey(seed: seed(1, index)),
-                networkKey: SigningKey(seed: seed(2, index)).publicKey,
-                endpoint: "127.0.0.1:\(1_000 + index)", moniker: "validator\(index + 1)",
-                commission: 500, selfBond: Amount(10_000_000_000 + UInt64(index)))
-        }
-        return Genesis(
-            chainID: chainID, revision: .newest, time: Timestamp(1_000_000_000_000),
-            prefix: "alth", nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: parameters,
-            accounts: keys.map {
-                GenesisAccount(
-                    address: Address($0), balances: [AssetBalance(amount: Accounts.fortune)])
-            }, validators: entries)
-    }
-
-    /// Executes a block, and takes over what it did.
-    ///
-    /// - Returns: how long it took, in microseconds, and how many records it wrote.
-    @discardableResult
-    private mutating func append(
-        _ transactions: [SignedTransaction] = []
-    ) -> (time: Int64, records: Int) {
-        height += 1
-        let epoch = Queries.currentEpoch(over: state)
-        let view = height - epoch.record.first.value + 1
-        let context = BlockContext(
-            height: Height(height), epoch: epoch.epoch, view: View(view),
-            parentView: View(view - 1), headerTime: Timestamp(genesis.time.value + 100 * height),
-            parentTimestamp: Timestamp(genesis.time.value + 100 * (height - 1)),
-            parentHash: .zero, proposer: 0, gasLimit: genesis.parameters.blockGasLimit)
-        let body = transactions.map { Verified.restored($0) }
-        let watch = Stopwatch()
-        do {
-            let execution = try Ledger.execute(
-                body, context: context, over: state, election: .byStake)
-            let time = watch.microseconds
-            precondition(
-                execution.receipts.allSatisfy { $0.status == .ok }, "the delegations are valid")
-            state.apply(execution.changes)
-            return (time, execution.changes.writes.count)
-        } catch {
-            preconditionFailure("the block is valid: \(error)")
-        }
+        var genesis = Members(ports: Array(1_000..<1_000 + validators), bondStep: 1).genesis(
+            accounts: accounts,
+            [
+                ("consensus.epochLength", Self.epochLength),
+                ("staking.maxValidators", UInt64(validators)),
+            ])
+        genesis.time = Timestamp(1_000_000_000_000)
+        chain = LedgerChain(genesis, accounts: accounts, election: .byStake)
     }
 
     /// Brings all delegations onto the chain.
     mutating func delegate() {
+        let validators = chain.genesis.validators.map(\.operatorAddress)
         var waiting: [SignedTransaction] = []
-        for account in 0..<(delegations + Self.perAccount - 1) / Self.perAccount {
+        for account in 0..<Self.accounts(for: delegations) {
             let first = account * Self.perAccount
             let last = min(first + Self.perAccount, delegations)
             let actions = (first..<last).map { number in
@@ -141,19 +75,13 @@ private struct StakeChain {
                         validator: validators[number % validators.count],
                         amount: Amount(1_000_000 + UInt64(number % 1_000))))
             }
-            let transaction = Transaction(
-                chainID: genesis.chainID, sender: Address(keys[account]), sequence: 0,
-                validUntil: Height(.max), maxFee: Amount(Self.gasLimit / 1_000),
-                gasLimit: Self.gasLimit, actions: actions)
-            let mark = TransactionSignature(
-                key: keys[account], signature: Signature([UInt8](repeating: 7, count: 64)))
-            waiting.append(SignedTransaction(transaction: transaction, signatures: [mark]))
+            waiting.append(chain.transaction(actions, from: account, gas: Self.gasLimit))
             if waiting.count == Self.perBlock {
-                append(waiting)
+                chain.append(waiting, after: Self.blockMilliseconds)
                 waiting = []
             }
         }
-        append(waiting)
+        chain.append(waiting, after: Self.blockMilliseconds)
     }
 
     /// Goes on until no pool has a past left that nobody can ask for: that of up to two epochs of
@@ -165,7 +93,7 @@ private struct StakeChain {
     }
 
     /// How long the last blocks of epochs take, ascending, and another empty block in the middle of
-    /// all, in microseconds.
+    /// all, in nanoseconds.
     mutating func times(
         ofEpochs count: Int
     ) -> (atEnd: [(time: Int64, records: Int)], between: Int64) {
@@ -181,11 +109,11 @@ private struct StakeChain {
 
     /// Appends empty blocks up to an epoch's end.
     private mutating func appendEpoch() -> (atEnd: (time: Int64, records: Int), between: [Int64]) {
-        let last = Queries.currentEpoch(over: state).record.last.value
+        let last = Queries.currentEpoch(over: chain.state).record.last.value
         var between: [Int64] = []
-        while height + 1 < last {
-            between.append(append().time)
+        while chain.height + 1 < last {
+            between.append(chain.append(after: Self.blockMilliseconds).time)
         }
-        return (append(), between)
+        return (chain.append(after: Self.blockMilliseconds), between)
     }
 }

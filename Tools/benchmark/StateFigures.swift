@@ -33,8 +33,7 @@ private struct StoredChain {
 
     init(accounts count: Int, delegations: Int) throws {
         let accounts = Accounts(count: count)
-        var genesis = Members(ports: [1, 2, 3, 4]).genesis(
-            accounts: accounts, blockInterval: 100, idleInterval: 1_000)
+        var genesis = Members(ports: [1, 2, 3, 4]).genesis(accounts: accounts)
         let validators = genesis.validators.map(\.operatorAddress)
         genesis.delegations = accounts.addresses.prefix(delegations).enumerated().map {
             GenesisDelegation(

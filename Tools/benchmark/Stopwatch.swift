@@ -17,6 +17,13 @@ func perSecond(_ count: Int, _ microseconds: Int64) -> Int64 {
     Int64(count) * 1_000_000 / max(microseconds, 1)
 }
 
+/// A time for a note, like `1.25 ms`.
+func milliseconds(_ nanoseconds: Int64) -> String {
+    let hundredths = (nanoseconds + 5_000) / 10_000
+    let rest = hundredths % 100
+    return "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest) ms"
+}
+
 /// A small generator whose numbers follow from its seed (SplitMix64), so that runs are alike.
 struct SeededNumbers {
     private var state: UInt64

@@ -29,22 +29,12 @@ struct ThroughputFigures {
         try await cluster.remove()
     }
 
-    private func queues(
-        _ count: Int, _ plan: inout Transfers, nodes: Int, accounts: Int
-    ) async -> [[Batch]] {
-        let first = plan.sender
-        let signed = await plan.nextConcurrently(count)
-        return Transfers.batches(
-            of: signed, firstSender: first, accounts: accounts, nodes: nodes, size: batch)
-    }
-
     // MARK: Rate
 
     private func rate(
         _ cluster: Cluster, _ plan: inout Transfers, into report: inout Report
     ) async throws -> Int {
-        let queues = await queues(
-            transfers, &plan, nodes: cluster.addresses.count, accounts: cluster.accounts.count)
+        let queues = await plan.queues(of: transfers, nodes: cluster.addresses.count, size: batch)
         let diskBefore = cluster.dataBytes(0)
         let load = Load(
             client: cluster.client, addresses: cluster.addresses, window: window,
@@ -94,8 +84,7 @@ struct ThroughputFigures {
             for: cluster.height(0) ?? 1, on: Array(cluster.addresses.indices))
         guard let from = await cluster.height(late) else { return }
         try await cluster.stop(late, signal: SIGKILL)
-        let queues = await queues(
-            catchUpTransfers, &plan, nodes: others.count, accounts: cluster.accounts.count)
+        let queues = await plan.queues(of: catchUpTransfers, nodes: others.count, size: batch)
         // A smaller window makes more blocks of as many transfers.
         let load = Load(
             client: cluster.client, addresses: others.map { cluster.addresses[$0] },

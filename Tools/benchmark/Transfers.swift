@@ -20,7 +20,18 @@ struct Accounts: Sendable {
 
     var count: Int { addresses.count }
 
-    func publicKey(_ index: Int) -> PublicKey { keys[index] }
+    /// - Parameter genesisHash: nil gives the transaction bytes that are no signature.
+    func sign(
+        _ transaction: Transaction, by sender: Int, genesisHash: Digest?
+    ) -> SignedTransaction {
+        let signature =
+            genesisHash.map {
+                SigningKey(seed: Accounts.seed(sender)).sign(transaction.signBytes(genesisHash: $0))
+            } ?? Signature([UInt8](repeating: 7, count: 64))
+        return SignedTransaction(
+            transaction: transaction,
+            signatures: [TransactionSignature(key: keys[sender], signature: signature)])
+    }
 
     /// Keys that follow from their number: worth nothing, and the same in every run.
     static func seed(_ index: Int) -> [UInt8] {
@@ -54,25 +65,29 @@ struct Transfers: Sendable {
     }
 
     /// Which account's turn it is.
-    var sender: Int { turn % accounts.count }
+    private var sender: Int { turn % accounts.count }
 
     /// - Parameter isSigned: false carries bytes that are no signature, for a ledger that is handed
     ///   verified transactions.
     mutating func next(_ count: Int, isSigned: Bool = true) -> [SignedTransaction] {
         let plans = (0..<count).map { _ in plan() }
-        return plans.map { sign($0.transaction, by: $0.sender, isSigned: isSigned) }
+        let hash = isSigned ? genesisHash : nil
+        return plans.map { accounts.sign($0.transaction, by: $0.sender, genesisHash: hash) }
     }
 
     /// Signs with all cores.
-    mutating func nextConcurrently(_ count: Int) async -> [SignedTransaction] {
+    private mutating func nextConcurrently(_ count: Int) async -> [SignedTransaction] {
         let plans = (0..<count).map { _ in plan() }
         let size = 2_000
-        let signer = self
+        let (accounts, hash) = (accounts, genesisHash)
         let parts = await withTaskGroup(of: (Int, [SignedTransaction]).self) { group in
             for start in stride(from: 0, to: count, by: size) {
                 let part = plans[start..<min(start + size, count)]
                 group.addTask {
-                    (start, part.map { signer.sign($0.transaction, by: $0.sender) })
+                    let signed = part.map {
+                        accounts.sign($0.transaction, by: $0.sender, genesisHash: hash)
+                    }
+                    return (start, signed)
                 }
             }
             return await group.reduce(into: []) { $0.append($1) }
@@ -94,30 +109,14 @@ struct Transfers: Sendable {
         return (sender, transaction)
     }
 
-    private func sign(
-        _ transaction: Transaction, by sender: Int, isSigned: Bool = true
-    ) -> SignedTransaction {
-        let signature =
-            isSigned
-            ? SigningKey(seed: Accounts.seed(sender))
-                .sign(transaction.signBytes(genesisHash: genesisHash))
-            : Signature([UInt8](repeating: 7, count: 64))
-        return SignedTransaction(
-            transaction: transaction,
-            signatures: [
-                TransactionSignature(key: accounts.publicKey(sender), signature: signature)
-            ])
-    }
-
-    /// Requests for each of `nodes`, in the order in which they must be sent to it: an account
-    /// always goes to the same node, so that its sequences arrive in order.
-    static func batches(
-        of transactions: [SignedTransaction], firstSender: Int, accounts: Int, nodes: Int,
-        size: Int
-    ) -> [[Batch]] {
+    /// The next transfers as requests for each of `nodes`, in the order in which they must be sent
+    /// to it: an account always goes to the same node, so that its sequences arrive in order.
+    mutating func queues(of count: Int, nodes: Int, size: Int) async -> [[Batch]] {
+        let first = sender
+        let transactions = await nextConcurrently(count)
         var queues = [[(sender: Int, SignedTransaction)]](repeating: [], count: nodes)
         for (index, transaction) in transactions.enumerated() {
-            let sender = (firstSender + index) % accounts
+            let sender = (first + index) % accounts.count
             queues[sender % nodes].append((sender, transaction))
         }
         return queues.map { queue in
