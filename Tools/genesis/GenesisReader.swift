@@ -17,37 +17,33 @@ extension Genesis {
     /// Reads the form for people. Unknown, missing, repeated and mistyped fields are errors, all
     /// reported at once; whether the values make a chain is the question of `check`.
     public init(parsing text: String) throws(GenesisFileError) {
-        var reader = StrictReader()
-        do {
-            let json = try JSON(parsing: text)
-            if let genesis = reader.genesis(json) {
-                self = genesis
-                return
-            }
-        } catch {
-            reader.report("", error.description)
-        }
-        throw GenesisFileError(problems: reader.problems)
+        self = try StrictReader.value(of: text) { $0.genesis($1) }
     }
 }
 
 extension GenesisEntry {
     /// Reads an operator's file.
     public init(parsing text: String) throws(GenesisFileError) {
+        self = try StrictReader.value(of: text) { $0.entry($1, at: "") }
+    }
+}
+
+extension StrictReader {
+    /// What `read` makes of a text, if it reports no problem.
+    fileprivate static func value<Value>(
+        of text: String, _ read: (inout StrictReader, JSON) -> Value?
+    ) throws(GenesisFileError) -> Value {
         var reader = StrictReader()
         do {
-            if let entry = reader.entry(try JSON(parsing: text), at: ""), reader.problems.isEmpty {
-                self = entry
-                return
+            if let value = read(&reader, try JSON(parsing: text)), reader.problems.isEmpty {
+                return value
             }
         } catch {
             reader.report("", error.description)
         }
         throw GenesisFileError(problems: reader.problems)
     }
-}
 
-extension StrictReader {
     /// nil if a problem was reported.
     fileprivate mutating func genesis(_ json: JSON) -> Genesis? {
         let fields = fields(

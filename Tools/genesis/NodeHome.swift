@@ -61,14 +61,20 @@ public struct NodeHome: Sendable {
     /// Writes a key's file; an existing one is never replaced. With the consensus key comes the
     /// signer's empty record.
     public func writeKey(_ key: Key, seed: [UInt8]) throws {
-        if key == .consensus, !exists(file(of: key)) { try makeRecord() }
+        if key == .consensus, !exists(file(of: key)), !exists(signedVotes) {
+            try create(signedVotes, text: "")
+        }
         let json = JSON.object([
             "publicKey": .string(SigningKey(seed: seed).publicKey.hex),
             "seed": .string(seed.hex),
         ])
-        let file = file(of: key)
+        try create(file(of: key), text: json.pretty + "\n")
+    }
+
+    /// Writes a new file that only its owner may read.
+    func create(_ file: String, text: String) throws {
         do {
-            try PrivateFile.create(file, bytes: Array((json.pretty + "\n").utf8))
+            try PrivateFile.create(file, bytes: Array(text.utf8))
         } catch {
             throw CommandError("file.write", "\(file) cannot be written: \(error)")
         }
@@ -81,14 +87,7 @@ public struct NodeHome: Sendable {
     public func switchConsensusKey() throws -> String {
         let next = try readKey(.nextConsensus).publicKey
         let file = file(of: .consensus)
-        var kept = file
-        if exists(file) {
-            let old = try readKey(.consensus).publicKey
-            kept = "\(path)/signer/old-\(old.hex.prefix(16)).json"
-            guard rename(file, kept) == 0 else {
-                throw CommandError("file.write", "\(file) cannot be renamed")
-            }
-        }
+        let kept = exists(file) ? try setAside(file, of: readKey(.consensus).publicKey) : file
         // A stop here leaves no key in place, and the next try goes on.
         guard rename(self.file(of: .nextConsensus), file) == 0 else {
             throw CommandError("file.write", "\(file) cannot be written: the key \(next) waits")
@@ -96,13 +95,13 @@ public struct NodeHome: Sendable {
         return kept
     }
 
-    private func makeRecord() throws {
-        guard !exists(signedVotes) else { return }
-        do {
-            try PrivateFile.create(signedVotes, bytes: [])
-        } catch {
-            throw CommandError("file.write", "\(signedVotes) cannot be written: \(error)")
+    /// Keeps the file of a key that is replaced under the key's own name, and returns that.
+    func setAside(_ file: String, of key: PublicKey) throws -> String {
+        let kept = "\(path)/signer/old-\(key.hex.prefix(16)).json"
+        guard rename(file, kept) == 0 else {
+            throw CommandError("file.write", "\(file) cannot be renamed")
         }
+        return kept
     }
 
     public func readKey(_ key: Key) throws -> SigningKey {

@@ -121,12 +121,7 @@ extension NodeHome {
         let transfer = ValidatorTransfer(
             genesisHash: genesisHash, seed: seed, networkSeed: networkSeed,
             record: Array(record))
-        do {
-            try PrivateFile.create(
-                tombstone, bytes: Array("\(transfer.publicKey) was exported to \(file)\n".utf8))
-        } catch {
-            throw CommandError("file.write", "\(tombstone) cannot be written: \(error)")
-        }
+        try create(tombstone, text: "\(transfer.publicKey) was exported to \(file)\n")
         do {
             try transfer.write(to: file, password: password, cost: cost)
         } catch {
@@ -195,10 +190,7 @@ extension NodeHome {
         if exists(file) {
             let own = try readKey(key).publicKey
             if own == SigningKey(seed: seed).publicKey { return }
-            let kept = "\(path)/signer/old-\(own.hex.prefix(16)).json"
-            guard rename(file, kept) == 0 else {
-                throw CommandError("file.write", "\(file) cannot be renamed")
-            }
+            _ = try setAside(file, of: own)
         }
         try writeKey(key, seed: seed)
     }
