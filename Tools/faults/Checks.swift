@@ -29,9 +29,7 @@ extension TestNetwork {
     /// Compares every block that all have.
     ///
     /// - Returns: how many those are.
-    @discardableResult
-    func checkAgreement(on nodes: [TestNode]? = nil) async throws -> Int {
-        let nodes = nodes ?? self.nodes
+    private func checkAgreement() async throws -> Int {
         var last = UInt64.max
         for node in nodes {
             last = min(last, try await height(of: [node]))
@@ -49,7 +47,7 @@ extension TestNetwork {
         return expected.count
     }
 
-    func checkLogs(tolerated: [String] = []) throws {
+    private func checkLogs(tolerated: [String]) throws {
         for node in nodes {
             let log = try node.log()
             try require(!log.isEmpty, "\(node.name) never said anything")

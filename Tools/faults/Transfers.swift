@@ -3,7 +3,8 @@ import Synchronization
 
 /// A light stream of transfers, each sent by `althing send`, which waits until it is final.
 final class Transfers: Sendable {
-    struct Final: Sendable {
+    /// What `althing send` prints.
+    struct Final: Decodable, Sendable {
         let hash: String
         let height: UInt64
     }
@@ -12,12 +13,6 @@ final class Transfers: Sendable {
         var finals: [Final] = []
         var attempts = 0
         var isOver = false
-    }
-
-    /// What `althing send` prints.
-    private struct Answer: Decodable {
-        let hash: String
-        let height: UInt64
     }
 
     private static let senders = ["alice", "bob", "carol"]
@@ -63,9 +58,8 @@ final class Transfers: Sendable {
                 ])
             // A node that is down takes none, and one that was killed leaves it open.
             if result.status == 0,
-                let answer = try? JSONDecoder().decode(Answer.self, from: Data(result.output.utf8))
+                let final = try? JSONDecoder().decode(Final.self, from: Data(result.output.utf8))
             {
-                let final = Final(hash: answer.hash, height: answer.height)
                 state.withLock { $0.finals.append(final) }
             }
             try? await pause(milliseconds: 250)

@@ -22,7 +22,8 @@ enum CrashScenarios {
                 // A third of the moments are while a node starts.
                 let isSoon = trial.random.chance(oneIn: 3)
                 try await pause(milliseconds: trial.random.below(isSoon ? 150 : 1_500))
-                killed += try await killSome(of: network, trial)
+                try await killSome(of: network, trial)
+                killed += 1
                 if killed % 10 == 0 {
                     let milliseconds = try await network.rise(by: 2)
                     let height = try await network.height()
@@ -39,11 +40,7 @@ enum CrashScenarios {
     }
 
     /// Kills one node, or now and then all, and starts them again at once or after a while.
-    ///
-    /// - Returns: 1, for the one moment.
-    private static func killSome(
-        of network: TestNetwork, _ trial: Trial
-    ) async throws -> Int {
+    private static func killSome(of network: TestNetwork, _ trial: Trial) async throws {
         let isAll = trial.random.chance(oneIn: 12)
         let victim = trial.random.below(network.nodes.count)
         let victims = isAll ? network.nodes : [network.nodes[victim]]
@@ -56,7 +53,6 @@ enum CrashScenarios {
             try await pause(milliseconds: trial.random.below(1_500))
         }
         for node in victims { try node.start() }
-        return 1
     }
 
     private static func stopped(_ trial: Trial) async throws -> String {
