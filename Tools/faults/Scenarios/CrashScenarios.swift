@@ -65,8 +65,7 @@ enum CrashScenarios {
             try await network.rise(by: 2)
             let before = try await network.height()
             victim.signal(SIGSTOP)
-            // The timeouts of a development chain are 1.1, <doc:ConsensusMessages#Limits> and 2
-            // seconds.
+            // The timeouts of a development chain are 1.1, 2.1 and 2 seconds.
             try await pause(milliseconds: 6_000)
             // Without the victim, however busy the machine is.
             try await network.reach(before + 4, on: others)
