@@ -224,7 +224,7 @@ let package = Package(
             name: "NodeTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Networking", "Storage", "API", "APIServer", "Node", log,
+                "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", log,
             ]),
         .testTarget(
             name: "SimulatorTests",

@@ -25,7 +25,7 @@ struct Problem: Error, Equatable {
     let detail: String
     var hint: String?
     var details: [String: String] = [:]
-    /// What a refusal of the ledger is about.
+    /// What the refusal of a transaction is about.
     var facts: [String: FactJSON]?
     /// Whether the connection is of no more use: the rest of a request is still on its way.
     var closesConnection = false
@@ -43,12 +43,20 @@ struct Problem: Error, Equatable {
 
     /// A transaction that is not taken.
     init(_ refusal: Refusal, _ chain: ChainDescription, _ dates: DeadlineDates) {
-        let reason = ReasonJSON(refusal, chain, dates)
         // The node has no room for it now; nothing is wrong with the transaction.
         let isBusy = ["pool.busy", "pool.full", "node.stopping"].contains(refusal.code)
-        self.init(
-            ProblemKind(isBusy ? 503 : 422, reason.code), reason.message, hint: reason.hint,
-            details: ["mayBeCuredByWaiting": refusal.mayBeCuredByWaiting ? "true" : "false"])
+        self.init(isBusy ? 503 : 422, ReasonJSON(refusal.reason, chain, dates))
+        details = ["mayBeCuredByWaiting": String(refusal.mayBeCuredByWaiting)]
+    }
+
+    /// A transaction that was taken, and has left the pool without a block.
+    init(departure: Refusal, _ chain: ChainDescription, _ dates: DeadlineDates) {
+        self.init(404, ReasonJSON(departure.reason, chain, dates))
+        details = ["mayStillHappen": String(departure.mayBeCuredByWaiting)]
+    }
+
+    private init(_ status: UInt16, _ reason: ReasonJSON) {
+        self.init(ProblemKind(status, reason.code), reason.message, hint: reason.hint)
         facts = reason.facts
     }
 

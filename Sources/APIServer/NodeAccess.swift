@@ -28,8 +28,8 @@ public struct NodeAccess: Sendable {
     /// The lowest height whose block is kept.
     public let oldestHeight: @Sendable () async -> Height
     /// Checks transactions, signatures included, and hands them to the mempool. One answer for
-    /// each, in order.
-    public let submit: @Sendable ([SignedTransaction]) async -> [Admission]
+    /// each, in order: nil if it waits in the mempool, now or since before.
+    public let submit: @Sendable ([SignedTransaction]) async -> [Refusal?]
     /// Executes a transaction over the last finalized state and throws the result away. Whether its
     /// signatures are valid is not asked.
     public let simulate: @Sendable (SignedTransaction) async -> SimulationAnswer
@@ -45,7 +45,7 @@ public struct NodeAccess: Sendable {
     /// Why a transaction that this node had taken is in no block, for as long as it remembers.
     public var departure: @Sendable (Digest) async -> Refusal? = { _ in nil }
     /// What stands against a transaction in the mempool, signed or not; nil if it would be taken.
-    public var objection: @Sendable (SignedTransaction) async -> PoolObjection? = { _ in nil }
+    public var objection: @Sendable (SignedTransaction) async -> Refusal? = { _ in nil }
     /// Which versions of the rules the node can follow.
     public var software = SoftwareVersions()
     /// What the seats of an epoch weigh, by index, as far as the node has kept it: the state
@@ -83,7 +83,7 @@ public struct NodeAccess: Sendable {
         heightOfBlock: @escaping @Sendable (Digest) async -> Height?,
         transactionPlace: @escaping @Sendable (Digest) async -> TransactionPlace?,
         oldestHeight: @escaping @Sendable () async -> Height,
-        submit: @escaping @Sendable ([SignedTransaction]) async -> [Admission],
+        submit: @escaping @Sendable ([SignedTransaction]) async -> [Refusal?],
         simulate: @escaping @Sendable (SignedTransaction) async -> SimulationAnswer,
         pending: @escaping @Sendable (Digest) async -> SignedTransaction?,
         nextSequence: @escaping @Sendable (Address, UInt16) async -> UInt64?,
@@ -107,13 +107,6 @@ public struct NodeAccess: Sendable {
     }
 }
 
-/// The mempool's answer to one transaction.
-public enum Admission: Sendable, Equatable {
-    /// It waits in the mempool, now or since before.
-    case accepted
-    case refused(Refusal)
-}
-
 extension SimulationAnswer {
     /// Executes a transaction as the next block after `status` would.
     ///
@@ -128,7 +121,7 @@ extension SimulationAnswer {
         do {
             self = .executed(try Ledger.simulate(transaction, context: context, over: reader))
         } catch {
-            self = .refused(error)
+            self = .refused(Refusal(error))
         }
     }
 }

@@ -11,13 +11,9 @@ enum LoopInput: Sendable {
     case replica(ReplicaInput, credit: InboxCredit? = nil)
     /// A peer's message, decoded.
     case message(PeerMessage, from: Peer, credit: InboxCredit)
-    /// A question of the API about the mempool.
-    case waiting(Digest, CheckedContinuation<SignedTransaction?, Never>)
-    case departure(Digest, CheckedContinuation<Departure?, Never>)
-    case nextSequence(Address, lane: UInt16, CheckedContinuation<UInt64?, Never>)
-    case objection(SignedTransaction, AdmissionFacts, CheckedContinuation<Objection?, Never>)
-    /// A question of the API about the views at work.
-    case openViews(CheckedContinuation<[OpenView], Never>)
+    /// A question of the API about the replica, as `ask` makes it. The loop calls exactly one of
+    /// the two: `refuse` if it has ended.
+    case question(answer: @Sendable (borrowing Replica) -> Void, refuse: @Sendable () -> Void)
     /// Work of a shell's own thread failed in a way that the process cannot go on from.
     case fatal(NodeFailure)
     /// The block that this leader filled failed its own check, and an empty one took its place.
@@ -32,6 +28,22 @@ enum LoopInput: Sendable {
     /// before.
     case newKeys([PublicKey: PublicKey])
     case stop
+}
+
+extension Mailbox<LoopInput> {
+    /// Has the loop read something of the replica between two inputs; nil if the loop has ended.
+    ///
+    /// - Parameter read: consensus waits for it, so it must be short.
+    func ask<Answer: Sendable>(
+        _ read: @escaping @Sendable (borrowing Replica) -> Answer?
+    ) async -> Answer? {
+        await withCheckedContinuation { (continuation: CheckedContinuation<Answer?, Never>) in
+            let question = LoopInput.question(
+                answer: { continuation.resume(returning: read($0)) },
+                refuse: { continuation.resume(returning: nil) })
+            if !send(question) { continuation.resume(returning: nil) }
+        }
+    }
 }
 
 /// Why a node stopped by itself.

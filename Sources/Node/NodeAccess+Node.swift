@@ -116,25 +116,20 @@ struct AccessParts: Sendable {
         return epochs.unknownVersion(over: view.current.snapshot).map { .outdated($0) }
     }
 
-    func submit(_ transactions: [SignedTransaction]) async -> [APIServer.Admission] {
-        if let abstention {
-            return transactions.map { _ in .refused(Refusal(abstention)) }
-        }
+    func submit(_ transactions: [SignedTransaction]) async -> [Refusal?] {
+        if let abstention { return Array(repeating: abstention.refusal, count: transactions.count) }
         guard machinery.tickets.openCount + transactions.count <= AccessParts.submissionsMax else {
-            let refusal = Refusal(
-                code: "pool.busy", message: "Too many transactions are being checked.",
-                hint: "Send it again in a moment.", mayBeCuredByWaiting: true)
-            return transactions.map { _ in .refused(refusal) }
+            return Array(repeating: .busy, count: transactions.count)
         }
         let batch = machinery.tickets.open(count: transactions.count)
         machinery.verifier.check(transactions, source: nil, tickets: batch, credit: nil)
-        let results = await batch.all()
+        let refusals = await batch.all()
         machinery.tickets.close(batch, count: transactions.count)
-        return results.map { APIServer.Admission($0) }
+        return refusals
     }
 
     /// Why the pool would not take a transaction that the state has nothing against.
-    func objection(to transaction: SignedTransaction) async -> PoolObjection? {
+    func objection(to transaction: SignedTransaction) async -> Refusal? {
         let content = transaction.transaction
         let current = view.current
         let facts = AdmissionFacts(
@@ -142,23 +137,12 @@ struct AccessParts: Sendable {
                 of: content.sender, lane: content.lane, at: current.head.height.advanced(by: 1),
                 over: current.snapshot),
             source: nil)
-        let objection: Objection? = await withCheckedContinuation { continuation in
-            guard inputs.send(.objection(transaction, facts, continuation)) else {
-                return continuation.resume(returning: nil)
-            }
-        }
-        return objection.map {
-            PoolObjection(refusal: Refusal($0.error), leastFee: $0.leastFee)
-        }
+        return await inputs.ask { $0.objection(to: transaction, facts: facts) }
     }
 
     func openViews() async -> [ViewJSON] {
         let instance = view.current.instance
-        let views: [OpenView] = await withCheckedContinuation { continuation in
-            guard inputs.send(.openViews(continuation)) else {
-                return continuation.resume(returning: [])
-            }
-        }
+        let views = await inputs.ask { $0.openViews } ?? []
         return views.map { view in
             ViewJSON(
                 epoch: instance.epoch, view: view.view, leader: view.leader,
@@ -166,54 +150,6 @@ struct AccessParts: Sendable {
                     notarize: Amount(view.notarize), nullify: Amount(view.nullify),
                     finalize: Amount(view.finalize)),
                 totalPower: Amount(instance.validators.totalPower))
-        }
-    }
-}
-
-extension APIServer.Admission {
-    init(_ result: SubmissionResult) {
-        switch result {
-        case .accepted: self = .accepted
-        case .rejected(let rejection): self = .refused(Refusal(rejection))
-        case .refused(let error): self = .refused(Refusal(error))
-        case .abstains(let reason): self = .refused(Refusal(reason))
-        case .stopped: self = .refused(.stopping)
-        }
-    }
-}
-
-extension Refusal {
-    /// Of a node that ends.
-    fileprivate static let stopping = Refusal(
-        code: "node.stopping", message: "The node stops.", hint: "Send it to another node.",
-        mayBeCuredByWaiting: true)
-
-    fileprivate init(_ error: MempoolError) {
-        self.init(
-            code: error.code, message: error.message, hint: error.hint,
-            mayBeCuredByWaiting: error.mayBeCuredByWaiting)
-    }
-
-    fileprivate init(_ departure: Departure) {
-        self.init(
-            code: departure.code, message: departure.message, hint: departure.hint,
-            mayBeCuredByWaiting: departure.mayStillHappen)
-    }
-
-    /// Of a node that takes part in nothing.
-    fileprivate init(_ reason: NodeFailure) {
-        switch reason {
-        case .safetyHalt(let halt):
-            self.init(
-                code: "node.halted", message: "The node takes part in nothing: \(halt).",
-                hint: "Send it to another node.", mayBeCuredByWaiting: false)
-        case .outdated(let version):
-            self.init(
-                code: "node.outdated",
-                message: "The chain follows version \(version.number), which this node does not "
-                    + "know.",
-                hint: "Send it to another node.", mayBeCuredByWaiting: false)
-        case .divergence, .keyInUse, .storage: self = .stopping
         }
     }
 }
@@ -235,25 +171,14 @@ extension NodeAccess {
             oldestHeight: { Height(1) },
             submit: { await parts.submit($0) },
             simulate: { transaction in
-                if let abstention = parts.abstention { return .closed(Refusal(abstention)) }
+                if let abstention = parts.abstention { return .refused(abstention.refusal) }
                 return SimulationAnswer(
                     transaction, after: parts.status(), at: parts.clock.now(),
                     over: parts.view.current.snapshot.forOthers())
             },
-            pending: { id in
-                await withCheckedContinuation { continuation in
-                    guard parts.inputs.send(.waiting(id, continuation)) else {
-                        return continuation.resume(returning: nil)
-                    }
-                }
-            },
+            pending: { id in await parts.inputs.ask { $0.waitingTransaction(id) } },
             nextSequence: { sender, lane in
-                await withCheckedContinuation { continuation in
-                    let input = LoopInput.nextSequence(sender, lane: lane, continuation)
-                    guard parts.inputs.send(input) else {
-                        return continuation.resume(returning: nil)
-                    }
-                }
+                await parts.inputs.ask { $0.nextSequence(of: sender, lane: lane) }
             },
             peers: {
                 parts.network.peers.map {
@@ -264,14 +189,7 @@ extension NodeAccess {
             },
             metrics: { parts.metricFamilies() })
         software = parts.epochs.software
-        departure = { id in
-            let departure: Departure? = await withCheckedContinuation { continuation in
-                guard parts.inputs.send(.departure(id, continuation)) else {
-                    return continuation.resume(returning: nil)
-                }
-            }
-            return departure.map { Refusal($0) }
-        }
+        departure = { id in await parts.inputs.ask { $0.departure(id) } }
         objection = { await parts.objection(to: $0) }
         powers = { parts.epochs.powers(of: $0) }
         laneSigner = { parts.blocks.signer(of: $0) }

@@ -86,16 +86,7 @@ actor ReplicaLoop {
     }
 
     private func refuse(_ input: LoopInput) {
-        switch input {
-        case .waiting(_, let continuation): continuation.resume(returning: nil)
-        case .departure(_, let continuation): continuation.resume(returning: nil)
-        case .nextSequence(_, _, let continuation): continuation.resume(returning: nil)
-        case .objection(_, _, let continuation): continuation.resume(returning: nil)
-        case .openViews(let continuation): continuation.resume(returning: [])
-        case .replica, .message, .fatal, .substituted, .outdated, .halted, .misnamed, .newKeys,
-            .stop:
-            return
-        }
+        if case .question(_, let refuse) = input { refuse() }
     }
 
     private func handle(_ input: LoopInput) {
@@ -104,16 +95,8 @@ actor ReplicaLoop {
             handle(input, credit: credit)
         case .message(let message, let peer, let credit):
             handle(.received(message, from: peer), credit: credit)
-        case .waiting(let id, let continuation):
-            continuation.resume(returning: replica.waitingTransaction(id))
-        case .departure(let id, let continuation):
-            continuation.resume(returning: replica.departure(id))
-        case .nextSequence(let sender, let lane, let continuation):
-            continuation.resume(returning: replica.nextSequence(of: sender, lane: lane))
-        case .objection(let transaction, let facts, let continuation):
-            continuation.resume(returning: replica.objection(to: transaction, facts: facts))
-        case .openViews(let continuation):
-            continuation.resume(returning: replica.openViews)
+        case .question(let answer, _):
+            answer(replica)
         case .fatal(let failure):
             self.failure = failure
         case .substituted(let view):
@@ -177,7 +160,7 @@ actor ReplicaLoop {
         if let abstention {
             // A client that submitted a transaction just before waits for its answer.
             if case .transaction(_, _, let ticket?) = input {
-                machinery.tickets.resolve(ticket, .abstains(abstention))
+                machinery.tickets.resolve(ticket, abstention.refusal)
             }
             return
         }
@@ -252,9 +235,9 @@ actor ReplicaLoop {
                 QuestionQueue.Question(
                     request: request, peer: names.connection(to: peer, of: sender), credit: credit))
         case .admitted(_, let ticket):
-            machinery.tickets.resolve(ticket, .accepted)
-        case .refused(_, let error, let ticket):
-            machinery.tickets.resolve(ticket, .refused(error))
+            machinery.tickets.resolve(ticket, nil)
+        case .refused(_, let refusal, let ticket):
+            machinery.tickets.resolve(ticket, refusal)
         case .penalize(let peer, let offence):
             machinery.network.report(
                 PeerConduct(offence), by: PeerID(names.connection(to: peer, of: sender)))

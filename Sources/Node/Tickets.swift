@@ -1,26 +1,14 @@
 import Chain
-import Cryptography
-import Ledger
-import Replica
 import Synchronization
 
-/// What becomes of a transaction at the door.
-enum SubmissionResult: Sendable {
-    case accepted
-    case rejected(Rejection)
-    case refused(MempoolError)
-    /// The node takes part in nothing.
-    case abstains(NodeFailure)
-    /// The node stops.
-    case stopped
-}
-
-/// The answers that one request waits for.
+/// The answers that one request waits for: for each transaction a refusal, or nil if the pool has
+/// taken it.
 final class TicketBatch: Sendable {
     private struct State {
-        var results: [SubmissionResult?]
-        var missing: Int
-        var continuation: CheckedContinuation<[SubmissionResult], Never>?
+        var refusals: [Refusal?]
+        /// The indices that have no answer yet.
+        var missing: Set<Int>
+        var continuation: CheckedContinuation<[Refusal?], Never>?
     }
 
     private let first: UInt64
@@ -28,39 +16,36 @@ final class TicketBatch: Sendable {
 
     fileprivate init(first: UInt64, count: Int) {
         self.first = first
-        state = Mutex(State(results: .init(repeating: nil, count: count), missing: count))
+        state = Mutex(State(refusals: .init(repeating: nil, count: count), missing: Set(0..<count)))
     }
 
     func ticket(at index: Int) -> UInt64 { first + UInt64(index) }
 
     fileprivate func index(of ticket: UInt64) -> Int { Int(ticket - first) }
 
-    func resolve(at index: Int, _ result: SubmissionResult) {
-        let ready = state.withLock { state -> (CheckedContinuation<[SubmissionResult], Never>?) in
-            guard state.results[index] == nil else { return nil }
-            state.results[index] = result
-            state.missing -= 1
-            guard state.missing == 0 else { return nil }
+    func resolve(at index: Int, _ refusal: Refusal?) {
+        let ready = state.withLock { state -> (CheckedContinuation<[Refusal?], Never>?) in
+            guard state.missing.remove(index) != nil else { return nil }
+            state.refusals[index] = refusal
+            guard state.missing.isEmpty else { return nil }
             defer { state.continuation = nil }
             return state.continuation
         }
-        ready?.resume(returning: results)
+        ready?.resume(returning: refusals)
     }
 
-    private var results: [SubmissionResult] {
-        state.withLock { $0.results.map { $0 ?? .stopped } }
-    }
+    private var refusals: [Refusal?] { state.withLock { $0.refusals } }
 
     /// Waits for the last answer.
-    func all() async -> [SubmissionResult] {
+    func all() async -> [Refusal?] {
         await withCheckedContinuation { continuation in
             let isReady = state.withLock { state in
-                guard state.missing > 0 else { return true }
+                guard !state.missing.isEmpty else { return true }
                 state.continuation = continuation
                 return false
             }
             if isReady {
-                continuation.resume(returning: results)
+                continuation.resume(returning: refusals)
             }
         }
     }
@@ -92,16 +77,16 @@ final class TicketOffice: Sendable {
         }
         if isClosed {
             for index in 0..<count {
-                batch.resolve(at: index, .stopped)
+                batch.resolve(at: index, .stopping)
             }
         }
         return batch
     }
 
-    func resolve(_ ticket: UInt64, _ result: SubmissionResult) {
+    func resolve(_ ticket: UInt64, _ refusal: Refusal?) {
         let batch = state.withLock { $0.open.removeValue(forKey: ticket) }
         guard let batch else { return }
-        batch.resolve(at: batch.index(of: ticket), result)
+        batch.resolve(at: batch.index(of: ticket), refusal)
     }
 
     /// Forgets the tickets of a batch that was answered otherwise.
@@ -121,7 +106,7 @@ final class TicketOffice: Sendable {
             return state.open
         }
         for (ticket, batch) in open {
-            batch.resolve(at: batch.index(of: ticket), .stopped)
+            batch.resolve(at: batch.index(of: ticket), .stopping)
         }
     }
 }

@@ -12,40 +12,18 @@ public enum Departure: Hashable, Sendable {
     /// still have it.
     case dropped(DropReason)
 
-    /// A stable code, as receipts and the API have them.
-    public var code: String {
+    /// What the sender is told.
+    var refusal: Refusal { Refusal(reason, mayBeCuredByWaiting: mayStillHappen) }
+
+    private var reason: Reason {
         switch self {
-        case .expired: "tx.expired"
-        case .replaced(_, isFinal: false): "tx.replaced"
-        case .replaced(_, isFinal: true): "tx.superseded"
-        case .dropped: "tx.dropped"
+        case .expired(let validUntil): Reason("tx.expired", ["validUntil": .height(validUntil)])
+        case .replaced(let other, let isFinal):
+            Reason(isFinal ? "tx.superseded" : "tx.replaced", ["other": .word(other.hex)])
+        case .dropped(let cause): Reason("tx.dropped", cause.facts)
         }
     }
 
-    public var message: String {
-        switch self {
-        case .expired(let validUntil):
-            "the transaction was valid until height \(validUntil) and is in no block"
-        case .replaced(let other, isFinal: false):
-            "the transaction \(other), which has the same sequence, offers more and took its place"
-        case .replaced(let other, isFinal: true):
-            "the transaction \(other), which has the same sequence, is final in its place"
-        case .dropped(let reason): "the node has let go of the transaction: \(reason.message)"
-        }
-    }
-
-    /// What the sender can do about it.
-    public var hint: String {
-        switch self {
-        case .expired: "Nothing of it happened; sign a new one."
-        case .replaced: "Only one of the two can happen; ask for the fate of the other one."
-        case .dropped:
-            "Send the same transaction again; it happens once, however often it is sent."
-        }
-    }
-}
-
-extension Departure {
     /// Whether a block may still contain it, from this node's pool or another's.
     public var mayStillHappen: Bool {
         switch self {
@@ -66,13 +44,14 @@ public enum DropReason: Hashable, Sendable {
     /// It could not be executed when a block was built.
     case refused
 
-    var message: String {
+    fileprivate var facts: KeyValuePairs<String, FactValue> {
         switch self {
         case .missingSequence(let sequence):
-            "sequence \(sequence), which goes before it, is missing"
-        case .outbid: "its pool was full, and others went before it"
-        case .waitedTooLong(let heights): "it was in none of \(heights) blocks"
-        case .refused: "it could not be executed when a block was built"
+            ["cause": .word("missingSequence"), "sequence": .number(sequence)]
+        case .outbid: ["cause": .word("outbid")]
+        case .waitedTooLong(let heights):
+            ["cause": .word("waitedTooLong"), "blocks": .number(heights)]
+        case .refused: ["cause": .word("notExecutable")]
         }
     }
 }

@@ -15,31 +15,23 @@ public enum MempoolError: Error, Equatable, Sendable {
     case poolFull
     case expired(validUntil: Height, height: Height)
 
-    /// A stable code, as receipts and the API have them.
-    public var code: String {
-        switch self {
-        case .known: "tx.known"
-        case .sequenceTooLow: "tx.sequence_too_low"
-        case .sequenceTooFarAhead: "tx.sequence_too_far"
-        case .laneFull: "pool.lane_full"
-        case .accountFull: "pool.account_full"
-        case .sourceFull: "pool.source_full"
-        case .replacementUnderpriced: "pool.replacement_underpriced"
-        case .poolFull: "pool.full"
-        case .expired: "tx.expired"
-        }
-    }
+    /// What the sender is told.
+    var refusal: Refusal { Refusal(reason, mayBeCuredByWaiting: mayBeCuredByWaiting) }
 
-    /// What the sender can do about it.
-    public var hint: String {
+    private var reason: Reason {
         switch self {
-        case .known: "Ask for its fate by its hash."
-        case .sequenceTooLow: "Read the account's sequence and sign again."
-        case .sequenceTooFarAhead: "Send the transactions before it first."
-        case .laneFull, .accountFull: "Wait for some to be included, or use another lane."
-        case .sourceFull, .poolFull: "Offer more, or wait."
-        case .replacementUnderpriced: "Raise the maximum fee by an eighth."
-        case .expired: "Sign it again with a later height."
+        case .known: Reason("tx.known")
+        case .sequenceTooLow(let next): Reason("tx.sequence_too_low", ["expected": .number(next)])
+        case .sequenceTooFarAhead(let next):
+            Reason("tx.sequence_too_far", ["expected": .number(next)])
+        case .laneFull(let limit): Reason("pool.lane_full", ["limit": .number(UInt64(limit))])
+        case .accountFull(let limit): Reason("pool.account_full", ["limit": .number(UInt64(limit))])
+        case .sourceFull: Reason("pool.source_full")
+        case .replacementUnderpriced: Reason("pool.replacement_underpriced")
+        case .poolFull: Reason("pool.full")
+        // The pool knows the last final block, and the ledger's reason names the next one.
+        case .expired(let validUntil, let height):
+            Rejection.expired(validUntil: validUntil, height: height.advanced(by: 1)).reason
         }
     }
 
@@ -54,27 +46,10 @@ public enum MempoolError: Error, Equatable, Sendable {
     }
 
     /// Whether the same transaction may be taken later.
-    public var mayBeCuredByWaiting: Bool {
+    private var mayBeCuredByWaiting: Bool {
         switch self {
         case .sequenceTooFarAhead, .laneFull, .accountFull, .sourceFull, .poolFull: true
         case .known, .sequenceTooLow, .replacementUnderpriced, .expired: false
-        }
-    }
-
-    public var message: String {
-        switch self {
-        case .known: "the transaction is known"
-        case .sequenceTooLow(let next): "the sequence was used; the next one is \(next)"
-        case .sequenceTooFarAhead(let next):
-            "the sequence is too far ahead; the next one is \(next)"
-        case .laneFull(let limit): "the lane has \(limit) transactions waiting"
-        case .accountFull(let limit): "the account has \(limit) transactions waiting"
-        case .sourceFull: "the peer has used its share of the pool"
-        case .replacementUnderpriced:
-            "a transaction with this sequence waits; a replacement must offer 12.5 % more"
-        case .poolFull: "the pool is full of transactions that offer more"
-        case .expired(let validUntil, let height):
-            "the transaction was valid until height \(validUntil); the chain is at \(height)"
         }
     }
 }

@@ -69,7 +69,7 @@ extension Replica {
     }
 
     /// Why a transaction that was taken waits no more and is in no block.
-    public func departure(_ id: Digest) -> Departure? { mempool.departure(id) }
+    public func departure(_ id: Digest) -> Refusal? { mempool.departure(id)?.refusal }
 
     /// The next free sequence of a lane in which something waits or was included not long ago; nil
     /// if nothing was.

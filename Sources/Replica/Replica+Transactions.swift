@@ -29,7 +29,7 @@ extension Replica {
             // Submitting the same transaction again is no mistake: its fate is asked for by its id.
             let effect: ReplicaEffect =
                 error == .known
-                ? .admitted(id, ticket: ticket) : .refused(id, error, ticket: ticket)
+                ? .admitted(id, ticket: ticket) : .refused(id, error.refusal, ticket: ticket)
             effects.append(effect)
             return
         }

@@ -32,7 +32,7 @@ public enum ReplicaEffect: Sendable {
 
     /// Who waits for the admission of a transaction gets this.
     case admitted(Digest, ticket: UInt64)
-    case refused(Digest, MempoolError, ticket: UInt64)
+    case refused(Digest, Refusal, ticket: UInt64)
 
     case penalize(PublicKey, Offence)
     case report(Report)

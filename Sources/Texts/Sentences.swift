@@ -2,11 +2,20 @@ import Chain
 
 /// The words for every reason: why something was refused, failed or ended, and what one can do.
 ///
-/// No block commits to them, so they may be worded better at any time. Each code of
-/// `Rejection.reason`, and of the steps of proposals, has an entry; the form is that of
-/// `SentenceTable`. Those for steps are half sentences, since they follow a status.
+/// No block commits to them, so they may be worded better at any time. The form is that of
+/// `SentenceTable`.
 public enum Sentences {
-    public static let table = SentenceTable(
+    /// The sentence and the hint for a reason; nil if there are none. The pool shares two codes
+    /// with the ledger, and has its own sentence where it knows fewer facts.
+    public static func find(
+        _ reason: Reason, _ fact: (Sentence.Place) -> String?
+    ) -> (text: String, hint: String)? {
+        ofLedger.find(reason, fact) ?? ofNode.find(reason, fact)
+    }
+
+    /// Each code of `Rejection.reason`, and of the steps of proposals, has an entry. Those for
+    /// steps are half sentences, since they follow a status.
+    public static let ofLedger = SentenceTable(
         """
         tx.oversized
             The transaction has {bytes} bytes; at most {limit} are allowed.

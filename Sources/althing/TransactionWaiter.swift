@@ -28,7 +28,7 @@ struct TransactionWaiter {
             } catch let error as CommandError where error.exit == .notFound {
                 try checkFate(error)
                 if let sent { try await checkExpiry(of: sent) }
-                if error.code != "tx.not_found" { reason = error.message }
+                if error.code != "tx.not_found" { reason = "the node says: \(error.message)" }
                 // A node that had no place for it may have one now, and one that was started anew
                 // has forgotten what waited. It happens once, however often it is sent.
                 if TransactionWaiter.curable.contains(error.code), let sent {

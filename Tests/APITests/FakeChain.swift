@@ -67,7 +67,7 @@ final class FakeChain: Sendable {
         var networkHeight = Height.genesis
         var departures: [Digest: Refusal] = [:]
         var offerToExceed: GasOffer?
-        var objection: PoolObjection?
+        var objection: Refusal?
         /// Whether the block of what waits is written as soon as somebody asks for it.
         var writesWhenAsked = false
         var isSetForgotten = false
@@ -273,7 +273,7 @@ final class FakeChain: Sendable {
     }
 
     /// The mempool would take nothing.
-    func object(_ objection: PoolObjection) {
+    func object(_ objection: Refusal) {
         content.withLock { $0.objection = objection }
     }
 
@@ -399,9 +399,9 @@ final class FakeChain: Sendable {
         }
     }
 
-    private func admit(_ transaction: SignedTransaction) -> Admission {
+    private func admit(_ transaction: SignedTransaction) -> Refusal? {
         content.withLock { content in
-            if content.mempool.contains(where: { $0.id == transaction.id }) { return .accepted }
+            if content.mempool.contains(where: { $0.id == transaction.id }) { return nil }
             do {
                 let height = Height(UInt64(content.blocks.count) + 1)
                 try Ledger.admit(
@@ -409,15 +409,12 @@ final class FakeChain: Sendable {
                     rules: Rules(over: content.state))
                 _ = try Verified(transaction, genesisHash: genesis.hash)
             } catch let rejection as Rejection {
-                return .refused(Refusal(rejection))
+                return Refusal(rejection)
             } catch {
-                return .refused(
-                    Refusal(
-                        code: "tx.bad_signature", message: "A signature is not valid.", hint: nil,
-                        mayBeCuredByWaiting: false))
+                return Refusal(.badSignature)
             }
             content.mempool.append(transaction)
-            return .accepted
+            return nil
         }
     }
 }

@@ -86,7 +86,7 @@ struct TransactionRoutesTests {
     ) {
         let chain = FakeChain()
         let problem = Problem(
-            Refusal(code: code, message: "", hint: nil, mayBeCuredByWaiting: true),
+            Refusal(Reason(code), mayBeCuredByWaiting: true),
             chain.access().chain, DeadlineDates(after: chain.status))
         #expect(problem.kind == ProblemKind(UInt16(status), code))
     }
@@ -163,14 +163,15 @@ struct TransactionRoutesTests {
         async throws
     {
         let chain = FakeChain()
-        let refusal = Refusal(
-            code: "pool.full", message: "full", hint: "Offer more.", mayBeCuredByWaiting: true)
+        let refusal = Refusal(Reason("pool.full"), mayBeCuredByWaiting: true)
         let signed = chain.transfer()
         let unsigned = SignedTransaction(transaction: signed.transaction, signatures: [])
         try await withServer(chain) { client in
             let before = try await client.post("/v1/txs/simulate", signed.encoded())
             #expect(before["pool"] is NSNull)
-            chain.object(PoolObjection(refusal: refusal, leastFee: Amount(2_500_000)))
+            var outbid = refusal
+            outbid.leastFee = Amount(2_500_000)
+            chain.object(outbid)
             for (transaction, code) in [(signed, "pool.full"), (unsigned, "ok")] {
                 let answer = try await client.post("/v1/txs/simulate", transaction.encoded())
                 #expect(answer.string("code") == code)
@@ -180,9 +181,9 @@ struct TransactionRoutesTests {
                 #expect(pool?["leastFee"] as? String == "2500000")
                 #expect(pool?["hint"] as? String == "Offer at least 2.5 ALT.")
             }
-            chain.object(PoolObjection(refusal: refusal, leastFee: nil))
+            chain.object(refusal)
             let answer = try await client.post("/v1/txs/simulate", signed.encoded())
-            #expect(answer.string("hint") == "Offer more.")
+            #expect(answer.string("hint") == "Offer more, or wait.")
         }
     }
 
@@ -375,14 +376,16 @@ struct TransactionRoutesTests {
         try await withServer(chain) { client in
             let transaction = chain.transfer()
             _ = try await client.post("/v1/txs", transaction.encoded())
-            chain.dropAll(
-                Refusal(
-                    code: "tx.dropped", message: "it was in none of 20000 blocks",
-                    hint: "Send the same transaction again.", mayBeCuredByWaiting: true))
+            let reason = Reason(
+                "tx.dropped", ["cause": .word("waitedTooLong"), "blocks": .number(20_000)])
+            chain.dropAll(Refusal(reason, mayBeCuredByWaiting: true))
             let answer = try await client.get("/v1/txs/\(transaction.id.hex)")
             #expect(answer.status == 404)
             #expect(answer.code == "tx.dropped")
-            #expect(answer.string("detail") == "it was in none of 20000 blocks")
+            #expect(
+                answer.string("detail")
+                    == "The node has let go of the transaction: it was in none of 20000 blocks.")
+            #expect((answer["facts"] as? [String: Any])?.keys.sorted() == ["blocks", "cause"])
             let details = answer["details"] as? [String: Any]
             #expect(details?["mayStillHappen"] as? String == "true")
         }

@@ -72,13 +72,25 @@ import Testing
         // What is open waits for the end of the process.
         #expect(around.tickets.openCount == 0)
         around.tickets.closeAll()
-        let answers = await batch.all()
-        guard case .accepted = answers[0], case .abstains(.outdated(let told)) = answers[1],
-            told == version
-        else {
-            Issue.record("\(answers)")
-            return
-        }
+        #expect(await batch.all() == [nil, .outdated(version)])
+    }
+
+    @Test func `a question is answered until the loop stops, and refused from then on`()
+        async throws
+    {
+        let network = try TestNetwork(validators: 1)
+        defer { network.remove() }
+        let around = Surroundings()
+        let loop = try around.loop(network)
+        let inputs = around.inputs
+        inputs.send(.replica(.start(blocks: [])))
+        func count() async -> Int? { await inputs.ask { $0.facts.mempoolCount } }
+        async let ended: Void = loop.run()
+        #expect(await count() == 0)
+        inputs.send(.stop)
+        #expect(await count() == nil)
+        try await ended
+        #expect(await count() == nil)
     }
 
     @Test func `questions of strangers go to no thread that the own blocks wait for`() async throws

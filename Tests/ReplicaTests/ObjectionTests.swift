@@ -4,7 +4,7 @@ import Testing
 @testable import Replica
 
 @Suite struct ObjectionTests {
-    private func objection(_ pool: Mempool, _ fee: UInt64, sender: UInt64) throws -> Objection? {
+    private func objection(_ pool: Mempool, _ fee: UInt64, sender: UInt64) throws -> Refusal? {
         let transaction = try MempoolTests.transaction(sender, 0, fee: fee, gas: 200, memo: 1)
         return pool.objection(
             to: transaction.value, facts: MempoolTests.facts(), height: Height(10))
@@ -33,9 +33,9 @@ import Testing
             try MempoolTests.admit(
                 &pool, MempoolTests.transaction(other, 0, fee: other == 1 ? 100 : 97))
         }
-        #expect(
-            try objection(pool, 194, sender: sender)
-                == Objection(error: error, leastFee: Amount(leastFee)))
+        var refusal = error.refusal
+        refusal.leastFee = Amount(leastFee)
+        #expect(try objection(pool, 194, sender: sender) == refusal)
         #expect(try objection(pool, leastFee, sender: sender) == nil)
         #expect(try isTaken(pool, leastFee, sender: sender))
         #expect(try !isTaken(pool, 194, sender: sender))
@@ -52,6 +52,6 @@ import Testing
         pool.blockFinalized([first.value], height: Height(11))
         #expect(
             try objection(pool, 900, sender: 1)
-                == Objection(error: .sequenceTooLow(next: 1), leastFee: nil))
+                == MempoolError.sequenceTooLow(next: 1).refusal)
     }
 }

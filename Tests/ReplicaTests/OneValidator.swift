@@ -107,7 +107,7 @@ struct OneValidator: ~Copyable {
                 }
             }
         case .admitted(_, let ticket): log.append("admitted \(ticket)")
-        case .refused(_, let error, let ticket): log.append("refused \(ticket) \(error.code)")
+        case .refused(_, let refusal, let ticket): log.append("refused \(ticket) \(refusal.code)")
         case .send, .verify, .replay, .serve, .penalize, .report, .keyInUse: break
         }
     }

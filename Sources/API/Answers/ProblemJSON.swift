@@ -12,7 +12,7 @@ public struct ProblemJSON: Codable, Sendable {
     /// What can be done about it.
     @Nullable public var hint: String?
     public let details: [String: String]
-    /// What a refusal of the ledger is about.
+    /// What the refusal of a transaction is about.
     public let facts: [String: FactJSON]?
 
     public init(

@@ -27,25 +27,17 @@ public struct ReasonJSON: Codable, Sendable {
         case .reason(let reason): self.init(reason, chain, dates)
         case .text(let code, let message):
             guard let reason = stored.told else {
-                self.init(code, saying: message, hint: nil)
+                self.init(code, saying: message)
                 return
             }
             self.init(reason, chain, dates)
         }
     }
 
-    public init(_ refusal: Refusal, _ chain: ChainDescription, _ dates: DeadlineDates) {
-        if let message = refusal.message {
-            self.init(refusal.code, saying: message, hint: refusal.hint)
-        } else {
-            self.init(refusal.reason, chain, dates)
-        }
-    }
-
-    private init(_ code: String, saying message: String, hint: String?) {
+    private init(_ code: String, saying message: String) {
         self.code = code
         self.message = message
-        self.hint = hint
+        hint = nil
         facts = [:]
     }
 
@@ -74,7 +66,7 @@ private struct FactWriter {
 
     /// The sentence for a reason. One that this node has no words for is told by its facts.
     func words(for reason: Reason) -> (text: String, hint: String) {
-        let known = Sentences.table.find(reason) { place in
+        let known = Sentences.find(reason) { place in
             guard let index = reason.facts.firstIndex(where: { $0.name == place.name }) else {
                 return nil
             }

@@ -118,8 +118,8 @@ public struct SimulationJSON: Codable, Sendable {
         /// The least `maxFee` that gets in; null where none does.
         @Nullable public var leastFee: Amount?
 
-        init(_ objection: PoolObjection, _ chain: ChainDescription, _ dates: DeadlineDates) {
-            let reason = ReasonJSON(objection.refusal, chain, dates)
+        init(_ objection: Refusal, _ chain: ChainDescription, _ dates: DeadlineDates) {
+            let reason = ReasonJSON(objection.reason, chain, dates)
             code = reason.code
             error = reason.message
             leastFee = objection.leastFee
@@ -145,21 +145,12 @@ public struct SimulationJSON: Codable, Sendable {
     public var warnings: [String]?
 
     public init(
-        _ answer: SimulationAnswer, isSigned: Bool, objection: PoolObjection?,
+        _ answer: SimulationAnswer, isSigned: Bool, objection: Refusal?,
         _ chain: ChainDescription, _ dates: DeadlineDates
     ) {
         let objection = objection.map { Pool($0, chain, dates) }
-        let simulation: Simulation?
-        let reason: ReasonJSON?
-        switch answer {
-        case .refused(let rejection):
-            (simulation, reason) = (nil, ReasonJSON(rejection.reason, chain, dates))
-        case .closed(let refusal): (simulation, reason) = (nil, ReasonJSON(refusal, chain, dates))
-        case .executed(let done):
-            (simulation, reason) = (
-                done, done.failure.map { ReasonJSON($0.reason, chain, dates) }
-            )
-        }
+        let simulation = answer.simulation
+        let reason = answer.failure.map { ReasonJSON($0, chain, dates) }
         if simulation != nil, isSigned, let objection {
             (code, error, hint, facts) = (objection.code, objection.error, objection.hint, nil)
         } else {

@@ -43,8 +43,7 @@ extension Handlers {
         }
         return await inTurn(of: context) {
             let answer = await node.simulate(signed)
-            guard case .executed(let done) = answer else { return (answer, 0) }
-            return (answer, done.receipt.gasUsed)
+            return (answer, answer.simulation?.receipt.gasUsed ?? 0)
         }.0
     }
 }

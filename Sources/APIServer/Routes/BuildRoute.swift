@@ -87,14 +87,3 @@ extension Handlers {
         }
     }
 }
-
-extension SimulationAnswer {
-    /// Why the ledger would not do it.
-    fileprivate var failure: Rejection? {
-        switch self {
-        case .refused(let rejection): rejection
-        case .executed(let done): done.failure
-        case .closed: nil
-        }
-    }
-}

@@ -43,12 +43,7 @@ extension Handlers {
         if let found = await finalTransaction(hash) {
             return request.answer(found, keeping: await keeping(of: hash))
         }
-        if let departure {
-            let reason = ReasonJSON(departure, node.chain, await dates())
-            throw Problem(
-                ProblemKind(404, reason.code), reason.message, hint: reason.hint,
-                details: ["mayStillHappen": departure.mayBeCuredByWaiting ? "true" : "false"])
-        }
+        if let departure { throw Problem(departure: departure, node.chain, await dates()) }
         throw Problem(
             .transactionNotFound, "This node knows no transaction of this hash.",
             hint:
@@ -130,11 +125,19 @@ extension Handlers {
         }
     }
 
-    /// Hands a transaction in. One that is final already is no error: its sender asks twice.
     private func admit(_ transaction: SignedTransaction) async throws(Problem) {
-        guard case .refused(let refusal)? = await node.submit([transaction]).first else { return }
-        guard await node.transactionPlace(transaction.id) == nil else { return }
+        guard case let refusal?? = await refusals(of: [transaction]).first else { return }
         throw Problem(refusal, node.chain, await dates())
+    }
+
+    /// Hands transactions in. One that is final already is not refused: its sender asks twice.
+    private func refusals(of transactions: [SignedTransaction]) async -> [Refusal?] {
+        var refusals = await node.submit(transactions)
+        for (index, transaction) in zip(refusals.indices, transactions) {
+            guard refusals[index] != nil else { continue }
+            if await node.transactionPlace(transaction.id) != nil { refusals[index] = nil }
+        }
+        return refusals
     }
 
     /// A transaction in binary, or in hexadecimal digits as text.
@@ -176,12 +179,12 @@ extension Handlers {
         let answer = await trial(of: transaction, context)
         guard case .executed = answer, !transaction.signatures.isEmpty else { return answer }
         let verified = try? Verified(transaction, genesisHash: node.chain.genesisHash)
-        return verified == nil ? .refused(.badSignature) : answer
+        return verified == nil ? .refused(Refusal(.badSignature)) : answer
     }
 
     func objection(
         to transaction: SignedTransaction, _ answer: SimulationAnswer
-    ) async -> PoolObjection? {
+    ) async -> Refusal? {
         guard case .executed = answer else { return nil }
         return await node.objection(transaction)
     }
@@ -203,15 +206,12 @@ extension Handlers {
                 malformed: "a list of signed transactions", .malformedBatch, error)
         }
         gate.countSubmitted(transactions.count)
-        let answers = await node.submit(transactions)
+        let refusals = await refusals(of: transactions)
         let dates = await dates()
-        var results: [BatchJSON.Entry] = []
-        results.reserveCapacity(transactions.count)
-        for (transaction, answer) in zip(transactions, answers) {
-            let reason = await refusal(of: transaction, answer).map {
-                ReasonJSON($0, node.chain, dates)
-            }
-            results.append(BatchJSON.Entry(hash: transaction.id, refusal: reason))
+        let results = zip(transactions, refusals).map { transaction, refusal in
+            BatchJSON.Entry(
+                hash: transaction.id,
+                refusal: refusal.map { ReasonJSON($0.reason, node.chain, dates) })
         }
         return BatchJSON(results)
     }
@@ -223,15 +223,5 @@ extension Handlers {
             limit: Handlers.batchBytesMax / 100, minimumElementSize: 100)
         try reader.finish()
         return transactions
-    }
-
-    private func refusal(
-        of transaction: SignedTransaction, _ answer: Admission
-    ) async -> Refusal? {
-        switch answer {
-        case .accepted: nil
-        case .refused(let refusal):
-            await node.transactionPlace(transaction.id) == nil ? refusal : nil
-        }
     }
 }

@@ -165,7 +165,7 @@ final class Verifier: Sendable {
                         credit: credit))
             } catch {
                 refusedCount += 1
-                tickets?.resolve(at: index, .rejected(error))
+                tickets?.resolve(at: index, Refusal(error))
             }
         }
         if let source, refusedCount > 0 { note(refused: refusedCount, of: source) }

@@ -17,7 +17,7 @@ import Texts
     @Test func `every reason has a sentence and says what can be done`() throws {
         for reason in Self.all {
             let words = try #require(
-                Sentences.table.find(reason) { reason[$0.name].map { "\($0)" } }, "\(reason)")
+                Sentences.ofLedger.find(reason) { reason[$0.name].map { "\($0)" } }, "\(reason)")
             #expect(!words.text.isEmpty)
             #expect(words.hint.isEmpty == Self.steps.contains(reason), "\(reason.code)")
             #expect(words.hint.isEmpty || words.text.last == ".", "\(reason.code)")
@@ -26,7 +26,7 @@ import Texts
 
     @Test func `every sentence is of a reason that exists`() {
         let codes = Set(Self.all.map(\.code))
-        for entry in Sentences.table.entries {
+        for entry in Sentences.ofLedger.entries {
             #expect(codes.contains(entry.code), "\(entry.code)")
         }
     }
