@@ -64,6 +64,8 @@ struct Problem: Error, Equatable {
         Problem(.badParameter, detail, details: ["parameter": name])
     }
 
+    static let badCursor = badParameter("cursor", "The cursor is not one that this list gave.")
+
     static let unknownRoute = Problem(
         .unknownRoute, unknownDetail,
         hint: "The resources are under /v1: status, chain, blocks, txs, accounts, validators, gov.")

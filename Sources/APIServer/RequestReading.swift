@@ -94,9 +94,7 @@ struct Query {
     /// A cursor that is a number; nil for the first page.
     func numberCursor() throws(Problem) -> UInt64? {
         guard let text = text("cursor") else { return nil }
-        guard let value = UInt64(decimal: text) else {
-            throw .badParameter("cursor", "The cursor is not one that this list gave.")
-        }
+        guard let value = UInt64(decimal: text) else { throw .badCursor }
         return value
     }
 }

@@ -9,7 +9,7 @@ extension Handlers {
     func addAccountRoutes(to table: inout RouteTable) {
         table.answer(Routes.account) { _, context in try await account(context) }
         table.answer(Routes.balances) { request, context in
-            let address = try address("address", context.parameters.get("address") ?? "")
+            let address = try address(in: context)
             let size = try request.query.pageSize()
             let last = try request.query.numberCursor().map { AssetID($0) }
             let state = await node.state()
@@ -32,7 +32,7 @@ extension Handlers {
     }
 
     private func account(_ context: APIContext) async throws -> AccountJSON {
-        let address = try address("address", context.parameters.get("address") ?? "")
+        let address = try address(in: context)
         let status = await node.status()
         let state = await node.state()
         let account = Queries.account(address, over: state)
@@ -48,7 +48,7 @@ extension Handlers {
     private func lanes(
         _ request: Request, _ context: APIContext
     ) async throws -> Page<LaneJSON> {
-        let address = try address("address", context.parameters.get("address") ?? "")
+        let address = try address(in: context)
         let height = await node.status().height.advanced(by: 1)
         var items: [LaneJSON] = []
         for lane in Queries.liveLanes(of: address, at: height, over: await node.state()) {
@@ -56,6 +56,16 @@ extension Handlers {
             items.append(LaneJSON(lane, pendingSequence: pending))
         }
         return try page(of: items, request.query)
+    }
+
+    /// The address that the path names.
+    func address(in context: APIContext) throws(Problem) -> Address {
+        try address("address", context.parameters.get("address") ?? "")
+    }
+
+    /// The address that a query names; nil if it has no such parameter.
+    func address(_ name: String, in query: Query) throws(Problem) -> Address? {
+        try query.text(name).map { text throws(Problem) in try address(name, text) }
     }
 
     /// An address of this chain.

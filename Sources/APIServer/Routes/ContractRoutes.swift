@@ -58,7 +58,7 @@ extension Handlers {
 
     private func contracts(_ query: Query) async throws -> Page<ContractJSON> {
         let size = try query.pageSize()
-        let last = try query.text("cursor").map { try address("cursor", $0) }
+        let last = try address("cursor", in: query)
         let code = try query.text("code").map { try Digest(parameter: "code", $0) }
         let status = await node.status()
         let state = await node.state()
@@ -75,7 +75,7 @@ extension Handlers {
         let size = try query.pageSize()
         let last = try query.text("cursor").map { text in
             guard let key = [UInt8](hex: text), key.count <= Limits.Contract.keyBytesMax else {
-                throw Problem.badParameter("cursor", "The cursor is not one that this list gave.")
+                throw Problem.badCursor
             }
             return key
         }
@@ -116,7 +116,7 @@ extension Handlers {
     private func contract(
         _ context: APIContext, over state: some StateReader
     ) throws(Problem) -> ContractView {
-        let address = try address("address", context.parameters.get("address") ?? "")
+        let address = try address(in: context)
         guard let view = Queries.contract(address, over: state) else {
             throw Problem(
                 .contractNotFound, "There is no contract at this address.",

@@ -104,16 +104,10 @@ extension Handlers {
             }
             status = named
         }
-        let voter = try query.text("voter").map { text throws(Problem) in
-            try address("voter", text)
-        }
+        let voter = try address("voter", in: query)
         let state = await node.state()
-        let found = proposals(status, before: before, limit: size, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.proposal.id,
-            !proposals(status, before: last, limit: 1, over: state).isEmpty
-        {
-            next = last.description
+        let (found, next) = readPage(of: size, after: before, by: \.proposal.id) {
+            GovernanceQueries.proposals(status: status, before: $0, limit: $1, over: state)
         }
         let dates = await dates()
         let items = found.map { view in
@@ -124,13 +118,7 @@ extension Handlers {
                 view, node.chain, dates, hasBody: false,
                 mine: weight.map { WeightJSON($0, node.chain) })
         }
-        return Page(items: items, next: next)
-    }
-
-    private func proposals(
-        _ status: ProposalStatus?, before: ProposalID?, limit: Int, over reader: some StateReader
-    ) -> [ProposalView] {
-        GovernanceQueries.proposals(status: status, before: before, limit: limit, over: reader)
+        return Page(items: items, next: next?.description)
     }
 
     private func proposal(
@@ -148,19 +136,14 @@ extension Handlers {
     ) async throws -> Page<BallotJSON> {
         let query = request.query
         let size = try query.pageSize()
-        let after = try query.text("cursor").map { text throws(Problem) in
-            try address("cursor", text)
-        }
+        let after = try address("cursor", in: query)
         let state = await node.state()
         let id = try proposal(context, over: state).proposal.id
-        let found = GovernanceQueries.ballots(of: id, after: after, limit: size, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.voter,
-            !GovernanceQueries.ballots(of: id, after: last, limit: 1, over: state).isEmpty
-        {
-            next = last.text(prefix: node.chain.addressPrefix)
+        let (found, next) = readPage(of: size, after: after, by: \.voter) {
+            GovernanceQueries.ballots(of: id, after: $0, limit: $1, over: state)
         }
         return Page(
-            items: found.map { BallotJSON($0.voter, $0.ballot, node.chain) }, next: next)
+            items: found.map { BallotJSON($0.voter, $0.ballot, node.chain) },
+            next: next?.text(prefix: node.chain.addressPrefix))
     }
 }

@@ -43,7 +43,7 @@ extension Handlers {
     private static let transactionsPerPage = 16_384
 
     private func history(_ request: Request, _ context: APIContext) async throws -> HistoryJSON {
-        let account = try address("address", context.parameters.get("address") ?? "")
+        let account = try address(in: context)
         let query = request.query
         let name = query.text("kind") ?? HistoryKind.all.rawValue
         guard let kind = HistoryKind(rawValue: name) else {
@@ -81,7 +81,7 @@ extension Handlers {
     private func votes(
         _ request: Request, _ context: APIContext
     ) async throws -> Page<AccountBallotJSON> {
-        let account = try address("address", context.parameters.get("address") ?? "")
+        let account = try address(in: context)
         let query = request.query
         let size = try query.pageSize()
         let before = try query.numberCursor().map { ProposalID($0) }

@@ -48,21 +48,15 @@ extension Handlers {
     private func streams(_ request: Request) async throws -> Page<StreamJSON> {
         let query = request.query
         let size = try query.pageSize()
-        let after = StreamID(try query.numberCursor() ?? 0)
-        let recipient = try query.text("recipient").map { text throws(Problem) in
-            try address("recipient", text)
-        }
+        let after = try query.numberCursor().map { StreamID($0) }
+        let recipient = try address("recipient", in: query)
         let now = await node.status().timestamp
         let state = await node.state()
-        let found = Queries.streams(
-            of: recipient, after: after, limit: size, at: now, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.id,
-            !Queries.streams(of: recipient, after: last, limit: 1, at: now, over: state).isEmpty
-        {
-            next = last.description
+        let (found, next) = readPage(of: size, after: after, by: \.id) {
+            Queries.streams(
+                of: recipient, after: $0 ?? StreamID(0), limit: $1, at: now, over: state)
         }
-        return Page(items: found.map { json($0, over: state) }, next: next)
+        return Page(items: found.map { json($0, over: state) }, next: next?.description)
     }
 
     private func json(_ view: StreamView, over reader: some StateReader) -> StreamJSON {
@@ -76,13 +70,9 @@ extension Handlers {
         let size = try query.pageSize()
         let after = try query.numberCursor().map { AssetID($0) }
         let state = await node.state()
-        let found = Queries.assets(after: after, limit: size, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.id,
-            !Queries.assets(after: last, limit: 1, over: state).isEmpty
-        {
-            next = last.description
+        let (found, next) = readPage(of: size, after: after, by: \.id) {
+            Queries.assets(after: $0, limit: $1, over: state)
         }
-        return Page(items: found.map { AssetViewJSON($0, node.chain) }, next: next)
+        return Page(items: found.map { AssetViewJSON($0, node.chain) }, next: next?.description)
     }
 }

@@ -146,6 +146,20 @@ func page<Item>(of items: [Item], _ query: Query) throws(Problem) -> Page<Item> 
         items: Array(rest.prefix(size)), next: rest.count > size ? String(start + size) : nil)
 }
 
+/// A page of a list in the state, and the place to go on behind if the list has more.
+///
+/// - Parameter read: gives at most so many items behind a place, or from the start for nil.
+func readPage<Item, Place>(
+    of size: Int, after start: Place?, by place: (Item) -> Place,
+    _ read: (_ after: Place?, _ limit: Int) -> [Item]
+) -> (found: [Item], next: Place?) {
+    let found = read(start, size)
+    guard found.count == size, let last = found.last.map(place), !read(last, 1).isEmpty else {
+        return (found, nil)
+    }
+    return (found, last)
+}
+
 extension Page {
     /// - Parameter found: one more than `size` if there is a next page.
     init(first size: Int, of found: [Item], cursor: (Item) -> String) {

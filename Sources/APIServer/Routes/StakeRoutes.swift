@@ -25,19 +25,15 @@ extension Handlers {
     private func escrows(_ request: Request) async throws -> Page<EscrowJSON> {
         let query = request.query
         let size = try query.pageSize()
-        let after = try query.text("cursor").map { text throws(Problem) in
-            try escrowID("cursor", text)
-        }
+        let after = try query.text("cursor").map { try escrowID("cursor", $0) }
         let state = await node.state()
-        let found = StakeQueries.escrows(after: after, limit: size, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.id,
-            !StakeQueries.escrows(after: last, limit: 1, over: state).isEmpty
-        {
-            next = String(last.value)
+        let (found, next) = readPage(of: size, after: after, by: \.id) {
+            StakeQueries.escrows(after: $0, limit: $1, over: state)
         }
         let dates = await dates()
-        return Page(items: found.map { EscrowJSON($0, node.chain, dates) }, next: next)
+        return Page(
+            items: found.map { EscrowJSON($0, node.chain, dates) },
+            next: next.map { String($0.value) })
     }
 
     private func escrow(_ context: APIContext) async throws -> EscrowJSON {
@@ -61,47 +57,34 @@ extension Handlers {
     private func losses(
         _ request: Request, _ context: APIContext
     ) async throws -> Page<LossJSON> {
-        let account = try address("address", context.parameters.get("address") ?? "")
+        let account = try address(in: context)
         let query = request.query
         let size = try query.pageSize()
-        let after = try query.text("cursor").map { text throws(Problem) in
-            try escrowID("cursor", text)
-        }
+        let after = try query.text("cursor").map { try escrowID("cursor", $0) }
         let status = await node.status()
         let state = await node.state()
-        let found = StakeQueries.losses(of: account, after: after, limit: size, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.escrow.id,
-            !StakeQueries.losses(of: account, after: last, limit: 1, over: state).isEmpty
-        {
-            next = String(last.value)
+        let (found, next) = readPage(of: size, after: after, by: \.escrow.id) {
+            StakeQueries.losses(of: account, after: $0, limit: $1, over: state)
         }
         let dates = DeadlineDates(after: status)
         let now = status.timestamp.lowered(by: status.stood)
-        return Page(items: found.map { LossJSON($0, node.chain, dates, at: now) }, next: next)
+        return Page(
+            items: found.map { LossJSON($0, node.chain, dates, at: now) },
+            next: next.map { String($0.value) })
     }
 
     private func stake(
         _ request: Request, _ context: APIContext
     ) async throws -> AccountStakeJSON {
-        let text = context.parameters.get("address") ?? ""
-        let account = try address("address", text)
+        let account = try address(in: context)
         let query = request.query
         let size = try query.pageSize()
-        let after = try query.text("cursor").map { text throws(Problem) in
-            try StakeCursor.holding(text)
-        }
+        let after = try query.text("cursor").map(StakeCursor.holding)
         let status = await node.status()
         let now = await point(of: status)
         let state = await node.state()
-        let found = StakeQueries.holdings(
-            of: account, after: after, limit: size, at: now, over: state)
-        var next: String?
-        if found.count == size, let last = found.last?.holding,
-            !StakeQueries.holdings(of: account, after: last, limit: 1, at: now, over: state)
-                .isEmpty
-        {
-            next = StakeCursor.text(last)
+        let (found, next) = readPage(of: size, after: after, by: \.holding) {
+            StakeQueries.holdings(of: account, after: $0, limit: $1, at: now, over: state)
         }
         let items = found.map { holding in
             HoldingJSON(
@@ -112,7 +95,7 @@ extension Handlers {
         }
         return AccountStakeJSON(
             account, StakeQueries.summary(of: account, at: now, over: state),
-            Page(items: items, next: next), node.chain)
+            Page(items: items, next: next.map(StakeCursor.text)), node.chain)
     }
 }
 
@@ -131,9 +114,7 @@ enum StakeCursor {
         guard text.utf8.count <= 2 * bytesMax, let bytes = [UInt8](hex: text),
             let holding = StakeHolding(
                 positionKey: [UInt8](repeating: 0, count: prefixBytes) + bytes)
-        else {
-            throw .badParameter("cursor", "The cursor is not one that this list gave.")
-        }
+        else { throw .badCursor }
         return holding
     }
 }

@@ -32,9 +32,7 @@ extension Handlers {
     private func validators(_ request: Request) async throws -> Page<ValidatorJSON> {
         let query = request.query
         let size = try query.pageSize()
-        let after = try query.text("cursor").map { text throws(Problem) in
-            try address("cursor", text)
-        }
+        let after = try address("cursor", in: query)
         let state = await node.state()
         let found = StakeQueries.validators(
             after: after, limit: size, index: validatorIndex.of(state), over: state)
@@ -54,10 +52,7 @@ extension Handlers {
         let query = request.query
         let size = try query.pageSize()
         let after = try query.text("cursor").map { text throws(Problem) in
-            guard let key = PublicKey(hex: text) else {
-                throw Problem.badParameter(
-                    "cursor", "The cursor is not one that this list gave.")
-            }
+            guard let key = PublicKey(hex: text) else { throw .badCursor }
             return key
         }
         // One more than a page tells whether there is a next one.
