@@ -18,15 +18,15 @@ public struct NodeAccess: Sendable {
     /// The state after the last finalized block.
     public let state: @Sendable () async -> any StateReader & Sendable
     /// A finalized block, or nil if there is none at the height or it is no longer kept.
-    public let block: @Sendable (Height) async -> FinalizedBlock?
+    public var block: @Sendable (Height) async -> FinalizedBlock? = { _ in nil }
     /// A finalized block without its body: lists would read a megabyte for each line otherwise.
-    public let blockHead: @Sendable (Height) async -> BlockHead?
+    public var blockHead: @Sendable (Height) async -> BlockHead? = { _ in nil }
     /// The height of the finalized block of this hash.
-    public let heightOfBlock: @Sendable (Digest) async -> Height?
+    public var heightOfBlock: @Sendable (Digest) async -> Height? = { _ in nil }
     /// Where a finalized transaction is.
-    public let transactionPlace: @Sendable (Digest) async -> TransactionPlace?
+    public var transactionPlace: @Sendable (Digest) async -> TransactionPlace? = { _ in nil }
     /// The lowest height whose block is kept.
-    public let oldestHeight: @Sendable () async -> Height
+    public var oldestHeight: @Sendable () async -> Height = { Height(1) }
     /// Checks transactions, signatures included, and hands them to the mempool. One answer for
     /// each, in order: nil if it waits in the mempool, now or since before.
     public let submit: @Sendable ([SignedTransaction]) async -> [Refusal?]
@@ -34,14 +34,14 @@ public struct NodeAccess: Sendable {
     /// signatures are valid is not asked.
     public let simulate: @Sendable (SignedTransaction) async -> SimulationAnswer
     /// A transaction that waits in the mempool, or whose block is final and not written yet.
-    public let pending: @Sendable (Digest) async -> SignedTransaction?
+    public var pending: @Sendable (Digest) async -> SignedTransaction? = { _ in nil }
     /// The next free sequence of an account's lane, this node's mempool counted; nil if it knows
     /// nothing of the lane.
-    public let nextSequence: @Sendable (Address, UInt16) async -> UInt64?
+    public var nextSequence: @Sendable (Address, UInt16) async -> UInt64? = { _, _ in nil }
     /// The peers that are connected now.
-    public let peers: @Sendable () async -> [PeerDescription]
+    public var peers: @Sendable () async -> [PeerDescription] = { [] }
     /// What `/metrics` shows besides the API's own.
-    public let metrics: @Sendable () async -> [MetricFamily]
+    public var metrics: @Sendable () async -> [MetricFamily] = { [] }
     /// Why a transaction that this node had taken is in no block, for as long as it remembers.
     public var departure: @Sendable (Digest) async -> Refusal? = { _ in nil }
     /// What stands against a transaction in the mempool, signed or not; nil if it would be taken.
@@ -74,36 +74,19 @@ public struct NodeAccess: Sendable {
     /// The encoded genesis.
     public var genesis: @Sendable () async -> [UInt8] = { [] }
 
+    /// A node that has a state and nothing else; whoever has more sets the other readers.
     public init(
         chain: ChainDescription,
         status: @escaping @Sendable () async -> NodeStatus,
         state: @escaping @Sendable () async -> any StateReader & Sendable,
-        block: @escaping @Sendable (Height) async -> FinalizedBlock?,
-        blockHead: @escaping @Sendable (Height) async -> BlockHead?,
-        heightOfBlock: @escaping @Sendable (Digest) async -> Height?,
-        transactionPlace: @escaping @Sendable (Digest) async -> TransactionPlace?,
-        oldestHeight: @escaping @Sendable () async -> Height,
         submit: @escaping @Sendable ([SignedTransaction]) async -> [Refusal?],
-        simulate: @escaping @Sendable (SignedTransaction) async -> SimulationAnswer,
-        pending: @escaping @Sendable (Digest) async -> SignedTransaction?,
-        nextSequence: @escaping @Sendable (Address, UInt16) async -> UInt64?,
-        peers: @escaping @Sendable () async -> [PeerDescription],
-        metrics: @escaping @Sendable () async -> [MetricFamily]
+        simulate: @escaping @Sendable (SignedTransaction) async -> SimulationAnswer
     ) {
         self.chain = chain
         self.status = status
         self.state = state
-        self.block = block
-        self.blockHead = blockHead
-        self.heightOfBlock = heightOfBlock
-        self.transactionPlace = transactionPlace
-        self.oldestHeight = oldestHeight
         self.submit = submit
         self.simulate = simulate
-        self.pending = pending
-        self.nextSequence = nextSequence
-        self.peers = peers
-        self.metrics = metrics
     }
 }
 

@@ -160,34 +160,33 @@ extension NodeAccess {
             chain: ChainDescription(parts.genesis),
             status: { parts.status() },
             state: { parts.view.current.snapshot.forOthers() },
-            block: { parts.block(at: $0) },
-            blockHead: { parts.blockHead(at: $0) },
-            heightOfBlock: { parts.heightOfBlock($0) },
-            transactionPlace: { id in
-                parts.blocks.transaction(id).map {
-                    TransactionPlace(height: $0.height, index: $0.index)
-                }
-            },
-            oldestHeight: { Height(1) },
             submit: { await parts.submit($0) },
             simulate: { transaction in
                 if let abstention = parts.abstention { return .refused(abstention.refusal) }
                 return SimulationAnswer(
                     transaction, after: parts.status(), at: parts.clock.now(),
                     over: parts.view.current.snapshot.forOthers())
-            },
-            pending: { id in await parts.inputs.ask { $0.waitingTransaction(id) } },
-            nextSequence: { sender, lane in
-                await parts.inputs.ask { $0.nextSequence(of: sender, lane: lane) }
-            },
-            peers: {
-                parts.network.peers.map {
-                    PeerDescription(
-                        nodeID: $0.id.description, address: $0.remoteAddress,
-                        isInbound: !$0.isOutbound, height: Height($0.headHeight))
-                }
-            },
-            metrics: { parts.metricFamilies() })
+            })
+        block = { parts.block(at: $0) }
+        blockHead = { parts.blockHead(at: $0) }
+        heightOfBlock = { parts.heightOfBlock($0) }
+        transactionPlace = { id in
+            parts.blocks.transaction(id).map {
+                TransactionPlace(height: $0.height, index: $0.index)
+            }
+        }
+        pending = { id in await parts.inputs.ask { $0.waitingTransaction(id) } }
+        nextSequence = { sender, lane in
+            await parts.inputs.ask { $0.nextSequence(of: sender, lane: lane) }
+        }
+        peers = {
+            parts.network.peers.map {
+                PeerDescription(
+                    nodeID: $0.id.description, address: $0.remoteAddress,
+                    isInbound: !$0.isOutbound, height: Height($0.headHeight))
+            }
+        }
+        metrics = { parts.metricFamilies() }
         software = parts.epochs.software
         departure = { id in await parts.inputs.ask { $0.departure(id) } }
         objection = { await parts.objection(to: $0) }

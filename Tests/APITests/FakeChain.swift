@@ -297,32 +297,31 @@ final class FakeChain: Sendable {
                     return StateWithout(key: .validatorSet(.zero), state: content.state)
                 }
             },
-            block: { [self] in block($0) },
-            blockHead: { [self] in block($0).map { BlockHead($0.block) } },
-            heightOfBlock: { [self] hash in
-                content.withLock { $0.blocks.first { $0.block.hash == hash }?.height }
-            },
-            transactionPlace: { [self] in place(of: $0) },
-            oldestHeight: { [self] in content.withLock { $0.oldestHeight } },
             submit: { [self] in $0.map { admit($0) } },
             simulate: { [self] transaction in
                 SimulationAnswer(
                     transaction, after: status, at: status.timestamp,
                     over: content.withLock { $0.state })
-            },
-            pending: { [self] id in
-                if content.withLock({ $0.writesWhenAsked }) { makeBlock() }
-                return content.withLock { $0.mempool.first { $0.id == id } }
-            },
-            nextSequence: { [self] address, lane in nextSequence(address, lane) },
-            peers: {
-                [
-                    PeerDescription(
-                        nodeID: "ab", address: "127.0.0.1:26656", isInbound: true,
-                        height: Height(7))
-                ]
-            },
-            metrics: { [.gauge("consensus_height", "Height.", MetricValue(7))] })
+            })
+        access.block = { [self] in block($0) }
+        access.blockHead = { [self] in block($0).map { BlockHead($0.block) } }
+        access.heightOfBlock = { [self] hash in
+            content.withLock { $0.blocks.first { $0.block.hash == hash }?.height }
+        }
+        access.transactionPlace = { [self] in place(of: $0) }
+        access.oldestHeight = { [self] in content.withLock { $0.oldestHeight } }
+        access.pending = { [self] id in
+            if content.withLock({ $0.writesWhenAsked }) { makeBlock() }
+            return content.withLock { $0.mempool.first { $0.id == id } }
+        }
+        access.nextSequence = { [self] address, lane in nextSequence(address, lane) }
+        access.peers = {
+            [
+                PeerDescription(
+                    nodeID: "ab", address: "127.0.0.1:26656", isInbound: true, height: Height(7))
+            ]
+        }
+        access.metrics = { [.gauge("consensus_height", "Height.", MetricValue(7))] }
         access.objection = { [self] _ in content.withLock { $0.objection } }
         access.departure = { [self] id in content.withLock { $0.departures[id] } }
         access.powers = { [self] _ in

@@ -45,12 +45,9 @@ extension NodeAccess {
         let status = { @Sendable in NodeStatus(after: header, over: state) }
         self.init(
             chain: ChainDescription(over: state), status: { status() }, state: { state },
-            block: { _ in nil }, blockHead: { _ in nil }, heightOfBlock: { _ in nil },
-            transactionPlace: { _ in nil }, oldestHeight: { header.height }, submit: { _ in [] },
-            simulate: {
-                SimulationAnswer($0, after: status(), at: header.timestamp, over: state)
-            },
-            pending: { _ in nil }, nextSequence: { _, _ in nil }, peers: { [] }, metrics: { [] })
+            submit: { _ in [] },
+            simulate: { SimulationAnswer($0, after: status(), at: header.timestamp, over: state) })
+        oldestHeight = { header.height }
     }
 }
 
