@@ -88,8 +88,11 @@ public struct MetricFamily: Sendable {
         self.content = content
     }
 
-    public static func gauge(_ name: String, _ help: String, _ value: MetricValue) -> MetricFamily {
-        MetricFamily(name: name, help: help, content: .gauge([MetricSample(value)]))
+    public static func gauge(
+        _ name: String, _ help: String, _ value: MetricValue,
+        labels: [(name: String, value: String)] = []
+    ) -> MetricFamily {
+        MetricFamily(name: name, help: help, content: .gauge([MetricSample(value, labels: labels)]))
     }
 
     public static func flag(_ name: String, _ help: String, _ isSet: Bool) -> MetricFamily {

@@ -70,14 +70,20 @@ enum DataFolder {
         }
     }
 
+    /// Of the disk that has a path; nil where the system does not say it.
+    static func diskBytes(at path: String) -> (free: UInt64, size: UInt64)? {
+        var facts = statvfs()
+        guard statvfs(path, &facts) == 0 else { return nil }
+        let unit = UInt64(facts.f_frsize)
+        return (UInt64(facts.f_bavail) * unit, UInt64(facts.f_blocks) * unit)
+    }
+
     /// What opening may write: the rows of the write-ahead log, as tables.
     static let startBytesMin: UInt64 = 64 * 1024 * 1024
 
     /// Without room RocksDB ends the process in the middle of opening.
     private static func checkSpace(at path: String) throws(StorageError) {
-        var facts = statvfs()
-        guard statvfs(path, &facts) == 0 else { return }
-        let free = UInt64(facts.f_bavail) * UInt64(facts.f_frsize)
+        guard let free = diskBytes(at: path)?.free else { return }
         guard free >= startBytesMin else {
             throw .io(
                 path: path,

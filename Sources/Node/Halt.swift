@@ -25,12 +25,6 @@ public struct Divergence: Hashable, Sendable, CustomStringConvertible {
     public let view: View
     public let block: Digest
 
-    init(epoch: Epoch, view: View, block: Digest) {
-        self.epoch = epoch
-        self.view = view
-        self.block = block
-    }
-
     public var description: String {
         "local divergence in epoch \(epoch): a quorum accepted block \(block.short) in view "
             + "\(view), which this node found invalid"

@@ -4,7 +4,6 @@ import Chain
 import Codec
 import Consensus
 import Cryptography
-import Glibc
 import Host
 import Ledger
 import Networking
@@ -80,9 +79,7 @@ struct AccessParts: Sendable {
     }
 
     private var isDiskLow: Bool {
-        var facts = statvfs()
-        guard statvfs(dataPath, &facts) == 0 else { return false }
-        return UInt64(facts.f_bavail) * UInt64(facts.f_frsize) < AccessParts.diskBytesMin
+        DataFolder.diskBytes(at: dataPath).map { $0.free < AccessParts.diskBytesMin } ?? false
     }
 
     func block(at height: Height) -> FinalizedBlock? {

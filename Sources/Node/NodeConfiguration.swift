@@ -14,40 +14,40 @@ public struct NodeConfiguration: Equatable, Sendable {
         case text, json
     }
 
-    public var moniker: String
+    public var moniker = "node"
     /// Where peers connect.
-    public var listen: Endpoint
+    public var listen = Endpoint(host: "127.0.0.1", port: 26_656)
     /// The peers to keep connected.
-    public var peers: [Peer]
+    public var peers: [Peer] = []
     /// How many strangers may be connected from one address, and from one network of addresses
     /// (`NetworkLimits`).
-    public var connectionsPerHost: Int
-    public var connectionsPerSubnet: Int
+    public var connectionsPerHost = NetworkLimits().connectionsPerHostMax
+    public var connectionsPerSubnet = NetworkLimits().connectionsPerSubnetMax
     /// Where the API listens.
-    public var api: Endpoint
+    public var api = Endpoint(host: "127.0.0.1", port: 7_070)
     /// Host names besides loopback under which the API may be asked.
-    public var apiHosts: [String]
+    public var apiHosts: [String] = []
     /// The proxies whose word is taken for who asks the API, as `TrustedProxies` reads them.
-    public var apiProxies: [String]
+    public var apiProxies: [String] = [TrustedProxies.thisMachine]
     /// What the names of all metrics begin with: dashboards that were made for another program may
     /// want its name.
-    public var metricsNamespace: String
-    public var logLevel: String
-    public var logFormat: LogFormat
+    public var metricsNamespace = "althing"
+    public var logLevel = "info"
+    public var logFormat: LogFormat = .text
     /// How long a validator listens after its start whether somebody else votes with its key; nil
     /// leaves it to the kind of the chain.
     public var watchMilliseconds: UInt64?
     /// What is added to the wall clock; not 0 on development chains only, where it shows what a
     /// wrong clock does.
-    public var clockOffsetMilliseconds: Int64
+    public var clockOffsetMilliseconds: Int64 = 0
     /// The file of `DevelopmentConditions` that the node follows; empty for none. On development
     /// chains only.
-    public var conditions: String
+    public var conditions = ""
     /// Hashes of versions that this program follows besides those of its table: on development
     /// chains only, where they show how an upgrade goes.
-    public var knownVersions: [Digest]
+    public var knownVersions: [Digest] = []
     /// Whether the node says in its blocks that it is ready for an upgrade that it knows.
-    public var signalsReadiness: Bool
+    public var signalsReadiness = true
 
     /// A host and a port; port 0 asks the system for a free one.
     public struct Endpoint: Equatable, Sendable, CustomStringConvertible {
@@ -104,24 +104,7 @@ public struct NodeConfiguration: Equatable, Sendable {
         public var description: String { "\(id.hex)@\(endpoint)" }
     }
 
-    public init() {
-        moniker = "node"
-        listen = Endpoint(host: "127.0.0.1", port: 26_656)
-        peers = []
-        connectionsPerHost = NetworkLimits().connectionsPerHostMax
-        connectionsPerSubnet = NetworkLimits().connectionsPerSubnetMax
-        api = Endpoint(host: "127.0.0.1", port: 7_070)
-        apiHosts = []
-        apiProxies = [TrustedProxies.thisMachine]
-        metricsNamespace = "althing"
-        logLevel = "info"
-        logFormat = .text
-        watchMilliseconds = nil
-        clockOffsetMilliseconds = 0
-        conditions = ""
-        knownVersions = []
-        signalsReadiness = true
-    }
+    public init() {}
 }
 
 /// Why a configuration is not one. Every problem names its key.

@@ -9,11 +9,7 @@ struct StartCount {
     /// From so many starts on, something is wrong.
     static let loopMin = 4
 
-    private let path: String
-
-    init(path: String) {
-        self.path = path
-    }
+    let path: String
 
     /// Counts a start; 1 is the first at this height. A file that cannot be read or written counts
     /// as none: this is a help, and no reason not to start.

@@ -1,7 +1,6 @@
 import APIServer
 import Chain
 import Cryptography
-import Glibc
 import Host
 import Ledger
 import Networking
@@ -21,8 +20,6 @@ extension AccessParts {
     // MARK: The node
 
     private func aboutNode() -> [MetricFamily] {
-        var disk = statvfs()
-        let isKnown = statvfs(dataPath, &disk) == 0
         let info = [
             ("version", Node.version), ("chain_id", genesis.chainID.text),
             ("node_id", network.localID.description),
@@ -33,23 +30,22 @@ extension AccessParts {
             ("questions", machinery.questions.count),
         ]
         return [
-            MetricFamily(
-                name: "node_info", help: "Always 1; who this node is.",
-                content: .gauge([MetricSample(.init(1), labels: info)])),
+            .gauge("node_info", "Always 1; who this node is.", .init(1), labels: info),
             MetricFamily(
                 name: "node_queue_length", help: "Jobs that wait for a part of the node.",
                 content: .gauge(
                     queues.map { MetricSample(.init($0.1), labels: [("queue", $0.0)]) })),
+        ] + aboutDisk()
+    }
+
+    private func aboutDisk() -> [MetricFamily] {
+        guard let disk = DataFolder.diskBytes(at: dataPath) else { return [] }
+        return [
+            .gauge(
+                "node_disk_free_bytes", "Room that the disk of the data has left.", .init(disk.free)
+            ),
+            .gauge("node_disk_size_bytes", "Size of that disk.", .init(disk.size)),
         ]
-            + (isKnown
-                ? [
-                    .gauge(
-                        "node_disk_free_bytes", "Room that the disk of the data has left.",
-                        .init(UInt64(disk.f_bavail) * UInt64(disk.f_frsize))),
-                    .gauge(
-                        "node_disk_size_bytes", "Size of that disk.",
-                        .init(UInt64(disk.f_blocks) * UInt64(disk.f_frsize))),
-                ] : [])
     }
 
     // MARK: Consensus
@@ -122,9 +118,7 @@ extension AccessParts {
         let record = Queries.validator(key: key, over: current.snapshot)
         let attendance = values.attendance
         func gauge(_ name: String, _ help: String, _ value: MetricValue) -> MetricFamily {
-            MetricFamily(
-                name: name, help: help,
-                content: .gauge([MetricSample(value, labels: [("validator_address", key.hex)])]))
+            .gauge(name, help, value, labels: [("validator_address", key.hex)])
         }
         return [
             gauge(
