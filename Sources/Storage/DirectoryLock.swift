@@ -20,7 +20,7 @@ public struct DirectoryLock: ~Copyable, Sendable {
 
     /// - Parameter lock: the system's call, which a test replaces by that of another file system.
     init(_ path: String, by lock: (Int32) -> Int32) throws(StorageError) {
-        let directory = try Self.open(path, O_RDONLY | O_DIRECTORY)
+        let directory = try FileSystem.descriptor(of: path, O_RDONLY | O_DIRECTORY)
         if lock(directory) == 0 {
             descriptor = directory
             return
@@ -28,7 +28,7 @@ public struct DirectoryLock: ~Copyable, Sendable {
         var code = errno
         close(directory)
         if code == EBADF {
-            let file = try Self.open(path + "/lock", O_RDWR | O_CREAT)
+            let file = try FileSystem.descriptor(of: path + "/lock", O_RDWR | O_CREAT)
             if lock(file) == 0 {
                 descriptor = file
                 return
@@ -38,15 +38,6 @@ public struct DirectoryLock: ~Copyable, Sendable {
         }
         errno = code
         throw code == EWOULDBLOCK ? .locked(path: path) : .io(path: path, detail: systemError())
-    }
-
-    private static func open(_ path: String, _ flags: Int32) throws(StorageError) -> Int32 {
-        let descriptor = Glibc.open(path, flags | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else {
-            if errno == ENOENT { throw .missing(path: path) }
-            throw .io(path: path, detail: systemError())
-        }
-        return descriptor
     }
 
     deinit {

@@ -63,12 +63,18 @@ public enum FileSystem {
         guard fsync(descriptor) == 0 else { throw .io(path: path, detail: systemError()) }
     }
 
-    static func read(_ path: String) throws(StorageError) -> [UInt8] {
-        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+    /// Opens a path; a file that the flags make is for its owner alone.
+    static func descriptor(of path: String, _ flags: Int32) throws(StorageError) -> Int32 {
+        let descriptor = open(path, flags | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else {
             if errno == ENOENT { throw .missing(path: path) }
             throw .io(path: path, detail: systemError())
         }
+        return descriptor
+    }
+
+    static func read(_ path: String) throws(StorageError) -> [UInt8] {
+        let descriptor = try FileSystem.descriptor(of: path, O_RDONLY)
         defer { close(descriptor) }
         var bytes: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: 1 << 16)
