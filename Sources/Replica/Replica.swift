@@ -357,14 +357,7 @@ public struct Replica: Sendable {
     private mutating func fetchBlock(
         _ hash: Digest, from validator: UInt16, into effects: inout [ReplicaEffect]
     ) {
-        if let node = tree[hash] {
-            if node.isStored {
-                followUps.append(.blockAvailable(node.block.header))
-            } else {
-                give(node.block, into: &effects)
-            }
-            return
-        }
+        guard tree[hash] == nil else { return store(hash, into: &effects) }
         guard !compact.defers(hash, to: validator) else { return }
         guard let peer = route(to: validator) else {
             followUps.append(.blockUnavailable(hash, from: validator))
