@@ -132,7 +132,7 @@ struct Load: Sendable {
             }
             let curable: Set = [
                 "tx.known", "pool.full", "pool.lane_full", "pool.account_full",
-                "tx.sequence_too_far", "node.busy", "tx.sequence_too_low",
+                "tx.sequence_too_far", "pool.busy", "tx.sequence_too_low",
             ]
             guard codes.allSatisfy({ curable.contains($0) }) else {
                 let found = Set(codes).sorted().joined(separator: ", ")
