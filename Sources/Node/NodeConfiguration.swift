@@ -331,7 +331,7 @@ extension NodeConfiguration {
     }
 
     /// The keys whose values are lists.
-    private static let lists = ["p2p.peers", "api.hosts", knownKey]
+    private static let lists = ["p2p.peers", "api.hosts", "api.proxies", knownKey]
 
     /// The text of `althing.toml` with one value changed, and with all else as the operator wrote
     /// it.
