@@ -39,9 +39,7 @@ extension DevnetCommand {
             guard (1...32).contains(validators ?? 4) else {
                 throw ValidationError("--validators: a number from 1 to 32")
             }
-            guard (1_024...64_000).contains(ports ?? 1_024) else {
-                throw ValidationError("--ports: a number from 1024 to 64000")
-            }
+            try DevnetFounder.check(firstPort: ports)
         }
 
         func run() async throws {
@@ -143,6 +141,14 @@ extension DevnetCommand {
                 count == 0
                     ? "nothing of \(devnet.path) ran" + (erase ? "; it is deleted" : "")
                     : "\(count) \(count == 1 ? "validator is" : "validators are") \(end)")
+        }
+    }
+}
+
+extension DevnetFounder {
+    static func check(firstPort: Int?) throws {
+        guard (1_024...64_000).contains(firstPort ?? 1_024) else {
+            throw ValidationError("--ports: a number from 1024 to 64000")
         }
     }
 }

@@ -41,6 +41,8 @@ extension DevnetCommand {
         @Option(help: "The first port to try for peers; those of the APIs begin a hundred above.")
         var ports: Int?
 
+        func validate() throws { try DevnetFounder.check(firstPort: ports) }
+
         @OptionGroup var output: OutputOptions
 
         func run() async throws {
