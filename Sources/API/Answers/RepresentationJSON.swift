@@ -60,6 +60,9 @@ public struct WeightJSON: Codable, Sendable {
     /// What a ballot carries: own and received, less what was taken back.
     public let power: Amount
     @Nullable public var ballot: BallotJSON?
+    /// There only after a vote whose stake the state may have let go of: then the figures can be
+    /// too low, and the ballot alone has the power that counted.
+    public let isForgotten: Bool?
 
     public init(_ view: WeightView, _ chain: ChainDescription) {
         voter = chain.text(view.voter)
@@ -76,5 +79,6 @@ public struct WeightJSON: Codable, Sendable {
         takenBack = Amount(view.takenBack)
         power = Amount(view.power)
         ballot = view.ballot.map { BallotJSON(view.voter, $0, chain) }
+        isForgotten = view.isForgotten ? true : nil
     }
 }

@@ -37,12 +37,17 @@ struct RepresentationText {
         if weight.received > .zero, weight.takenBack > .zero {
             first += " of which \(chain.text(weight.takenBack)) was taken back"
         }
+        let isForgotten = weight.isForgotten == true
+        if isForgotten {
+            first =
+                name.padding(to: 10, gap: 2) + "the chain no longer keeps the stake of this vote"
+        }
         if let ballot = weight.ballot {
             let answer = RepresentationText.answer(ballot.weights)
             return [first, "          voted \(answer) with \(chain.text(ballot.power))"]
         }
         return [first, "          has not voted"]
-            + weight.lent.map { part in
+            + (isForgotten ? [] : weight.lent).map { part in
                 "          \(names.short(part.representative.text)) has "
                     + "\(chain.text(part.power)) of it, and "
                     + (part.votes.map { "voted \(RepresentationText.answer($0)) with it" }

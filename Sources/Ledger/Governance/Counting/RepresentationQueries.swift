@@ -36,6 +36,9 @@ public struct WeightView: Hashable, Sendable {
     /// What of that went back to who voted.
     public let takenBack: UInt64
     public let ballot: Ballot?
+    /// Whether the state may have let go of the stake at the snapshot, as it does after a vote.
+    /// Then `own`, `parts` and `received` can be too low; the ballot keeps the power that counted.
+    public let isForgotten: Bool
 
     /// What a ballot of the account would carry now.
     public var power: UInt64 { own + received - takenBack }
@@ -87,7 +90,8 @@ extension GovernanceQueries {
         return WeightView(
             voter: account, snapshot: snapshot, own: held.own, parts: parts,
             received: max(received, takenBack), takenBack: takenBack,
-            ballot: state.read(.ballot(id, account)))
+            ballot: state.read(.ballot(id, account)),
+            isForgotten: prices.snapshot < Staking.horizon(in: state))
     }
 
     /// Who has no stake lends nothing, and still has its list.
