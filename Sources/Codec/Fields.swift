@@ -1,5 +1,6 @@
 // The fields of a record or of a case, several at once in their order. One function for each number
-// of them: a parameter pack takes half as long again (measured).
+// of them: a parameter pack takes half as long again (measured). A record names its fields once to
+// read and once to write them, since a list of key paths for both takes five times as long.
 
 extension ByteReader {
     public mutating func read<A: CanonicalField>() throws(DecodeError) -> A {
