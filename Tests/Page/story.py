@@ -5,6 +5,7 @@ $ALTHING. Then a validator is killed and the rest of the story goes on without i
 the page comes by https under a name.
 """
 
+import contextlib
 import json
 import os
 import pathlib
@@ -33,13 +34,14 @@ def step(text):
 class Devnet:
     """Four validators of their own, and the commands for them."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, setting):
+        self.setting = setting
         self.home = folder / ".althing/devnet"
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder)}
 
     def __enter__(self):
         answer = self.run("devnet", "up", "--ports", PORTS, "--set", "consensus.blockInterval=500ms",
-                          "--set", "gov.constitutionPeriod=1h", "-o", "json")
+                          "--set", self.setting, "-o", "json")
         self.node = json.loads(answer.splitlines()[-1])["node"]
         self.environment |= {"ALTHING_NODE": self.node, "ALTHING_HOME": str(self.home)}
         return self
@@ -251,10 +253,10 @@ def meet_liar(browser, net, address):
 
 def follow_link(browser, net):
     """The checkpoint of a link counts only if the person says so, and if the chain has it."""
-    # The last page has lost its proxy, and may have complained since.
+    browser.open(f"{net.page}/", "The chain is alive")
+    browser.wait("validators signed block", "footer")
     browser.driver.get("about:blank")
-    browser.driver.get_log("browser")
-    end = time.time() + 900
+    end = time.time() + 120
     while not (checkpoint := json.loads(net.run("node", "status", "-o", "json"))["checkpoint"]):
         assert time.time() < end, "The first epoch does not end"
         time.sleep(1)
@@ -320,40 +322,49 @@ def come_by_name(browser, net, folder):
         proxy.__exit__()
 
 
-def tell(folder):
-    step("a network with four validators")
-    with (Browser() as browser, Devnet(folder) as net, Proxy(net.node, PORTS + 180) as page):
+@contextlib.contextmanager
+def visit(folder, setting):
+    """A new browser in front of a new network; what it shows at a failure is kept."""
+    with (Devnet(folder, setting) as net, Proxy(net.node, PORTS + 180) as page,
+          Browser() as browser):
         net.page = page.address
         browser.allowed.add(page.host)
         try:
-            step("a wallet")
-            address = make_wallet(browser, net)
-            step("tokens, stake, a representative")
-            stake(browser, net)
-            name_representative(browser)
-            step("a proposal, from the form to its execution")
-            decide(browser, net, "6s")
-            step("the same while a validator is gone")
-            net.run("devnet", "kill", 4)
-            decide(browser, net, "7s")
-            step("a token and a pool")
-            trade(browser, net)
-            step("offers and positions")
-            borrow(browser, net)
-            step("all pages on a phone, in light and dark")
-            look_at_all(browser, net)
-            step("a node that lies")
-            meet_liar(browser, net, address)
-            if shutil.which("nginx"):
-                step("https, under a name")
-                come_by_name(browser, net, folder)
-            else:
-                print("skipped: https under a name, since nginx is missing (apt-get install nginx)")
-            step("a link with a checkpoint")
-            follow_link(browser, net)
+            yield browser, net
         except BaseException:
             browser.driver.save_screenshot(os.environ.get("SCREENSHOT", "/tmp/althing-page.png"))
             raise
+
+
+def tell(folder):
+    step("a network with four validators")
+    with visit(folder, "gov.constitutionPeriod=1h") as (browser, net):
+        step("a wallet")
+        address = make_wallet(browser, net)
+        step("tokens, stake, a representative")
+        stake(browser, net)
+        name_representative(browser)
+        step("a proposal, from the form to its execution")
+        decide(browser, net, "6s")
+        step("the same while a validator is gone")
+        net.run("devnet", "kill", 4)
+        decide(browser, net, "7s")
+        step("a token and a pool")
+        trade(browser, net)
+        step("offers and positions")
+        borrow(browser, net)
+        step("all pages on a phone, in light and dark")
+        look_at_all(browser, net)
+        step("a node that lies")
+        meet_liar(browser, net, address)
+        if shutil.which("nginx"):
+            step("https, under a name")
+            come_by_name(browser, net, folder)
+        else:
+            print("skipped: https under a name, since nginx is missing (apt-get install nginx)")
+    step("a link with a checkpoint")
+    with visit(folder, "consensus.epochLength=16") as (browser, net):
+        follow_link(browser, net)
     step("done")
 
 
