@@ -39,3 +39,8 @@ public func multiplyDividingUp(_ a: UInt64, _ b: UInt64, by c: UInt64) -> UInt64
     let (rounded, overflow) = quotient.addingReportingOverflow(1)
     return overflow ? nil : rounded
 }
+
+extension [Amount] {
+    /// Nil if the sum does not fit.
+    var sum: Amount? { reduce(Amount.zero) { $0?.adding($1) } }
+}

@@ -100,12 +100,7 @@ extension BlockStore {
         }
         // Ends are in order: expired are the epochs below `low`, found by halving, since a chain
         // of short epochs has thousands that are not.
-        var low: UInt64 = 0
-        var high = epoch.value
-        while low < high {
-            let middle = low + (high - low) / 2
-            if expired(middle) != nil { low = middle + 1 } else { high = middle }
-        }
+        var low = epoch.firstEpochWhereNot { expired($0.value) != nil }.value
         var empty = 0
         // One epoch expires for each that begins; a shorter time lets several do so at once.
         while low > 0, empty < 8 {

@@ -100,11 +100,7 @@ public struct Certificate: CanonicalCodable, Hashable, Sendable {
         }
         isPartial = tag & 0xF0 == 0x20
         (epoch, view) = try reader.read()
-        switch kind {
-        case .notarize: statement = .notarize(try Candidate(from: &reader))
-        case .nullify: statement = .nullify
-        case .finalize: statement = .finalize(try Candidate(from: &reader))
-        }
+        statement = try Statement(kind: kind, from: &reader)
         bitmap = try SignerBitmap(from: &reader)
         let count = bitmap.signerCount
         guard count * 64 <= reader.remaining else {

@@ -28,11 +28,6 @@ private struct ShuffleWords {
     var counter: UInt64 = 0
     var waiting: [UInt64] = []
 
-    init(seed: Digest, round: UInt64) {
-        self.seed = seed
-        self.round = round
-    }
-
     mutating func next() -> UInt64 {
         if waiting.isEmpty {
             var hasher = TaggedHasher(.shuffle)

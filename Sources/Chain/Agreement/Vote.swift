@@ -1,7 +1,7 @@
 import Codec
 import Cryptography
 
-public enum VoteKind: UInt8, CaseIterable, Comparable, Sendable {
+public enum VoteKind: UInt8, CanonicalCodable, CaseIterable, Comparable, Sendable {
     case notarize = 1
     case nullify = 2
     case finalize = 3
@@ -41,6 +41,14 @@ public enum Statement: Hashable, Sendable {
         case (.nullify, .none): self = .nullify
         case (.finalize, .some(let candidate)): self = .finalize(candidate)
         case (.notarize, .none), (.nullify, .some), (.finalize, .none): return nil
+        }
+    }
+
+    init(kind: VoteKind, from reader: inout ByteReader) throws(DecodeError) {
+        switch kind {
+        case .notarize: self = .notarize(try Candidate(from: &reader))
+        case .nullify: self = .nullify
+        case .finalize: self = .finalize(try Candidate(from: &reader))
         }
     }
 
@@ -99,16 +107,9 @@ public struct Vote: CanonicalCodable, Hashable, Sendable {
     public var kind: VoteKind { statement.kind }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        let tag = try reader.readUInt8()
-        guard let kind = VoteKind(rawValue: tag) else {
-            throw .unknownTag(type: "VoteKind", tag: UInt64(tag))
-        }
+        let kind = try VoteKind(from: &reader)
         (epoch, view, signer) = try reader.read()
-        switch kind {
-        case .notarize: statement = .notarize(try Candidate(from: &reader))
-        case .nullify: statement = .nullify
-        case .finalize: statement = .finalize(try Candidate(from: &reader))
-        }
+        statement = try Statement(kind: kind, from: &reader)
         signature = try Signature(from: &reader)
     }
 

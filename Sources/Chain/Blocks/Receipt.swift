@@ -28,9 +28,7 @@ public enum ReceiptStatus: CanonicalCodable, Hashable, Sendable {
             writer.writeULEB128(1)
             writer.writeString(code)
             writer.writeString(message)
-        case .failed(.reason(let reason)):
-            writer.writeULEB128(2)
-            writer.write(reason)
+        case .failed(.reason(let reason)): writer.write(Tag(2), reason)
         }
     }
 
@@ -76,18 +74,12 @@ public struct Receipt: CanonicalCodable, Hashable, Sendable {
     }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        transactionID = try Digest(from: &reader)
-        status = try ReceiptStatus(from: &reader)
-        gasUsed = try reader.readUInt64()
-        fee = try Amount(from: &reader)
+        (transactionID, status, gasUsed, fee) = try reader.read()
         events = try reader.readList(limit: Receipt.eventsMax)
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.write(transactionID)
-        writer.write(status)
-        writer.write(gasUsed)
-        writer.write(fee)
+        writer.write(transactionID, status, gasUsed, fee)
         writer.writeList(events)
     }
 

@@ -32,9 +32,7 @@ extension StateKeyRange {
     public static let tokens = StateKeyRange(.contracts, kind: 5)
 
     public static func contracts(of code: Digest) -> StateKeyRange {
-        var writer = StateKeyWriter(.contracts)
-        writer.kind(4, code)
-        return StateKeyRange(lower: writer.bytes, upper: writer.bytes + beyondKeys)
+        StateKeyRange(.contracts, kind: 4, code)
     }
 
     public static func storage(

@@ -6,16 +6,10 @@ public struct ChainID: CanonicalCodable, Hashable, Sendable, CustomStringConvert
 
     /// nil for any other text.
     public init?(_ text: String) {
-        let utf8 = Array(text.utf8)
-        guard (3...32).contains(utf8.count) else { return nil }
-        for byte in utf8 {
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"): continue
-            case UInt8(ascii: "0")...UInt8(ascii: "9"): continue
-            case UInt8(ascii: "-"): continue
-            default: return nil
-            }
-        }
+        let hyphen = UInt8(ascii: "-")
+        guard (3...32).contains(text.utf8.count),
+            text.utf8.allSatisfy({ isLowercaseLetter($0) || isDigit($0) || $0 == hyphen })
+        else { return nil }
         self.text = text
     }
 

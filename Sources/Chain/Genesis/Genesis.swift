@@ -182,11 +182,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         amounts += treasury.map(\.amount)
         amounts += validators.map(\.selfBond)
         amounts += delegations.map(\.amount)
-        var sum = Amount.zero
-        for amount in amounts {
-            guard let next = sum.adding(amount), next.value <= Limits.supplyMax else { return nil }
-            sum = next
-        }
+        guard let sum = amounts.sum, sum.value <= Limits.supplyMax else { return nil }
         return sum
     }
 

@@ -6,25 +6,21 @@ extension Genesis {
     public func check() -> [GenesisProblem] {
         var problems: [GenesisProblem] = []
         if time == Timestamp(0) {
-            problems.append(GenesisProblem("time", "is not set"))
+            problems.add("time", "is not set")
         }
         if !(1...Genesis.prefixBytesMax).contains(prefix.utf8.count)
             || !prefix.utf8.allSatisfy(isLowercaseLetter)
         {
-            problems.append(
-                GenesisProblem(
-                    "prefix", "must have 1 to \(Genesis.prefixBytesMax) letters from a to z"))
+            problems.add("prefix", "must have 1 to \(Genesis.prefixBytesMax) letters from a to z")
         }
         if let problem = nativeAsset.problem {
-            problems.append(GenesisProblem("nativeAsset", problem))
+            problems.add("nativeAsset", problem)
         }
         for (id, _) in parameters.all where id.revision > revision {
-            problems.append(
-                GenesisProblem("parameters.\(id.name)", "needs version \(id.revision.name)"))
+            problems.add("parameters.\(id.name)", "needs version \(id.revision.name)")
         }
         for problem in parameters.validate(supply: supply) {
-            problems.append(
-                GenesisProblem("parameters.\(problem.parameter)", problem.message))
+            problems.add("parameters.\(problem.parameter)", problem.message)
         }
         problems += accountProblems()
         problems += balanceProblems(of: treasury, at: "treasury")
@@ -42,33 +38,28 @@ extension Genesis {
         for (index, account) in accounts.enumerated() {
             let path = "accounts[\(index)]"
             if let first = addresses.insert(account.address, at: index) {
-                problems.append(
-                    GenesisProblem("\(path).address", "is that of accounts[\(first)]"))
+                problems.add("\(path).address", "is that of accounts[\(first)]")
             }
             if modules.contains(account.address) {
-                problems.append(
-                    GenesisProblem("\(path).address", "belongs to the ledger itself"))
+                problems.add("\(path).address", "belongs to the ledger itself")
             }
             problems += balanceProblems(of: account.balances, at: "\(path).balances")
             guard let name = account.name else { continue }
             if kind != .development {
-                problems.append(
-                    GenesisProblem("\(path).name", "only a dev genesis names accounts"))
+                problems.add("\(path).name", "only a dev genesis names accounts")
             }
             if !isPlainText(name, bytesMax: GenesisAccount.nameBytesMax) {
-                problems.append(
-                    GenesisProblem(
-                        "\(path).name",
-                        "must have 1 to \(GenesisAccount.nameBytesMax) bytes, "
-                            + "no control characters"))
+                problems.add(
+                    "\(path).name",
+                    "must have 1 to \(GenesisAccount.nameBytesMax) bytes, "
+                        + "no control characters")
             }
             if let first = names.insert(name, at: index) {
-                problems.append(GenesisProblem("\(path).name", "is that of accounts[\(first)]"))
+                problems.add("\(path).name", "is that of accounts[\(first)]")
             }
         }
         if accounts.count > Genesis.accountsMax {
-            problems.append(
-                GenesisProblem("accounts", "has more than \(Genesis.accountsMax) accounts"))
+            problems.add("accounts", "has more than \(Genesis.accountsMax) accounts")
         }
         return problems
     }
@@ -80,16 +71,13 @@ extension Genesis {
         var assets = Duplicates<AssetID>()
         for (index, balance) in balances.enumerated() {
             if balance.asset != .native {
-                problems.append(
-                    GenesisProblem(
-                        "\(path)[\(index)].asset", "there is no asset \(balance.asset)"))
+                problems.add("\(path)[\(index)].asset", "there is no asset \(balance.asset)")
             }
             if assets.insert(balance.asset, at: index) != nil {
-                problems.append(
-                    GenesisProblem("\(path)[\(index)].asset", "appears for the second time"))
+                problems.add("\(path)[\(index)].asset", "appears for the second time")
             }
             if balance.amount == .zero {
-                problems.append(GenesisProblem("\(path)[\(index)].amount", "is 0"))
+                problems.add("\(path)[\(index)].amount", "is 0")
             }
         }
         return problems
@@ -102,47 +90,40 @@ extension Genesis {
         for (index, entry) in validators.enumerated() {
             let path = "validators[\(index)]"
             for problem in entry.problems(chainID: chainID, revision) {
-                problems.append(GenesisProblem("\(path).\(problem.path)", problem.message))
+                problems.add("\(path).\(problem.path)", problem.message)
             }
             for (name, key) in [
                 ("operatorKey", entry.operatorKey), ("consensusKey", entry.consensusKey),
                 ("networkKey", entry.networkKey),
             ] {
                 if let first = keys.insert(key, at: index), first != index {
-                    problems.append(
-                        GenesisProblem(
-                            "\(path).\(name)", "is a key of validators[\(first)] already"))
+                    problems.add("\(path).\(name)", "is a key of validators[\(first)] already")
                 }
             }
             let moniker =
                 revision >= .two
                 ? ValidatorProfile.likeness(of: entry.moniker) : entry.moniker
             if let first = monikers.insert(moniker, at: index) {
-                problems.append(
-                    GenesisProblem("\(path).moniker", "is that of validators[\(first)]"))
+                problems.add("\(path).moniker", "is that of validators[\(first)]")
             }
             if entry.selfBond < parameters.minSelfBond {
-                problems.append(
-                    GenesisProblem(
-                        "\(path).selfBond",
-                        "is \(entry.selfBond), below staking.minSelfBond "
-                            + "(\(parameters.minSelfBond))"))
+                problems.add(
+                    "\(path).selfBond",
+                    "is \(entry.selfBond), below staking.minSelfBond "
+                        + "(\(parameters.minSelfBond))")
             } else if entry.selfBond == .zero {
-                problems.append(GenesisProblem("\(path).selfBond", "is 0"))
+                problems.add("\(path).selfBond", "is 0")
             }
         }
         let count = UInt64(validators.count)
         if count < max(1, parameters.minValidators) {
-            problems.append(
-                GenesisProblem(
-                    "validators",
-                    "has \(count); staking.minValidators is \(max(1, parameters.minValidators))"))
+            problems.add(
+                "validators",
+                "has \(count); staking.minValidators is \(max(1, parameters.minValidators))")
         }
         if count > parameters.maxValidators {
-            problems.append(
-                GenesisProblem(
-                    "validators",
-                    "has \(count); staking.maxValidators is \(parameters.maxValidators)"))
+            problems.add(
+                "validators", "has \(count); staking.maxValidators is \(parameters.maxValidators)")
         }
         return problems
     }
@@ -156,33 +137,26 @@ extension Genesis {
             let path = "delegations[\(index)]"
             let pair = [delegation.delegator, delegation.validator]
             if let first = pairs.insert(pair, at: index) {
-                problems.append(
-                    GenesisProblem(path, "has the accounts of delegations[\(first)]"))
+                problems.add(path, "has the accounts of delegations[\(first)]")
             }
             if !operators.contains(delegation.validator) {
-                problems.append(
-                    GenesisProblem("\(path).validator", "is no operator of this genesis"))
+                problems.add("\(path).validator", "is no operator of this genesis")
             }
             if delegation.delegator == delegation.validator {
-                problems.append(
-                    GenesisProblem("\(path).delegator", "an operator's own stake is its self-bond"))
+                problems.add("\(path).delegator", "an operator's own stake is its self-bond")
             }
             if modules.contains(delegation.delegator) {
-                problems.append(
-                    GenesisProblem("\(path).delegator", "belongs to the ledger itself"))
+                problems.add("\(path).delegator", "belongs to the ledger itself")
             }
             if delegation.amount < parameters.minDelegation || delegation.amount == .zero {
-                problems.append(
-                    GenesisProblem(
-                        "\(path).amount",
-                        "is \(delegation.amount), below staking.minDelegation "
-                            + "(\(parameters.minDelegation))"))
+                problems.add(
+                    "\(path).amount",
+                    "is \(delegation.amount), below staking.minDelegation "
+                        + "(\(parameters.minDelegation))")
             }
         }
         if delegations.count > Genesis.delegationsMax {
-            problems.append(
-                GenesisProblem(
-                    "delegations", "has more than \(Genesis.delegationsMax) delegations"))
+            problems.add("delegations", "has more than \(Genesis.delegationsMax) delegations")
         }
         return problems
     }
@@ -201,11 +175,10 @@ extension Genesis {
             let (most, overflow) = entry.selfBond.value.multipliedReportingOverflow(
                 by: GenesisEntry.backingMax)
             guard !overflow, bond.value > most else { continue }
-            problems.append(
-                GenesisProblem(
-                    "validators[\(index)].selfBond",
-                    "makes \(most) count of the \(bond.value) behind the validator: with "
-                        + "delegations at most \(GenesisEntry.backingMax) times the self-bond"))
+            problems.add(
+                "validators[\(index)].selfBond",
+                "makes \(most) count of the \(bond.value) behind the validator: with "
+                    + "delegations at most \(GenesisEntry.backingMax) times the self-bond")
         }
         guard problems.isEmpty else { return problems }
         var total = Amount.zero
@@ -232,5 +205,11 @@ private struct Duplicates<Value: Hashable> {
         if let first = firstIndex[value] { return first }
         firstIndex[value] = index
         return nil
+    }
+}
+
+extension [GenesisProblem] {
+    mutating func add(_ path: String, _ message: String) {
+        append(GenesisProblem(path, message))
     }
 }

@@ -32,7 +32,7 @@ public struct GenesisEntry: CanonicalCodable, Hashable, Sendable {
     /// In base units of the native asset; new tokens, beside the operator's balance.
     public let selfBond: Amount
     /// By the operator's key, over `signBytes`.
-    public let signature: Signature
+    public private(set) var signature: Signature
 
     public init(
         operatorKey: PublicKey, consensusKey: PublicKey, proofOfPossession: Signature,
@@ -62,16 +62,12 @@ public struct GenesisEntry: CanonicalCodable, Hashable, Sendable {
         let proof = consensusKey.sign(
             GenesisEntry.proofBytes(
                 chainID: chainID, operatorAddress: account, key: consensusKey.publicKey))
-        let unsigned = GenesisEntry(
+        self.init(
             operatorKey: operatorKey.publicKey, consensusKey: consensusKey.publicKey,
             proofOfPossession: proof, networkKey: networkKey, endpoint: endpoint,
             moniker: moniker, website: website, contact: contact, commission: commission,
             selfBond: selfBond, signature: proof)
-        self.init(
-            operatorKey: unsigned.operatorKey, consensusKey: unsigned.consensusKey,
-            proofOfPossession: proof, networkKey: networkKey, endpoint: endpoint,
-            moniker: moniker, website: website, contact: contact, commission: commission,
-            selfBond: selfBond, signature: operatorKey.sign(unsigned.signBytes(chainID: chainID)))
+        signature = operatorKey.sign(signBytes(chainID: chainID))
     }
 
     public var operatorAddress: Address { Address(operatorKey) }
@@ -131,46 +127,38 @@ public struct GenesisEntry: CanonicalCodable, Hashable, Sendable {
             ("operatorKey", operatorKey), ("consensusKey", consensusKey),
             ("networkKey", networkKey),
         ] where !key.isMainSubgroupPoint {
-            problems.append(GenesisProblem(name, "is not a valid Ed25519 key"))
+            problems.add(name, "is not a valid Ed25519 key")
         }
         if operatorKey == consensusKey || operatorKey == networkKey || consensusKey == networkKey {
-            problems.append(
-                GenesisProblem("consensusKey", "operator, consensus and network keys must differ"))
+            problems.add("consensusKey", "operator, consensus and network keys must differ")
         }
         let proof = GenesisEntry.proofBytes(
             chainID: chainID, operatorAddress: operatorAddress, key: consensusKey)
         if !consensusKey.isValid(proofOfPossession, for: proof) {
-            problems.append(
-                GenesisProblem(
-                    "proofOfPossession",
-                    "is not a signature of the consensus key for chain \(chainID)"))
+            problems.add(
+                "proofOfPossession", "is not a signature of the consensus key for chain \(chainID)")
         }
         if !operatorKey.isValid(signature, for: signBytes(chainID: chainID)) {
-            problems.append(
-                GenesisProblem(
-                    "signature",
-                    "is not a signature of the operator over this entry for chain \(chainID)"))
+            problems.add(
+                "signature",
+                "is not a signature of the operator over this entry for chain \(chainID)")
         }
         if !isEndpoint(endpoint, revision) {
-            problems.append(GenesisProblem("endpoint", "is not host:port"))
+            problems.add("endpoint", "is not host:port")
         }
         if !isPlainText(moniker, bytesMax: GenesisEntry.monikerBytesMax) {
-            problems.append(
-                GenesisProblem(
-                    "moniker",
-                    "must have 1 to \(GenesisEntry.monikerBytesMax) bytes, no control characters"))
+            problems.add(
+                "moniker",
+                "must have 1 to \(GenesisEntry.monikerBytesMax) bytes, no control characters")
         }
         for (name, text, most) in [
             ("website", website, ValidatorProfile.websiteBytesMax),
             ("contact", contact, ValidatorProfile.contactBytesMax),
         ] where !text.isEmpty && !isPlainText(text, bytesMax: most) {
-            problems.append(
-                GenesisProblem(
-                    name, "must have at most \(most) bytes, no control characters"))
+            problems.add(name, "must have at most \(most) bytes, no control characters")
         }
         if commission > GenesisEntry.commissionMax {
-            problems.append(
-                GenesisProblem("commission", "is \(commission), above 10000 basis points"))
+            problems.add("commission", "is \(commission), above 10000 basis points")
         }
         return problems
     }

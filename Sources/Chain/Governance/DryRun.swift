@@ -74,37 +74,17 @@ public enum DryRunChange: CanonicalCodable, Hashable, Sendable {
         case .parameter(let name, let from, let to):
             writer.writeULEB128(0)
             writer.writeString(name)
-            writer.write(from)
-            writer.write(to)
+            writer.write(from, to)
         case .balance(let account, let asset, let from, let to):
-            writer.writeULEB128(1)
-            writer.write(account)
-            writer.write(asset)
-            writer.write(from)
-            writer.write(to)
-        case .supply(let asset, let from, let to):
-            writer.writeULEB128(2)
-            writer.write(asset)
-            writer.write(from)
-            writer.write(to)
-        case .pause(let module, let from, let to):
-            writer.writeULEB128(3)
-            writer.write(module)
-            writer.writeOptional(from)
-            writer.writeOptional(to)
-        case .proposal(let id, let from, let to):
-            writer.writeULEB128(4)
-            writer.write(id)
-            writer.write(from)
-            writer.write(to)
+            writer.write(Tag(1), account, asset, from, to)
+        case .supply(let asset, let from, let to): writer.write(Tag(2), asset, from, to)
+        case .pause(let module, let from, let to): writer.write(Tag(3), module, from, to)
+        case .proposal(let id, let from, let to): writer.write(Tag(4), id, from, to)
         case .other(let part, let records):
             writer.writeULEB128(5)
             writer.writeString(part)
             writer.write(records)
-        case .upgrade(let from, let to):
-            writer.writeULEB128(6)
-            writer.writeOptional(from)
-            writer.writeOptional(to)
+        case .upgrade(let from, let to): writer.write(Tag(6), from, to)
         }
     }
 }
@@ -156,11 +136,7 @@ public struct DryRun: CanonicalCodable, Hashable, Sendable {
     }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        height = try Height(from: &reader)
-        timestamp = try Timestamp(from: &reader)
-        gas = try reader.readUInt64()
-        failure = try reader.readOptional()
-        falseGuard = try reader.readOptional()
+        (height, timestamp, gas, failure, falseGuard) = try reader.read()
         unknownRecipients = try reader.readList(
             limit: DryRun.recipientsMax, minimumElementSize: 32)
         digest = try Digest(from: &reader)
@@ -169,11 +145,7 @@ public struct DryRun: CanonicalCodable, Hashable, Sendable {
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.write(height)
-        writer.write(timestamp)
-        writer.write(gas)
-        writer.writeOptional(failure)
-        writer.writeOptional(falseGuard)
+        writer.write(height, timestamp, gas, failure, falseGuard)
         writer.writeList(unknownRecipients)
         writer.write(digest)
         writer.writeList(changes)

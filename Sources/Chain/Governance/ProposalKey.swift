@@ -60,10 +60,7 @@ extension StateKeyRange {
 
     /// The signatures under the petitions about a proposal.
     public static func petitions(of id: ProposalID) -> StateKeyRange {
-        let first = Address([UInt8](repeating: 0, count: 32))
-        return StateKeyRange(
-            from: .proposals(.petition(id, .reopen, first)),
-            to: .proposals(.petition(id.advanced(by: 1), .reopen, first)))
+        StateKeyRange(.governance, kind: 37, id)
     }
 }
 

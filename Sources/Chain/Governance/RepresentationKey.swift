@@ -90,13 +90,7 @@ extension StateKeyRange {
     public static func receivedTraces(
         of account: Address, _ group: TopicGroup
     ) -> StateKeyRange {
-        StateKeyRange(
-            lower: StateKey.representation(
-                .receivedTrace(account, group, slot: 0, Height(.max))
-            ).bytes,
-            upper: StateKey.representation(
-                .receivedTrace(account, group, slot: .max, .genesis)
-            ).bytes)
+        StateKeyRange(.governance, kind: 19, account, group.rawValue)
     }
 
     /// What all representatives were lent.
@@ -104,19 +98,17 @@ extension StateKeyRange {
 
     /// The ballots of a proposal.
     public static func ballots(of id: ProposalID) -> StateKeyRange {
-        StateKeyRange(from: .ballot(id, lowest), to: .ballot(id.advanced(by: 1), lowest))
+        StateKeyRange(.governance, kind: 4, id)
     }
 
     /// The deposits of a proposal that are still there.
     public static func deposits(of id: ProposalID) -> StateKeyRange {
-        StateKeyRange(from: .deposit(id, lowest), to: .deposit(id.advanced(by: 1), lowest))
+        StateKeyRange(.governance, kind: 3, id)
     }
 
     /// What was taken back from the representatives of a proposal.
     public static func retracted(of id: ProposalID) -> StateKeyRange {
-        StateKeyRange(
-            from: .representation(.retracted(id, lowest)),
-            to: .representation(.retracted(id.advanced(by: 1), lowest)))
+        StateKeyRange(.governance, kind: 21, id)
     }
 
     /// The proposals that ended before a time and still have their ballots.
@@ -125,6 +117,4 @@ extension StateKeyRange {
             from: .representation(.ended(Timestamp(0), ProposalID(0))),
             to: .representation(.ended(time, ProposalID(0))))
     }
-
-    private static let lowest = Address([UInt8](repeating: 0, count: 32))
 }

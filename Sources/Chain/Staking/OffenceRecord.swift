@@ -40,22 +40,12 @@ public struct OffenceRecord: CanonicalCodable, Hashable, Sendable {
     }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        (operatorAddress, epoch, view) = try reader.read()
-        first = try OffenceRecord.kind(from: &reader)
-        second = try OffenceRecord.kind(from: &reader)
+        (operatorAddress, epoch, view, first, second) = try reader.read()
         (height, time, reporter) = try reader.read()
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.write(operatorAddress, epoch, view, first.rawValue)
-        writer.write(second.rawValue, height, time, reporter)
-    }
-
-    private static func kind(from reader: inout ByteReader) throws(DecodeError) -> VoteKind {
-        let tag = try reader.readUInt8()
-        guard let kind = VoteKind(rawValue: tag) else {
-            throw .unknownTag(type: "VoteKind", tag: UInt64(tag))
-        }
-        return kind
+        writer.write(operatorAddress, epoch, view, first, second)
+        writer.write(height, time, reporter)
     }
 }

@@ -156,8 +156,7 @@ extension StakeHolding {
     /// What a key of `StakingKey.position` names; nil for any other bytes.
     public init?(positionKey key: [UInt8]) {
         // Module, kind and account come first.
-        guard let holding = StakeHolding(fields: key.dropFirst(3 + 32)[...]) else { return nil }
-        self = holding
+        self.init(fields: key.dropFirst(3 + 32))
     }
 
     fileprivate init?(fields: ArraySlice<UInt8>) {
@@ -211,8 +210,7 @@ extension StakePlace {
 extension StakeHolding {
     /// What a key of `StakingKey.escrowPart` names; nil for any other bytes.
     public init?(escrowPartKey key: [UInt8]) {
-        guard let holding = StakeHolding(fields: key.dropFirst(3 + 8)) else { return nil }
-        self = holding
+        self.init(fields: key.dropFirst(3 + 8))
     }
 }
 
@@ -300,9 +298,7 @@ extension StateKeyRange {
 
     /// The penalties that became worse at or after a time.
     public static func penalties(from time: Timestamp) -> StateKeyRange {
-        StateKeyRange(
-            lower: StateKey.staking(.penalty(time, PublicKey(words: Digest.zero.words))).bytes,
-            upper: StateKeyRange(.staking, kind: 45).upper)
+        StateKeyRange(.staking, kind: 45).from(time)
     }
 
     public static let escrows = StateKeyRange(.staking, kind: 47)

@@ -77,14 +77,7 @@ public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
     }
 
     /// All of it, or nil above 2^64 − 1.
-    public var total: Amount? {
-        var total = Amount.zero
-        for amount in amounts {
-            guard let sum = total.adding(amount) else { return nil }
-            total = sum
-        }
-        return total
-    }
+    public var total: Amount? { amounts.sum }
 
     /// From when on something is due.
     public var firstDue: Timestamp {
@@ -126,12 +119,8 @@ public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
             // The quotient is at most the amount: the time is before the end.
             return part.map { Amount($0) } ?? amount
         case .tranches(let tranches):
-            var due = Amount.zero
-            for tranche in tranches where tranche.time <= time {
-                guard let sum = due.adding(tranche.amount) else {
-                    preconditionFailure("the sum of the tranches was checked")
-                }
-                due = sum
+            guard let due = tranches.filter({ $0.time <= time }).map(\.amount).sum else {
+                preconditionFailure("the sum of the tranches was checked")
             }
             return due
         }
