@@ -65,7 +65,8 @@ public enum Invariants {
     private static func supplyViolations(in state: State) -> [InvariantViolation] {
         var violations: [InvariantViolation] = []
         var sums: [AssetID: UInt128] = [:]
-        forEachAmount(in: .balances, of: state) { key, amount in
+        state.forEach(in: .balances) { key, value in
+            let amount: Amount = State.decode(value)
             // Module u16, kind u8, address, asset (big-endian).
             let account = Address(Array(key[3..<35]))
             let asset = AssetID(UInt64(keyField: key[35...]))
@@ -74,11 +75,11 @@ public enum Invariants {
         }
         // Holders can burn every balance of an asset, and then its supply must be gone too.
         let supplies = StateKeyRange(from: .supply(.native), to: .supply(AssetID(.max)))
-        forEachAmount(in: supplies, of: state) { key, _ in
+        state.forEach(in: supplies) { key, _ in
             if case .supply(let asset) = BankKey(key), sums[asset] == nil { sums[asset] = 0 }
         }
         for asset in sums.keys.sorted() {
-            let recorded = (state.read(.supply(asset), as: Amount.self) ?? .zero).value
+            let recorded = state.supply(of: asset).value
             let sum = sums[asset] ?? 0
             if UInt128(recorded) != sum {
                 violations.append(.supply(asset: asset, recorded: recorded, sum: sum))
@@ -87,23 +88,13 @@ public enum Invariants {
         let storage = StorageDeposits.recount(in: state)
         violations += storage.miscounted.map { .usage($0) }
         var owed = storage.held
-        forEachAmount(in: .balanceDeposits, of: state) { _, amount in
-            owed += UInt128(amount.value)
+        state.forEach(in: .balanceDeposits) { _, value in
+            owed += UInt128(State.decode(value, as: Amount.self).value)
         }
         let balance = state.balance(of: BalanceDeposits.account).value
         if UInt128(balance) < owed {
             violations.append(.balanceDeposits(balance: balance, owed: owed))
         }
         return violations
-    }
-
-    private static func forEachAmount(
-        in range: StateKeyRange, of state: State, _ body: ([UInt8], Amount) -> Void
-    ) {
-        var lower = range.lower
-        while let entry = state.firstEntry(from: lower, to: range.upper) {
-            body(entry.key, State.decode(entry.value))
-            lower = entry.key + [0]
-        }
     }
 }

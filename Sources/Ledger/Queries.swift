@@ -117,7 +117,7 @@ public enum Queries {
     public static func supply(
         of asset: AssetID = .native, over reader: some StateReader
     ) -> Amount {
-        State(over: reader).read(.supply(asset)) ?? .zero
+        State(over: reader).supply(of: asset)
     }
 
     public static func bondedTotal(over reader: some StateReader) -> Amount {
@@ -180,13 +180,6 @@ public enum Queries {
     public static func validators(
         over reader: some StateReader, limit: Int = Limits.validatorsMax
     ) -> [ValidatorRecord] {
-        let state = State(over: reader)
-        return state.entries(in: .validators, limit: limit).map { entry in
-            decoded(entry, in: state)
-        }
-    }
-
-    private static func decoded(_ entry: StateEntry, in state: State) -> ValidatorRecord {
-        State.decode(entry.value)
+        State(over: reader).values(in: .validators, limit: limit)
     }
 }

@@ -28,12 +28,9 @@ public struct Rules: Hashable, Sendable {
         guard let facts = state.read(.chainFacts, as: ChainFacts.self) else {
             preconditionFailure("a state has the facts of its chain")
         }
-        guard let parameters = state.read(.parameters, as: Parameters.self) else {
-            preconditionFailure("a state has parameters")
-        }
         self.init(
-            facts: facts, parameters: parameters,
-            pauses: state.read(.pauses) ?? .none,
+            facts: facts, parameters: Decisions.parameters(in: state),
+            pauses: Pauses.table(in: state),
             // Who does not know the rules executes no block; for questions the newest are as good.
             revision: Upgrades.revision(in: state) ?? .newest)
     }

@@ -44,6 +44,11 @@ public struct State {
         write(key, bytes: value.encoded())
     }
 
+    /// Writes a record of which the state keeps no empty one.
+    mutating func write(_ key: StateKey, _ value: some CanonicalCodable, removingIf isEmpty: Bool) {
+        if isEmpty { remove(key) } else { write(key, value) }
+    }
+
     /// A value that has no encoding.
     func bytes(at key: StateKey) -> [UInt8]? {
         overlay.value(for: key.bytes)
@@ -94,6 +99,20 @@ public struct State {
             lower = entry.key + [0]
         }
         return entries
+    }
+
+    /// The values of at most `limit` entries of a range, in the order of their keys.
+    func values<Value: CanonicalCodable>(in range: StateKeyRange, limit: Int) -> [Value] {
+        entries(in: range, limit: limit).map { State.decode($0.value) }
+    }
+
+    /// Visits every entry of a range, which may be too long to be held at once.
+    func forEach(in range: StateKeyRange, _ body: (_ key: [UInt8], _ value: [UInt8]) -> Void) {
+        var lower = range.lower
+        while let entry = overlay.firstEntry(from: lower, to: range.upper) {
+            body(entry.key, entry.value)
+            lower = entry.key + [0]
+        }
     }
 
     /// A value that the state itself holds.
@@ -167,11 +186,11 @@ public struct State {
     ///
     /// - Throws: `outOfGas` from `count` as soon as the budget does not suffice for a search.
     mutating func searching<Value>(
-        _ body: (State, inout SearchMeter) throws(Rejection) -> Value
+        _ body: (State, _ count: (Int) throws(Rejection) -> Void) throws(Rejection) -> Value
     ) throws(Rejection) -> Value {
         var meter = SearchMeter(room: room, limit: budget?.limit ?? .max)
         defer { workGas &+= meter.gas }
-        return try body(self, &meter)
+        return try body(self) { searches throws(Rejection) in try meter.count(searches) }
     }
 
     // MARK: Balances
@@ -179,6 +198,8 @@ public struct State {
     public func balance(of account: Address, asset: AssetID = .native) -> Amount {
         read(.balance(account, asset), as: Amount.self) ?? .zero
     }
+
+    func supply(of asset: AssetID = .native) -> Amount { read(.supply(asset)) ?? .zero }
 
     /// Adds to a balance.
     ///

@@ -24,7 +24,7 @@ extension Queries {
         let state = State(over: reader)
         guard let asset = asset(id, over: reader) else { return nil }
         return AssetView(
-            id: id, asset: asset, supply: state.read(.supply(id)) ?? .zero,
+            id: id, asset: asset, supply: state.supply(of: id),
             record: state.read(.assets(.asset(id))), token: state.read(.contracts(.token(id))))
     }
 

@@ -65,8 +65,7 @@ enum Assets {
     /// That all mints of a proposal together leave the supply within its limit.
     static func checkSupply(of decisions: [Decision], in state: State) throws(Rejection) {
         for (id, sum) in Tracks.sums(of: decisions.flatMap(\.rules.minted)) {
-            let before: Amount = state.read(.supply(id)) ?? .zero
-            guard UInt128(before.value) + sum <= UInt128(Limits.supplyMax) else {
+            guard UInt128(state.supply(of: id).value) + sum <= UInt128(Limits.supplyMax) else {
                 let asset: Asset? = state.read(.asset(id))
                 throw .asset(.supplyOverflow(symbol: asset?.symbol ?? ""))
             }
@@ -91,8 +90,7 @@ enum Assets {
     /// The supply after a mint.
     static func supply(of mint: AssetMint, in state: State) throws(Rejection) -> Amount {
         let asset: Asset? = state.read(.asset(mint.asset))
-        let before: Amount = state.read(.supply(mint.asset)) ?? .zero
-        return try added(mint.amount, to: before, asset?.symbol ?? "")
+        return try added(mint.amount, to: state.supply(of: mint.asset), asset?.symbol ?? "")
     }
 
     // MARK: Actions

@@ -16,7 +16,7 @@ struct DecisionRun {
     ) throws(Rejection) {
         state.beginRecording()
         defer { state.endRecording() }
-        let supply = Decisions.supply(in: state)
+        let supply = state.supply()
         try Decisions.perform(content.decisions, of: content.id, at: block, gas: &gas, in: &state)
         if let spendTrack {
             let sums = Tracks.sums(of: Tracks.outflows(of: content.decisions))
@@ -36,7 +36,7 @@ extension Decisions {
         guard escrow >= owed else {
             throw .governance(.escrowShort(balance: escrow, needed: owed))
         }
-        guard supply(in: state) == supplyBefore else { throw .governance(.supplyChanged) }
+        guard state.supply() == supplyBefore else { throw .governance(.supplyChanged) }
     }
 
     /// Supply = Σ of all balances, if it was so before: what all balances changed by is what the

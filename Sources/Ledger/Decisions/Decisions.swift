@@ -12,10 +12,6 @@ enum Decisions {
         return parameters
     }
 
-    static func supply(in state: State) -> Amount {
-        state.read(.supply(.native), as: Amount.self) ?? .zero
-    }
-
     // MARK: A draft
 
     /// Checks the form of a draft's decisions and conditions and that they would work today, and

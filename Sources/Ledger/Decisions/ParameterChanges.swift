@@ -70,7 +70,7 @@ enum ParameterChanges {
             first = first ?? change.name
         }
         guard let first else { return nil }
-        let supply = Decisions.supply(in: state)
+        let supply = state.supply()
         let known = current.validate(supply: supply)
         let problem = merged.validate(supply: supply).first { !known.contains($0) }
         guard let problem else { return merged }

@@ -38,33 +38,10 @@ enum Pauses {
         throw .pause(.paused(module, until: entry.until))
     }
 
-    /// Pauses a module from now on. One that is paused already stays so at least as long as it was.
-    static func pause(
-        _ pause: ModulePause, by id: ProposalID, at block: BlockContext, in state: inout State
-    ) throws(Rejection) {
-        try checkForm(pause)
-        var table = table(in: state)
-        var until = block.now.advanced(by: pause.duration)
-        if let present = table[pause.module] { until = max(until, present.until) }
-        table.set(PauseTable.Entry(module: pause.module, until: until, proposal: id))
-        write(table, in: &state)
-        state.emit(.governance(.pause(id, .paused(pause.module, until: until))))
-    }
-
     static func checkForm(_ pause: ModulePause) throws(Rejection) {
         guard (1...ModulePause.durationMax).contains(pause.duration) else {
             throw .pause(.pauseDuration(pause.duration))
         }
-    }
-
-    static func resume(
-        _ module: PausableModule, by id: ProposalID, in state: inout State
-    ) throws(Rejection) {
-        var table = table(in: state)
-        guard table[module] != nil else { throw .pause(.notPaused(module)) }
-        table.remove(module)
-        write(table, in: &state)
-        state.emit(.governance(.pause(id, .resumed(module))))
     }
 
     /// Ends the pauses whose time is over.
@@ -79,12 +56,8 @@ enum Pauses {
         write(table, in: &state)
     }
 
-    private static func write(_ table: PauseTable, in state: inout State) {
-        if table.entries.isEmpty {
-            state.remove(.pauses)
-        } else {
-            state.write(.pauses, table)
-        }
+    fileprivate static func write(_ table: PauseTable, in state: inout State) {
+        state.write(.pauses, table, removingIf: table.entries.isEmpty)
     }
 }
 
@@ -102,8 +75,15 @@ extension ModulePause: DecisionRules {
         module.contradiction(to: earlier)
     }
 
+    /// Pauses a module from now on. One that is paused already stays so at least as long as it was.
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Pauses.pause(self, by: context.proposal, at: context.block, in: &state)
+        try Pauses.checkForm(self)
+        var table = Pauses.table(in: state)
+        var until = context.block.now.advanced(by: duration)
+        if let present = table[module] { until = max(until, present.until) }
+        table.set(PauseTable.Entry(module: module, until: until, proposal: context.proposal))
+        Pauses.write(table, in: &state)
+        state.emit(.governance(.pause(context.proposal, .paused(module, until: until))))
     }
 }
 
@@ -125,7 +105,11 @@ struct ModuleResumption: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Pauses.resume(module, by: context.proposal, in: &state)
+        var table = Pauses.table(in: state)
+        guard table[module] != nil else { throw .pause(.notPaused(module)) }
+        table.remove(module)
+        Pauses.write(table, in: &state)
+        state.emit(.governance(.pause(context.proposal, .resumed(module))))
     }
 }
 

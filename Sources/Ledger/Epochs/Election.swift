@@ -54,29 +54,12 @@ extension Election {
     /// there were), all of whom have a record.
     func set(_ facts: ElectionFacts, countMin: UInt64) -> ValidatorSet? {
         let elected = elect(facts)
-        let known = facts.records.map(\.consensusKey).sorted()
+        let known = Set(facts.records.map(\.consensusKey))
         guard UInt64(elected.count) >= min(countMin, UInt64(facts.previous.count)),
             // Keys of records were checked when they came.
-            elected.allSatisfy({ known.containsSorted($0.key) }),
+            elected.allSatisfy({ known.contains($0.key) }),
             let set = try? ValidatorSet(trustingKeysOf: elected)
         else { return nil }
         return set
-    }
-}
-
-extension Array where Element: Comparable {
-    /// Whether a sorted array has an element.
-    fileprivate func containsSorted(_ element: Element) -> Bool {
-        var low = 0
-        var high = count
-        while low < high {
-            let middle = low + (high - low) / 2
-            if self[middle] < element {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low < count && self[low] == element
     }
 }

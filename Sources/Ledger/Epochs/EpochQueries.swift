@@ -126,13 +126,7 @@ extension Queries {
         after: PublicKey? = nil, over reader: some StateReader, limit: Int = offencesMax
     ) -> [OffenceView] {
         let range = after.map { StateKeyRange.offences.after(.offence($0)) } ?? .offences
-        return offences(in: range, of: State(over: reader), limit: limit)
-    }
-
-    private static func offences(
-        in range: StateKeyRange, of state: State, limit: Int
-    ) -> [OffenceView] {
-        state.entries(in: range, limit: limit).compactMap { entry in
+        return State(over: reader).entries(in: range, limit: limit).compactMap { entry in
             guard let key = try? PublicKey(decoding: Array(entry.key.suffix(32))) else {
                 return nil
             }

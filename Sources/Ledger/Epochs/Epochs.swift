@@ -125,7 +125,7 @@ enum Epochs {
         Upgrades.endEpoch(epoch, next: nextSet, in: &state)
 
         let elected = epoch.advanced(by: 2)
-        let records = records(in: state)
+        let records: [ValidatorRecord] = state.values(in: .validators, limit: .max)
         var contenders = Staking.contenders(records, after: nextSet, in: state)
         if CountedStake.isKept(clock.revision, clock.kind) {
             contenders = CountedStake.raise(
@@ -146,10 +146,6 @@ enum Epochs {
         Staking.endEpoch(
             records, elected: set ?? nextSet, next: nextSet, clock, in: &state)
         deleteOldSets(&state, at: context, unbonding: parameters.unbonding)
-    }
-
-    private static func records(in state: State) -> [ValidatorRecord] {
-        state.entries(in: .validators, limit: .max).map { State.decode($0.value) }
     }
 
     /// Deletes the oldest sets about whose epochs no evidence can be valid any more; their hashes

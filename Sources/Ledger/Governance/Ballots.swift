@@ -75,14 +75,12 @@ extension Governance {
         _ voter: Address, _ proposal: Proposal, _ vote: inout ProposalVote, in state: inout State
     ) throws(Rejection) -> (own: UInt64, received: UInt64) {
         let snapshot = vote.snapshot
-        let (held, lent) = try state.searching { state, meter throws(Rejection) in
+        let (held, lent) = try state.searching { state, count throws(Rejection) in
             var prices = StakePrices(at: snapshot)
-            let held = try VotingPower.held(by: voter, proposal.group, &prices, in: state) {
-                searches throws(Rejection) in try meter.count(searches)
-            }
-            let lent = try VotingPower.received(by: voter, proposal.group, &prices, in: state) {
-                searches throws(Rejection) in try meter.count(searches)
-            }
+            let held = try VotingPower.held(
+                by: voter, proposal.group, &prices, in: state, counting: count)
+            let lent = try VotingPower.received(
+                by: voter, proposal.group, &prices, in: state, counting: count)
             return (held, lent)
         }
         for part in held.lent {
@@ -99,10 +97,9 @@ extension Governance {
     ) throws(Rejection) {
         let representative = lent.representative.account
         let snapshot = vote.snapshot
-        let counted = try state.searching { state, meter throws(Rejection) in
-            try Received.counted(with: representative, proposal.group, at: snapshot, in: state) {
-                searches throws(Rejection) in try meter.count(searches)
-            }
+        let counted = try state.searching { state, count throws(Rejection) in
+            try Received.counted(
+                with: representative, proposal.group, at: snapshot, in: state, counting: count)
         }
         let part = lent.sum(within: counted)
         guard part > 0 else { return }

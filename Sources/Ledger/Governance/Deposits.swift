@@ -130,8 +130,9 @@ extension Governance {
         let amount = proposal.deposit.escrowed
         try owe(amount, lessFor: &proposal, in: &state)
         try state.debit(ModuleAccounts.depositEscrow, amount)
-        let supply = state.read(.supply(.native), as: Amount.self) ?? .zero
-        guard let rest = supply.subtracting(amount) else { throw .governance(.supplyChanged) }
+        guard let rest = state.supply().subtracting(amount) else {
+            throw .governance(.supplyChanged)
+        }
         state.write(.supply(.native), rest)
         state.emit(.governance(.depositDestroyed(proposal.id, amount: amount)))
     }
@@ -154,11 +155,7 @@ extension Governance {
             throw .governance(.escrowShort(balance: total, needed: amount))
         }
         proposal.deposit.escrowed = rest
-        if totalRest == .zero {
-            state.remove(.depositsTotal)
-        } else {
-            state.write(.depositsTotal, totalRest)
-        }
+        state.write(.depositsTotal, totalRest, removingIf: totalRest == .zero)
     }
 
     static func depositsTotal(in state: State) -> Amount {
@@ -166,9 +163,9 @@ extension Governance {
     }
 }
 
-extension UInt64 {
+extension UnsignedInteger {
     /// ⌈self / divisor⌉ for a divisor of at least 1.
-    func dividedUp(by divisor: UInt64) -> UInt64 {
+    func dividedUp(by divisor: Self) -> Self {
         self / divisor + (self % divisor == 0 ? 0 : 1)
     }
 }

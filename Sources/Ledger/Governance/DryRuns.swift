@@ -39,9 +39,7 @@ enum DryRuns {
     }
 
     /// What an execution did, in the form of a dry run.
-    static func report(
-        on run: DecisionRun, of content: ProposalContent, at block: BlockContext, in state: State
-    ) -> DryRun {
+    static func report(on run: DecisionRun, at block: BlockContext) -> DryRun {
         DryRun(
             height: block.height, timestamp: block.headerTime, gas: run.gas, failure: nil,
             falseGuard: nil, unknownRecipients: [], digest: digest(of: run.changes),

@@ -70,7 +70,7 @@ enum Governance {
         let range = StateKeyRange(
             from: key(Timestamp(0), ProposalID(0)),
             to: key(block.now.advanced(by: 1), ProposalID(0)))
-        return state.entries(in: range, limit: limit).map { State.decode($0.value) }
+        return state.values(in: range, limit: limit)
     }
 
     // MARK: Records
@@ -103,14 +103,8 @@ enum Governance {
         let isOpen = proposal.phase == .voting
         if wasOpen != isOpen {
             let count = openCount(of: proposal.track, in: state)
-            let key = StateKey.openCount(proposal.track)
-            if isOpen {
-                state.write(key, count + 1)
-            } else if count > 1 {
-                state.write(key, count - 1)
-            } else {
-                state.remove(key)
-            }
+            let new = isOpen ? count + 1 : count - min(count, 1)
+            state.write(.openCount(proposal.track), new, removingIf: new == 0)
         }
         if let old, wasOpen, !isOpen { forgetOpenDeposit(of: old, in: &state) }
         state.write(.proposal(proposal.id), proposal)

@@ -39,9 +39,7 @@ public enum GovernanceQueries {
     public static let limitMax = 100
 
     public static func proposal(_ id: ProposalID, over reader: some StateReader) -> ProposalView? {
-        let state = State(over: reader)
-        guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
-        return view(of: proposal, in: state)
+        view(of: id, in: State(over: reader))
     }
 
     /// The rules that a proposal of these decisions would fall under now: what a client needs to
@@ -86,15 +84,12 @@ public enum GovernanceQueries {
             let range = StateKeyRange(
                 from: .proposalOfStatus(status, first), to: .proposalOfStatus(status, ProposalID(0))
             )
-            ids = state.entries(in: range, limit: count).map { decoded($0, in: state) }
+            ids = state.values(in: range, limit: count)
         } else {
             let lowest = first.lowered(by: UInt64(count)).value
             ids = stride(from: first.value, to: lowest, by: -1).map { ProposalID($0) }
         }
-        return ids.compactMap { id in
-            guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
-            return view(of: proposal, in: state)
-        }
+        return ids.compactMap { view(of: $0, in: state) }
     }
 
     /// The ballots of a proposal, by the voter's address.
@@ -103,11 +98,11 @@ public enum GovernanceQueries {
     public static func ballots(
         of id: ProposalID, after: Address? = nil, limit: Int, over reader: some StateReader
     ) -> [BallotView] {
-        let state = State(over: reader)
-        return entries(
-            { .ballot(id, $0) }, { .ballot(id.advanced(by: 1), $0) }, after, limit, state
-        )
-        .map { BallotView(voter: $0, ballot: decoded($1, in: state)) }
+        let all = StateKeyRange.ballots(of: id)
+        let range = after.map { all.after(.ballot(id, $0)) } ?? all
+        return State(over: reader).entries(in: range, limit: min(limit, limitMax)).map {
+            BallotView(voter: Address(Array($0.key.suffix(32))), ballot: State.decode($0.value))
+        }
     }
 
     /// The ballot of one account.
@@ -119,38 +114,13 @@ public enum GovernanceQueries {
 
     /// The deposits that are still there, by address; at most 64.
     public static func deposits(of id: ProposalID, over reader: some StateReader) -> [DepositView] {
-        let state = State(over: reader)
-        return entries(
-            { .deposit(id, $0) }, { .deposit(id.advanced(by: 1), $0) }, nil, limitMax, state
-        )
-        .map { DepositView(account: $0, amount: decoded($1, in: state)) }
-    }
-
-    /// Entries of keys that end with an address.
-    private static func entries(
-        _ key: (Address) -> StateKey, _ next: (Address) -> StateKey, _ after: Address?,
-        _ limit: Int, _ state: State
-    ) -> [(Address, StateEntry)] {
-        let zero = Address([UInt8](repeating: 0, count: 32))
-        var lower = key(after ?? zero).bytes
-        if after != nil { lower.append(0) }
-        let upper = next(zero).bytes
-        var found: [(Address, StateEntry)] = []
-        while found.count < min(max(limit, 0), limitMax),
-            let entry = state.firstEntry(from: lower, to: upper)
-        {
-            found.append((Address(Array(entry.key.suffix(32))), entry))
-            lower = entry.key + [0]
+        State(over: reader).entries(in: .deposits(of: id), limit: limitMax).map {
+            DepositView(account: Address(Array($0.key.suffix(32))), amount: State.decode($0.value))
         }
-        return found
     }
 
     static func view(of id: ProposalID, in state: State) -> ProposalView? {
         guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
-        return view(of: proposal, in: state)
-    }
-
-    private static func view(of proposal: Proposal, in state: State) -> ProposalView {
         let content: ProposalContent? =
             proposal.isReceipt ? nil : Governance.content(of: proposal.id, in: state)
         return ProposalView(
@@ -165,16 +135,7 @@ public enum GovernanceQueries {
     ) -> TrackRow {
         let parameters = Rules(over: state.base).parameters
         guard let content else { return parameters.row(track) }
-        do {
-            return try Tracks.classify(content.decisions, parameters: parameters, in: state).row
-        } catch {
-            return parameters.row(track)
-        }
-    }
-
-    private static func decoded<Value: CanonicalCodable>(
-        _ entry: StateEntry, in state: State
-    ) -> Value {
-        State.decode(entry.value)
+        let present = try? Tracks.classify(content.decisions, parameters: parameters, in: state)
+        return present?.row ?? parameters.row(track)
     }
 }

@@ -94,7 +94,7 @@ enum OutflowLimits {
         if track == .constitution {
             let isKept = state.contains(.treasury(.treasuryIntegral(asset)))
             let (whole, parts) = isKept ? (integral, 3 * UInt128(time)) : (balance, 3)
-            return max(UInt128(floor.value), whole / parts + (whole % parts == 0 ? 0 : 1))
+            return max(UInt128(floor.value), whole.dividedUp(by: parts))
         }
         // At most 2^64 · 2^63 · 10.
         let (product, overflow) = integral.multipliedReportingOverflow(by: isLarge ? 10 : 3)
@@ -135,9 +135,7 @@ enum OutflowLimits {
     }
 
     private static func samples(of asset: AssetID) -> StateKeyRange {
-        StateKeyRange(
-            from: .treasury(.treasurySample(asset, day: 0)),
-            to: .treasury(.treasurySample(asset.advanced(by: 1), day: 0)))
+        StateKeyRange(.governance, kind: 42, asset)
     }
 
     // MARK: Epoch starts

@@ -41,11 +41,11 @@ extension Governance {
     private static func petitionPower(
         of account: Address, on proposal: Proposal, _ vote: ProposalVote, in state: inout State
     ) throws(Rejection) -> UInt64 {
-        try state.searching { state, meter throws(Rejection) -> UInt64 in
+        try state.searching { state, count throws(Rejection) -> UInt64 in
             var prices = StakePrices(at: vote.snapshot)
-            return try VotingPower.held(by: account, proposal.group, &prices, in: state) {
-                searches throws(Rejection) in try meter.count(searches)
-            }.own
+            return try VotingPower.held(
+                by: account, proposal.group, &prices, in: state, counting: count
+            ).own
         }
     }
 }

@@ -259,9 +259,7 @@ extension Governance {
         }
         var run = DecisionRun()
         try run.run(content, spendTrack: proposal.vote?.spendTrack, at: block, in: &state)
-        state.write(
-            .proposals(.dryRun(proposal.id)),
-            DryRuns.report(on: run, of: content, at: block, in: state))
+        state.write(.proposals(.dryRun(proposal.id)), DryRuns.report(on: run, at: block))
         move(&proposal, to: .ended(.executed), at: block, in: &state)
     }
 

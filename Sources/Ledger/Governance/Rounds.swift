@@ -31,9 +31,7 @@ extension Governance {
         else { return }
         // One more, to see whether these are the last.
         let range = StateKeyRange.retries.after(.proposals(.retry(after)))
-        let found: [ProposalID] = state.entries(in: range, limit: limit + 1).map {
-            State.decode($0.value)
-        }
+        let found: [ProposalID] = state.values(in: range, limit: limit + 1)
         let ids = found.prefix(limit)
         for id in ids {
             step(id, at: block, in: &state) { proposal, state throws(Rejection) in
@@ -51,9 +49,7 @@ extension Governance {
     /// Makes the dry runs that are due, then those of the epoch's start by the heights of their
     /// snapshots.
     static func runDry(at block: BlockContext, in state: inout State) {
-        let due: [ProposalID] = state.entries(in: .dueDryRuns, limit: dryRunsPerBlock).map {
-            State.decode($0.value)
-        }
+        let due: [ProposalID] = state.values(in: .dueDryRuns, limit: dryRunsPerBlock)
         for id in due {
             DryRuns.refresh(id, at: block, in: &state)
         }
@@ -63,9 +59,7 @@ extension Governance {
         else { return }
         let range = StateKeyRange.snapshots.after(
             .proposals(.snapshot(after.snapshot, after.id)))
-        let found: [ProposalID] = state.entries(in: range, limit: left + 1).map {
-            State.decode($0.value)
-        }
+        let found: [ProposalID] = state.values(in: range, limit: left + 1)
         let ids = found.prefix(left)
         var place: ProposalRound.Place?
         for id in ids {

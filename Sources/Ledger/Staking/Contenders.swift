@@ -112,9 +112,7 @@ extension Staking {
     static func beginRevisionTwo(
         at block: BlockContext, _ parameters: Parameters, in state: inout State
     ) {
-        let records: [ValidatorRecord] = state.entries(in: .validators, limit: .max).map {
-            State.decode($0.value)
-        }
+        let records: [ValidatorRecord] = state.values(in: .validators, limit: .max)
         // Generations are given in order: of two with one name the older validator holds it.
         let byAge = records.map { record in
             (age: pool(of: record.operatorAddress, in: state)?.stake.generation ?? .max, record)
@@ -147,22 +145,11 @@ extension Staking {
     ) -> EpochRecord? {
         guard block.now.value >= age else { return nil }
         let latest = block.now.lowered(by: age)
-        func record(_ epoch: UInt64) -> EpochRecord? { state.read(.epoch(Epoch(epoch))) }
-        func isOld(_ epoch: UInt64) -> Bool {
-            record(epoch)?.endTime.map { $0 <= latest } ?? false
+        func record(_ epoch: Epoch) -> EpochRecord? { state.read(.epoch(epoch)) }
+        let young = block.epoch.firstEpochWhereNot {
+            record($0)?.endTime.map { $0 <= latest } ?? false
         }
-        // Old are the epochs below `low`, and not those from `high` on.
-        var low: UInt64 = 0
-        var high = block.epoch.value
-        while low < high {
-            let middle = low + (high - low) / 2
-            if isOld(middle) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low == 0 ? nil : record(low - 1)
+        return young == .zero ? nil : record(young.lowered(by: 1))
     }
 
     /// Raises the horizon to what the oldest vote that is open or decided, one that opened an epoch

@@ -103,11 +103,7 @@ enum CountedStake {
     }
 
     private static func write(_ counted: UInt64, of validator: Address, in state: inout State) {
-        if counted > 0 {
-            state.write(key(validator), counted)
-        } else {
-            state.remove(key(validator))
-        }
+        state.write(key(validator), counted, removingIf: counted == 0)
     }
 
     /// What counts as the rules begin: the stake that votes now, so that nothing counts that came

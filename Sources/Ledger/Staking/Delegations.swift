@@ -104,7 +104,7 @@ extension Staking {
         let place = settled(place, context, clock, in: &state)
         let tokens = try withdraw(
             amount, of: context.sender, from: place, at: clock.height, in: &state)
-        try checkExit(of: tokens, amount, from: place, context, in: state)
+        try checkExit(of: tokens, from: place, context, in: state)
         // Shares worth 0 may be burned.
         guard tokens > 0 else { return }
         let origin: StakeOrigin? =
@@ -125,7 +125,7 @@ extension Staking {
 
     /// A part of a position that leaves is not dust, and the self-bond of who stays is enough.
     private static func checkExit(
-        of tokens: UInt64, _ amount: StakeAmount, from place: StakePlace,
+        of tokens: UInt64, from place: StakePlace,
         _ context: ActionContext, in state: State
     ) throws(Rejection) {
         let parameters = context.rules.parameters

@@ -92,9 +92,8 @@ enum Downtime {
     }
 
     private static func punish(
-        _ before: ValidatorRecord, _ clock: StakeClock, _ rules: Rules, in state: inout State
+        _ record: ValidatorRecord, _ clock: StakeClock, _ rules: Rules, in state: inout State
     ) {
-        var record = before
         let validator = record.operatorAddress
         let key = StateKey.staking(.downtimes(validator))
         var history = state.read(key) ?? DowntimeHistory()
@@ -104,10 +103,7 @@ enum Downtime {
         state.write(key, history)
 
         let until = clock.now.advanced(by: jail(after: earlier, rules))
-        record.jail = Jail(reason: .downtime, until: until)
-        if record.status != .leaving { record.status = .jailed }
-        state.write(.validator(validator), record)
-        state.emit(.staking(.jailed(validator: validator, .downtime, until: until)))
+        Staking.jail(record, for: .downtime, until: until, in: &state)
         guard earlier + 1 >= slashFrom else { return }
         let cut = Billionths(rules.parameters.downtimeCut)
         let lost = Staking.slash(validator, for: clock.epoch, cut, clock, in: &state)

@@ -24,10 +24,8 @@ extension Staking {
         guard !state.contains(.staking(.escrowClaim(id, account))) else {
             throw .staking(.returnClaimed(id))
         }
-        let lost = try state.searching { state, meter throws(Rejection) -> UInt64 in
-            try Staking.lost(by: account, in: id, before, state) {
-                searches throws(Rejection) in try meter.count(searches)
-            }
+        let lost = try state.searching { state, count throws(Rejection) -> UInt64 in
+            try Staking.lost(by: account, in: id, before, state, counting: count)
         }
         // Parts are rounded down one by one, so that they never exceed what was cut.
         let amount = min(lost, before.left.value)

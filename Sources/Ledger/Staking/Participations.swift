@@ -258,17 +258,9 @@ enum Participations {
 extension Certificate {
     /// The votes of other signers, at most so many, as a partial certificate; nil if there is none.
     fileprivate func excluding(_ signers: SignerBitmap, limit: Int) -> Certificate? {
-        var rest = SignerBitmap(count: 8 * bitmap.bytes.count)
-        var signatures: [Signature] = []
-        for (signer, signature) in zip(bitmap.signers, self.signatures)
-        where signatures.count < limit && !signers.contains(signer) {
-            rest.insert(signer)
-            signatures.append(signature)
-        }
-        guard !signatures.isEmpty else { return nil }
-        return Certificate(
-            epoch: epoch, view: view, statement: statement, isPartial: true, bitmap: rest,
-            signatures: signatures)
+        let others = bitmap.signers.filter { !signers.contains($0) }
+        guard let last = others.prefix(limit).last else { return nil }
+        return part { $0 <= last && !signers.contains($0) }
     }
 }
 

@@ -136,10 +136,8 @@ extension Staking {
         let clock = StakeClock(block, rules.parameters)
         let least = Billionths(rules.parameters.equivocationCut)
         let range = StateKeyRange.penalties(from: incidentStart(clock, in: state))
-        var penalties: [(time: Timestamp, Penalty)] = []
-        for entry in state.entries(in: range, limit: .max) {
-            penalties.append(
-                (StakingKey.penaltyTime(entry.key), State.decode(entry.value)))
+        let penalties: [(time: Timestamp, Penalty)] = state.entries(in: range, limit: .max).map {
+            (StakingKey.penaltyTime($0.key), State.decode($0.value))
         }
         let part = incidentPart(of: shares(of: penalties.map(\.1)), least: least)
         for (time, before) in penalties where before.cut < part.value {
@@ -178,26 +176,26 @@ extension Staking {
         var sum: UInt64 = 0
         for share in shares { sum = min(whole, sum + share) }
         let tripled = min(whole, 3 * sum)
-        return max(least, Billionths(tripled, squaredOver: whole))
+        return max(least, Billionths((tripled * tripled).dividedUp(by: whole)))
     }
 
     private static func jail(
         _ validator: Address, _ clock: StakeClock, _ rules: Rules, in state: inout State
     ) {
-        guard var record: ValidatorRecord = state.read(.validator(validator)) else { return }
+        guard let record: ValidatorRecord = state.read(.validator(validator)) else { return }
         let least = rules.facts.kind == .development ? 0 : jailMin
         let end = clock.now.advanced(by: max(least, clock.unbonding))
         let until = max(end, record.jail?.until ?? end)
-        record.jail = Jail(reason: .equivocation, until: until)
-        if record.status != .leaving { record.status = .jailed }
-        state.write(.validator(validator), record)
-        state.emit(.staking(.jailed(validator: validator, .equivocation, until: until)))
+        jail(record, for: .equivocation, until: until, in: &state)
     }
-}
 
-extension Billionths {
-    /// ⌈a²/whole⌉.
-    fileprivate init(_ a: UInt64, squaredOver whole: UInt64) {
-        self.init(a * a / whole + (a * a % whole == 0 ? 0 : 1))
+    static func jail(
+        _ before: ValidatorRecord, for reason: JailReason, until: Timestamp, in state: inout State
+    ) {
+        var record = before
+        record.jail = Jail(reason: reason, until: until)
+        if record.status != .leaving { record.status = .jailed }
+        state.write(.validator(record.operatorAddress), record)
+        state.emit(.staking(.jailed(validator: record.operatorAddress, reason, until: until)))
     }
 }

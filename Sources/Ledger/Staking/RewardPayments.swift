@@ -24,7 +24,7 @@ extension Rewards {
         let epoch = clock.epoch
         // A rate is one of the calendar's years, whatever the chain's own time does.
         let end = clock.block.headerTime
-        let supply = supply(in: state).value
+        let supply = state.supply().value
         let elapsed = end.value - min(start.value, end.value)
         let bonded = (state.read(.bondedTotal, as: Amount.self) ?? .zero).value
         let rate = Inflation.rate(
@@ -65,7 +65,7 @@ extension Rewards {
             set.count == counts.seats.count
         else { return }
         let mintable = min(
-            pot.mintable.value, Limits.supplyMax - min(supply(in: state).value, Limits.supplyMax))
+            pot.mintable.value, Limits.supplyMax - min(state.supply().value, Limits.supplyMax))
         let seats = set.validators.enumerated().map { index, seat in
             let isDown = pot.down.contains(UInt16(index))
             guard Participations.expectsVotes(of: index, in: set, clock.revision) else {
@@ -148,13 +148,9 @@ extension Rewards {
 
     // MARK: Tokens
 
-    private static func supply(in state: State) -> Amount {
-        state.read(.supply(.native), as: Amount.self) ?? .zero
-    }
-
     private static func mint(_ amount: UInt64, to account: Address, _ state: inout State) {
         guard amount > 0 else { return }
-        state.write(.supply(.native), Amount(supply(in: state).value + amount))
+        state.write(.supply(.native), Amount(state.supply().value + amount))
         do {
             try state.credit(account, Amount(amount))
         } catch {

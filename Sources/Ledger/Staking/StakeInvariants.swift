@@ -10,7 +10,7 @@ extension Staking {
         var accounts: [Address: StakeAccount] = [:]
         // Every record has many positions.
         var generations: [StakeHolding: UInt64?] = [:]
-        forEach(.stakePositions, of: state) { key, value in
+        state.forEach(in: .stakePositions) { key, value in
             guard let holding = StakeHolding(positionKey: key) else {
                 preconditionFailure("a position's key names a record")
             }
@@ -44,13 +44,13 @@ extension Staking {
             }
         }
         var inPools: [Address: UInt128] = [:]
-        forEach(.lots, of: state) { key, _ in
+        state.forEach(in: .lots) { key, _ in
             guard let id = LotID(lotKey: key), let lot = lot(id, in: state) else { return }
             check(lot.stake, "the lot \(id)", sums[.place(.lot(id))])
             inPools[id.validator, default: 0] += lot.stake.amount
         }
         var buckets: UInt128 = 0
-        forEach(.buckets, of: state) { key, value in
+        state.forEach(in: .buckets) { key, value in
             guard let id = BucketID(bucketKey: key) else {
                 preconditionFailure("a bucket's key names it")
             }
@@ -59,7 +59,7 @@ extension Staking {
             buckets += record.amount
         }
         var pools: UInt128 = 0
-        forEach(.pools, of: state) { key, value in
+        state.forEach(in: .pools) { key, value in
             let validator = Address(Array(key.suffix(32)))
             let pool: ValidatorPool = State.decode(value)
             let sum = (sums[.place(.pool(validator))] ?? 0) + (inPools[validator] ?? 0)
@@ -71,7 +71,7 @@ extension Staking {
             violations.append(.bonded(recorded: recorded, pools: pools))
         }
         var held: UInt128 = 0
-        forEach(.escrows, of: state) { _, value in
+        state.forEach(in: .escrows) { _, value in
             held += UInt128(State.decode(value, as: StakeEscrow.self).left.value)
         }
         let escrow = state.balance(of: ModuleAccounts.slashEscrow).value
@@ -83,15 +83,5 @@ extension Staking {
             violations.append(.bondedPool(balance: balance, pools: pools, buckets: buckets))
         }
         return violations
-    }
-
-    private static func forEach(
-        _ range: StateKeyRange, of state: State, _ body: ([UInt8], [UInt8]) -> Void
-    ) {
-        var lower = range.lower
-        while let entry = state.firstEntry(from: lower, to: range.upper) {
-            body(entry.key, entry.value)
-            lower = entry.key + [0]
-        }
     }
 }

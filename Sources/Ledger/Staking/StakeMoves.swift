@@ -15,9 +15,7 @@ extension Staking {
         in state: inout State
     ) throws(Rejection) {
         var pool = poolOfKnown(validator, in: state)
-        guard let shares = pool.stake.deposit(UInt128(tokens)) else {
-            throw .staking(.noShares(Amount(tokens)))
-        }
+        let shares = try pool.stake.buy(with: UInt128(tokens), worth: tokens)
         setPool(pool, of: validator, at: height, in: &state)
         addPoolShares(shares, worth: tokens, to: account, in: validator, pool, at: height, &state)
     }
@@ -49,25 +47,16 @@ extension Staking {
         in state: inout State
     ) throws(Rejection) {
         var pool = poolOfKnown(id.validator, in: state)
-        guard let poolShares = pool.stake.deposit(UInt128(tokens)) else {
-            throw .staking(.noShares(Amount(tokens)))
-        }
+        let poolShares = try pool.stake.buy(with: UInt128(tokens), worth: tokens)
         setPool(pool, of: id.validator, at: height, in: &state)
         var lot =
             lot(id, in: state)
             ?? StakeLot(
                 stake: ShareRecord(generation: nextGeneration(in: &state)),
                 poolGeneration: pool.stake.generation)
-        guard let shares = lot.stake.deposit(poolShares) else {
-            throw .staking(.noShares(Amount(tokens)))
-        }
+        let shares = try lot.stake.buy(with: poolShares, worth: tokens)
         setLot(lot, id, at: height, in: &state)
-        let holding = StakeHolding.place(.lot(id))
-        var position =
-            position(of: account, in: holding, state)
-            ?? StakePosition(generation: lot.stake.generation, shares: 0)
-        position.shares += shares
-        setPosition(position, of: account, in: holding, at: height, &state)
+        add(shares, of: lot.stake, to: account, in: .place(.lot(id)), at: height, &state)
     }
 
     /// Puts tokens into a bucket.
@@ -77,11 +66,15 @@ extension Staking {
     ) throws(Rejection) {
         var record =
             bucket(id, in: state) ?? ShareRecord(generation: nextGeneration(in: &state))
-        guard let shares = record.deposit(UInt128(tokens)) else {
-            throw .staking(.noShares(Amount(tokens)))
-        }
+        let shares = try record.buy(with: UInt128(tokens), worth: tokens)
         setBucket(record, id, in: &state)
-        let holding = StakeHolding.bucket(id)
+        add(shares, of: record, to: account, in: .bucket(id), at: height, &state)
+    }
+
+    private static func add(
+        _ shares: UInt128, of record: ShareRecord, to account: Address, in holding: StakeHolding,
+        at height: Height, _ state: inout State
+    ) {
         var position =
             position(of: account, in: holding, state)
             ?? StakePosition(generation: record.generation, shares: 0)
@@ -115,15 +108,7 @@ extension Staking {
             throw .staking(.noPosition)
         }
         var pool = poolOfKnown(validator, in: state)
-        let shares: UInt128
-        switch amount {
-        case .all:
-            shares = position.shares
-        case .tokens(let wanted):
-            try check(wanted, within: pool.stake.value(of: position.shares))
-            shares = pool.stake.sharesFor(
-                withdrawal: UInt128(wanted.value), owned: position.shares)
-        }
+        let shares = try shares(for: amount, of: position, in: pool.stake)
         let tokens = pool.redeem(shares)
         if let principal = position.principal {
             var rest = principal.rebased(to: pool.index)
@@ -175,19 +160,20 @@ extension Staking {
         guard var position = position(of: account, in: holding, state),
             var record = bucket(id, in: state)
         else { throw .staking(.noPosition) }
-        let shares: UInt128
-        switch amount {
-        case .all:
-            shares = position.shares
-        case .tokens(let wanted):
-            try check(wanted, within: record.value(of: position.shares))
-            shares = record.sharesFor(withdrawal: UInt128(wanted.value), owned: position.shares)
-        }
+        let shares = try shares(for: amount, of: position, in: record)
         let tokens = UInt64(truncatingIfNeeded: record.redeem(shares))
         position.shares -= shares
         setBucket(record, id, in: &state)
         setPosition(position, of: account, in: holding, at: height, &state)
         return tokens
+    }
+
+    private static func shares(
+        for amount: StakeAmount, of position: StakePosition, in record: ShareRecord
+    ) throws(Rejection) -> UInt128 {
+        guard case .tokens(let wanted) = amount else { return position.shares }
+        try check(wanted, within: record.value(of: position.shares))
+        return record.sharesFor(withdrawal: UInt128(wanted.value), owned: position.shares)
     }
 
     private static func check(_ wanted: Amount, within stake: UInt128) throws(Rejection) {
@@ -267,5 +253,15 @@ extension Staking {
     ) {
         setPosition(
             StakePosition(generation: 0, shares: 0), of: account, in: holding, at: height, &state)
+    }
+}
+
+extension ShareRecord {
+    /// The shares that a deposit buys; the rejection names the `tokens` that it stands for.
+    fileprivate mutating func buy(
+        with added: UInt128, worth tokens: UInt64
+    ) throws(Rejection) -> UInt128 {
+        guard let shares = deposit(added) else { throw .staking(.noShares(Amount(tokens))) }
+        return shares
     }
 }

@@ -30,7 +30,7 @@ struct StakePace {
             state.read(.epoch(epoch), as: EpochRecord.self)?.start?.base
         }
         guard let base = starts.first(where: { $0.height > .genesis }) ?? starts.first,
-            point.height.value >= base.height.value.advanced(clampingBy: blocksMin),
+            point.height >= base.height.advanced(by: blocksMin),
             point.time > base.timestamp
         else {
             return BlockPace(
@@ -77,12 +77,5 @@ struct StakePace {
         let (length, overflow) = parameters.epochLength.multipliedReportingOverflow(
             by: last.value - known.value)
         return record.last.advanced(by: overflow ? .max : length)
-    }
-}
-
-extension UInt64 {
-    fileprivate func advanced(clampingBy other: UInt64) -> UInt64 {
-        let (sum, overflow) = addingReportingOverflow(other)
-        return overflow ? .max : sum
     }
 }

@@ -193,7 +193,7 @@ public enum StakeQueries {
             range = range.after(.validator(after))
         }
         return state.entries(in: range, limit: min(max(limit, 0), limitMax)).map { entry in
-            view(of: decoded(entry, in: state), sets, in: state)
+            view(of: State.decode(entry.value), sets, in: state)
         }
     }
 
@@ -215,9 +215,7 @@ public enum StakeQueries {
         of record: ValidatorRecord, _ sets: ValidatorIndex, in state: State
     ) -> ValidatorView {
         let validator = record.operatorAddress
-        let stake = ValidatorStake(
-            bonded: Staking.bonded(with: validator, in: state),
-            selfBond: Staking.selfBond(of: validator, in: state))
+        let stake = Queries.stake(of: validator, over: state.base)
         let contender = Contender(
             operatorAddress: validator, consensusKey: record.consensusKey,
             total: stake.bonded.value, own: stake.selfBond.value, standing: .eligible,
@@ -262,7 +260,7 @@ public enum StakeQueries {
         let pace = StakePace(now, in: state)
         return state.entries(in: range, limit: min(max(limit, 0), limitMax)).compactMap { entry in
             StakeHolding(positionKey: entry.key).map {
-                view(of: $0, decoded(entry, in: state), pace, in: state)
+                view(of: $0, State.decode(entry.value), pace, in: state)
             }
         }
     }
@@ -301,7 +299,7 @@ public enum StakeQueries {
         let pace = StakePace(now, in: state)
         for entry in state.entries(in: .positions(of: account), limit: .max) {
             guard let holding = StakeHolding(positionKey: entry.key) else { continue }
-            let found = view(of: holding, decoded(entry, in: state), pace, in: state)
+            let found = view(of: holding, State.decode(entry.value), pace, in: state)
             // Parts of the supply, which fits 63 bits.
             claimable += found.claimable.value
             if case .bucket = holding { unbonding += found.value.value }
@@ -334,7 +332,7 @@ public enum StakeQueries {
         let state = State(over: reader)
         let range = after.map { StateKeyRange.escrows.after(.staking(.escrow($0))) } ?? .escrows
         return state.entries(in: range, limit: min(max(limit, 0), limitMax)).map { entry in
-            view(decoded(entry, in: state), StakingKey.escrowID(entry.key), state)
+            view(State.decode(entry.value), StakingKey.escrowID(entry.key), state)
         }
     }
 
@@ -344,9 +342,7 @@ public enum StakeQueries {
     }
 
     private static func view(_ escrow: StakeEscrow, _ id: EscrowID, _ state: State) -> EscrowView {
-        let proposals = state.entries(in: .proposals(toReturn: id), limit: limitMax).map {
-            State.decode($0.value, as: ProposalID.self)
-        }
+        let proposals: [ProposalID] = state.values(in: .proposals(toReturn: id), limit: limitMax)
         return EscrowView(id: id, escrow: escrow, proposals: proposals)
     }
 
@@ -362,7 +358,7 @@ public enum StakeQueries {
         for entry in state.entries(in: range, limit: escrowsPerPage) {
             guard losses.count < min(limit, limitMax) else { break }
             let id = StakingKey.escrowID(entry.key)
-            let escrow: StakeEscrow = decoded(entry, in: state)
+            let escrow: StakeEscrow = State.decode(entry.value)
             let amount = Staking.lost(
                 by: account, in: id, escrow, state, counting: SearchMeter.uncounted)
             guard amount > 0 else { continue }
@@ -388,10 +384,6 @@ public enum StakeQueries {
                 time: pace.time(of: current.record.last), isEstimate: true),
             release: pace.release(of: exit, in: state), parameters: parameters)
     }
-}
-
-private func decoded<Value: CanonicalCodable>(_ entry: StateEntry, in state: State) -> Value {
-    State.decode(entry.value)
 }
 
 extension Staking {

@@ -14,15 +14,16 @@ extension Staking {
         state.read(.staking(.traceHorizon)) ?? .genesis
     }
 
-    static func writeTrace<Value: CanonicalCodable>(
-        _ value: Value, _ key: StakingKey, in state: inout State, at past: (Height) -> StakingKey
+    static func writeTrace(
+        _ value: some CanonicalCodable, at height: Height, in state: inout State,
+        _ past: (Height) -> StateKey
     ) {
-        state.write(.staking(key), value)
-        trim(in: &state) { .staking(past($0)) }
+        state.write(past(height), value)
+        trim(in: &state, at: past)
     }
 
     /// Removes what is older than the last entry at or before the horizon, a few at a time.
-    static func trim(in state: inout State, at past: (Height) -> StateKey) {
+    private static func trim(in state: inout State, at past: (Height) -> StateKey) {
         let horizon = horizon(in: state)
         guard horizon > .genesis else { return }
         // Heights are complemented: this is the last entry at or before the horizon.
@@ -35,17 +36,6 @@ extension Staking {
         }
     }
 
-    static func writeTrace(
-        _ position: StakePosition, of account: Address, in place: StakePlace,
-        at height: Height, _ state: inout State
-    ) {
-        let trace = PositionTrace(
-            generation: position.generation, shares: position.shares)
-        writeTrace(trace, .positionTrace(account, place, height), in: &state) {
-            .positionTrace(account, place, $0)
-        }
-    }
-
     /// What is in a bucket has no vote, but an account that had a part of it gets back what a slash
     /// cut and holders return.
     static func writeTrace(
@@ -54,9 +44,7 @@ extension Staking {
     ) {
         let trace = PositionTrace(
             generation: position.generation, shares: position.shares)
-        writeTrace(trace, .bucketTrace(account, bucket, height), in: &state) {
-            .bucketTrace(account, bucket, $0)
-        }
+        writeTrace(trace, at: height, in: &state) { .staking(.bucketTrace(account, bucket, $0)) }
         forgetOldestBucket(of: account, unless: bucket, in: &state)
     }
 

@@ -69,18 +69,7 @@ struct StakeClock: Hashable, Sendable {
 
     /// The first exit that is not free. Epochs end in order, so that it is found by halving.
     func firstBoundExit(in state: State) -> Epoch {
-        // Free are the exits below `low`, and not those from `high` on.
-        var low: UInt64 = 0
-        var high = epoch.value
-        while low < high {
-            let middle = low + (high - low) / 2
-            if isFree(Epoch(middle), in: state) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return Epoch(low)
+        epoch.firstEpochWhereNot { isFree($0, in: state) }
     }
 }
 
@@ -131,14 +120,12 @@ extension Staking {
     ) {
         let before = Staking.pool(of: validator, in: state)?.tokens ?? 0
         state.write(.staking(.pool(validator)), pool)
-        writeTrace(pool.stake, .poolTrace(validator, height), in: &state) {
-            .poolTrace(validator, $0)
-        }
+        writeTrace(pool.stake, at: height, in: &state) { .staking(.poolTrace(validator, $0)) }
         guard pool.tokens != before else { return }
         let total = (state.read(.bondedTotal, as: Amount.self) ?? .zero).value
         let sum = Amount(total - before + pool.tokens)
         state.write(.bondedTotal, sum)
-        writeTrace(sum, .bondedTrace(height), in: &state) { .bondedTrace($0) }
+        writeTrace(sum, at: height, in: &state) { .staking(.bondedTrace($0)) }
     }
 
     static func bucket(_ id: BucketID, in state: State) -> ShareRecord? {
@@ -175,7 +162,7 @@ extension Staking {
             state.remove(.staking(.lot(id)))
             state.remove(.staking(.lotAt(id)))
         }
-        writeTrace(lot, .lotTrace(id, height), in: &state) { .lotTrace(id, $0) }
+        writeTrace(lot, at: height, in: &state) { .staking(.lotTrace(id, $0)) }
     }
 
     /// A number for a new generation of any record.
@@ -217,18 +204,17 @@ extension Staking {
         let before: StakePosition? = state.read(key)
         let existed = before != nil
         let exists = position.shares > 0
-        if exists {
-            state.write(key, position)
-        } else {
-            state.remove(key)
-        }
+        state.write(key, position, removingIf: !exists)
         if exists != existed {
             count(holding, isNew: exists, of: account, in: &state)
         }
         guard exists || existed else { return }
         switch holding {
         case .place(let place):
-            writeTrace(position, of: account, in: place, at: height, &state)
+            let trace = PositionTrace(generation: position.generation, shares: position.shares)
+            writeTrace(trace, at: height, in: &state) {
+                .staking(.positionTrace(account, place, $0))
+            }
             Representation.follow(
                 account, in: place, from: before, to: exists ? position : nil, at: height,
                 &state)
@@ -253,11 +239,7 @@ extension Staking {
                 summary.nextExit = firstExit(of: account, in: state)
             }
         }
-        if summary.positions > 0 {
-            state.write(key, summary)
-        } else {
-            state.remove(key)
-        }
+        state.write(key, summary, removingIf: summary.positions == 0)
     }
 
     private static func firstExit(of account: Address, in state: State) -> Epoch? {

@@ -20,9 +20,7 @@ public struct ValidatorIndex: Sendable {
     public init(over reader: some StateReader) {
         let state = State(over: reader)
         let current = Queries.currentEpoch(over: reader)
-        let records: [ValidatorRecord] = state.entries(in: .validators, limit: .max).map {
-            State.decode($0.value)
-        }
+        let records: [ValidatorRecord] = state.values(in: .validators, limit: .max)
         let rules = Rules(over: reader)
         let parameters = rules.parameters
         var contenders = Staking.contenders(records, after: current.nextValidators, in: state)

@@ -71,11 +71,7 @@ public enum Upgrades {
     }
 
     private static func write(_ table: ReadinessTable, of epoch: Epoch, in state: inout State) {
-        if table.signals.isEmpty {
-            state.remove(.upgrades(.readiness(epoch)))
-        } else {
-            state.write(.upgrades(.readiness(epoch)), table)
-        }
+        state.write(.upgrades(.readiness(epoch)), table, removingIf: table.signals.isEmpty)
     }
 
     /// The last block of an epoch decides about the rules of the next one.

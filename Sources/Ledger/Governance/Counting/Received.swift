@@ -51,11 +51,9 @@ enum Received {
 
         /// Writes what a slot has from now on.
         func write(_ shares: UInt128, _ key: ShareKey, to slot: UInt16, in state: inout State) {
-            func past(_ height: Height) -> StateKey {
-                .representation(.receivedTrace(representative, group, slot: slot, height))
+            Staking.writeTrace(ReceivedTrace(key: key, shares: shares), at: height, in: &state) {
+                .representation(.receivedTrace(representative, group, slot: slot, $0))
             }
-            state.write(past(height), ReceivedTrace(key: key, shares: shares))
-            Staking.trim(in: &state, at: past)
         }
     }
 

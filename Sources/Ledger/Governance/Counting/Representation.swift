@@ -46,12 +46,10 @@ enum Representation {
             }
         }
         table[action.group] = new
-        if table.isEmpty {
-            state.remove(key)
-        } else {
-            state.write(key, table)
+        state.write(key, table, removingIf: table.isEmpty)
+        Staking.writeTrace(new, at: height, in: &state) {
+            .representation(.representativesTrace(account, action.group, $0))
         }
-        writeTrace(new, of: account, action.group, at: height, in: &state)
         state.emit(
             .governance(
                 .representativesSet(account: account, group: action.group, new)))
@@ -73,16 +71,6 @@ enum Representation {
         }
         guard list.sum <= RepresentativeList.weightMax else {
             throw .governance(.representativeWeights(sum: list.sum))
-        }
-    }
-
-    private static func writeTrace(
-        _ list: RepresentativeList, of account: Address, _ group: TopicGroup, at height: Height,
-        in state: inout State
-    ) {
-        state.write(.representation(.representativesTrace(account, group, height)), list)
-        Staking.trim(in: &state) {
-            .representation(.representativesTrace(account, group, $0))
         }
     }
 

@@ -8,16 +8,14 @@ extension Representation {
     /// - Complexity: O(positions of all accounts).
     static func violations(in state: State) -> [InvariantViolation] {
         var sums: [[UInt8]: UInt128] = [:]
-        var lower = StateKeyRange.stakePositions.lower
-        while let entry = state.firstEntry(from: lower, to: StateKeyRange.stakePositions.upper) {
-            lower = entry.key + [0]
+        state.forEach(in: .stakePositions) { key, value in
             // Module u16, kind u8, account.
-            let account = Address(Array(entry.key[3..<35]))
-            guard case .place(let place) = StakeHolding(positionKey: entry.key),
+            let account = Address(Array(key[3..<35]))
+            guard case .place(let place) = StakeHolding(positionKey: key),
                 let table = state.read(
                     .representation(.representatives(account)), as: RepresentativeTable.self)
-            else { continue }
-            let position: StakePosition = State.decode(entry.value)
+            else { return }
+            let position: StakePosition = State.decode(value)
             let share = ShareKey(place: place, generation: position.generation)
             for group in TopicGroup.allCases {
                 for representative in table[group].entries {
@@ -28,15 +26,13 @@ extension Representation {
             }
         }
         var violations: [InvariantViolation] = []
-        lower = StateKeyRange.received.lower
         var lots = 0
-        while let entry = state.firstEntry(from: lower, to: StateKeyRange.received.upper) {
-            lower = entry.key + [0]
-            let recorded = State.decode(entry.value, as: ReceivedShares.self).shares
-            let sum = sums.removeValue(forKey: entry.key) ?? 0
+        state.forEach(in: .received) { key, value in
+            let recorded = State.decode(value, as: ReceivedShares.self).shares
+            let sum = sums.removeValue(forKey: key) ?? 0
             if recorded != sum { violations.append(.lent(recorded: recorded, sum: sum)) }
             // Module u16, kind u8, representative, group, kind of the place: 2 is a lot.
-            if entry.key[36] == 2 { lots += 1 }
+            if key[36] == 2 { lots += 1 }
         }
         if let missing = sums.values.max(), missing > 0 {
             violations.append(.lent(recorded: 0, sum: missing))
