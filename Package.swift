@@ -142,13 +142,14 @@ let package = Package(
             name: "simulate",
             dependencies: ["Mutants", "Chain", "Simulator", argumentParser],
             path: "Tools/simulate"),
+        .target(name: "Harness", path: "Tools/harness"),
         .executableTarget(
-            name: "faults", dependencies: [argumentParser], path: "Tools/faults"),
+            name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),
         .executableTarget(
             name: "benchmark",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
+                "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit", "Harness",
                 argumentParser,
             ],
             path: "Tools/benchmark"),

@@ -56,11 +56,12 @@ enum Imports {
         "Tools/simulate": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Simulator",
         ]),
-        "Tools/faults": system.union(["ArgumentParser", "FoundationNetworking"]),
+        "Tools/harness": system,
+        "Tools/faults": system.union(["ArgumentParser", "FoundationNetworking", "Harness"]),
         "Tools/benchmark": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Dispatch", "FoundationNetworking",
             "GenesisTool", "KeyTool", "Ledger", "Node", "Replica", "StateTree", "Storage",
-            "Terminal", "ContractKit",
+            "Terminal", "ContractKit", "Harness",
         ]),
     ]
 

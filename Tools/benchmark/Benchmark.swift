@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Harness
 import Terminal
 
 /// Measures what this machine can do with the chain, and prints a table.

@@ -2,6 +2,7 @@ import Chain
 import Cryptography
 import Foundation
 import GenesisTool
+import Harness
 import Node
 import Terminal
 

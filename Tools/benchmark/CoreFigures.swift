@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Harness
 import Ledger
 import StateTree
 
@@ -55,7 +56,7 @@ enum CoreFigures {
         var state = MemoryState()
         let first = keys.map { StateWrite(key: $0, value: [UInt8](repeating: 1, count: 40)) }
         state.apply(StateTree.apply(first, version: 0, over: state))
-        var numbers = SeededNumbers(seed: 1)
+        var numbers = SplitMix(seed: 1)
         var version: UInt64 = 0
         var spent: Int64 = 0
         var updated = 0
@@ -63,7 +64,7 @@ enum CoreFigures {
             version += 1
             var chosen: Set<Int> = []
             while chosen.count < 1_000 {
-                chosen.insert(numbers.next(below: count))
+                chosen.insert(numbers.below(count))
             }
             let value = [UInt8](repeating: UInt8(truncatingIfNeeded: version &+ 1), count: 40)
             let writes = chosen.sorted().map { StateWrite(key: keys[$0], value: value) }

@@ -1,6 +1,7 @@
 import Chain
 import Codec
 import Cryptography
+import Harness
 
 /// A contract that is slow in one way, for as many rounds as its argument says.
 ///
@@ -47,14 +48,14 @@ struct GasProgram {
     }
 
     static var ofInstructions: [GasProgram] {
-        var numbers = SeededNumbers(seed: 1)
+        var numbers = SplitMix(seed: 1)
         // These are add, sub, xor, or, and, sll, srl, mul, addi, addiw, lui, ld, lbu, sd and sw.
         let kinds: [UInt32] = [
             0x0132_82B3, 0x4132_82B3, 0x0132_C2B3, 0x0132_E2B3, 0x0132_F2B3, 0x0132_92B3,
             0x0132_D2B3, 0x0332_82B3, 0x0012_8293, 0x0012_829B, 0x0000_12B7, 0x0001_3283,
             0x0001_4283, 0x0051_3023, 0x0051_2023,
         ]
-        let mixed = (0..<15_000).map { _ in kinds[numbers.next(below: kinds.count)] }
+        let mixed = (0..<15_000).map { _ in kinds[numbers.below(kinds.count)] }
         let next: UInt32 = 0x0339_0933  // mul s2, s2, s3
         return [
             empty, additions, repeating("shifts of words", 0x4132_D2BB),

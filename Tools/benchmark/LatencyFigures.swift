@@ -1,5 +1,6 @@
 import Codec
 import Foundation
+import Harness
 import Terminal
 
 /// How soon: the start of a network, and a transfer's way to finality under a light load.

@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Harness
 import Ledger
 import StateTree
 

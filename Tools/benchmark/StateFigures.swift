@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Foundation
+import Harness
 import Ledger
 import Storage
 

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 import Terminal
 
 /// How much: transfers through the API, what they cost in memory and on disk, and how fast a node

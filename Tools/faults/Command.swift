@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// A program that is run to its end.
 enum Command {

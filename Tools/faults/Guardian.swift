@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Whether the scenarios have mounts, links and processes of their own.
 struct Isolation: Sendable {

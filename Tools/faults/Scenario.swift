@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// One kind of fault, and what must hold under it.
 struct Scenario: Sendable {

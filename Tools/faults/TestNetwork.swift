@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Validators that `Tools/localnet` made, four as a rule, each a process of its own when it runs.
 final class TestNetwork {

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// One validator: a home, and a process of it when it runs.
 final class TestNode {

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// How a scenario is to run.
 struct Setup: Sendable {
@@ -88,43 +89,6 @@ final class Trial {
     func note(_ text: String) {
         FileHandle.standardError.write(Data("  \(scenario): \(text)\n".utf8))
     }
-}
-
-/// SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators, 2014).
-struct SplitMix: RandomNumberGenerator {
-    private var state: UInt64
-
-    init(seed: UInt64) {
-        state = seed
-    }
-
-    mutating func next() -> UInt64 {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var z = state
-        z = (z ^ (z >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        z = (z ^ (z >> 27)) &* 0x94D0_49BB_1331_11EB
-        return z ^ (z >> 31)
-    }
-
-    mutating func below(_ bound: Int) -> Int {
-        Int.random(in: 0..<bound, using: &self)
-    }
-
-    mutating func chance(oneIn count: Int) -> Bool {
-        below(count) == 0
-    }
-}
-
-/// Time since it was made.
-struct Stopwatch {
-    private let start = ContinuousClock.now
-
-    var milliseconds: Int64 {
-        let (seconds, attoseconds) = (ContinuousClock.now - start).components
-        return seconds * 1_000 + attoseconds / 1_000_000_000_000_000
-    }
-
-    var seconds: Int64 { milliseconds / 1_000 }
 }
 
 func pause(milliseconds: Int) async throws {

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Processes that end or stand still at any moment.
 enum CrashScenarios {

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Bits of the database that change on the disk.
 enum DatabaseScenarios {

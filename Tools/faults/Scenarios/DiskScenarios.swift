@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Disks that take no more bytes. Both need a mount of their own.
 enum DiskScenarios {

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// What may happen to the log of votes on a disk.
 enum LogScenarios {

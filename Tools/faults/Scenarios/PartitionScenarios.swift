@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Cuts between validators, each of which has a network namespace of its own.
 enum PartitionScenarios {

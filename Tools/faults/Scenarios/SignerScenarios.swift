@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// The signer's own record, without which a validator might vote twice.
 enum SignerScenarios {

@@ -3,8 +3,8 @@ import Foundation
 import Synchronization
 
 /// What must not outlive this program: processes by their ids, and folders.
-final class Cleanup: Sendable {
-    static let shared = Cleanup()
+public final class Cleanup: Sendable {
+    public static let shared = Cleanup()
 
     private struct State {
         /// With the signal that ends each.
@@ -18,20 +18,20 @@ final class Cleanup: Sendable {
 
     private init() {}
 
-    func add(process: Int32, signal: Int32 = SIGKILL) {
+    public func add(process: Int32, signal: Int32 = SIGKILL) {
         state.withLock { $0.processes[process] = signal }
     }
 
-    func remove(process: Int32) {
+    public func remove(process: Int32) {
         state.withLock { _ = $0.processes.removeValue(forKey: process) }
     }
 
-    func add(folder: String) {
+    public func add(folder: String) {
         state.withLock { _ = $0.folders.insert(folder) }
     }
 
     /// Ends what still runs, by its id, and removes the folders.
-    func run() {
+    public func run() {
         work.withLock { _ in finish() }
     }
 
@@ -48,7 +48,7 @@ final class Cleanup: Sendable {
         }
     }
 
-    static func remove(_ folder: String) {
+    public static func remove(_ folder: String) {
         // A dying process may still write for a moment.
         for _ in 0..<40 where FileManager.default.fileExists(atPath: folder) {
             try? FileManager.default.removeItem(atPath: folder)
@@ -58,7 +58,7 @@ final class Cleanup: Sendable {
     }
 
     /// Makes an interrupt clean up too, as long as the result is kept.
-    func catchSignals() -> [any DispatchSourceSignal] {
+    public func catchSignals() -> [any DispatchSourceSignal] {
         [SIGINT, SIGTERM, SIGHUP].map { number in
             signal(number, SIG_IGN)
             let source = DispatchSource.makeSignalSource(
