@@ -10,6 +10,8 @@ extension FuzzTarget {
     static let rowsAndParts: [Decoder] =
         accountRecords + validatorRecords + stakeRecords + decisionRecords + treasuryRecords
         + voiceRecords + contractRecords
+        // An input names its decoder by its place, so that a new one stands last.
+        + [Decoder(VoteKind.self)]
 
     private static let contractRecords: [Decoder] = [
         Decoder(CallTerms.self),
