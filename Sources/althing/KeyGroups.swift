@@ -53,7 +53,8 @@ struct KeyGroups {
         }
         guard !names.isEmpty else {
             throw CommandError(
-                "from.missing", "which key signs?", hint: "--from names none", exit: .usage)
+                "from.missing", "which key signs?", hint: "give --from the name of a key",
+                exit: .usage)
         }
         var seen: Set<String> = []
         return names.filter { seen.insert($0).inserted }

@@ -19,7 +19,7 @@ struct ProposeCommand: ParsableCommand {
 
     /// The flags of every kind.
     struct Options: ParsableArguments {
-        @Option(help: "At most 140 characters; made from the actions if not given.")
+        @Option(help: "At most 140 characters; if not given, made from the actions or the file's.")
         var title: String?
 
         @Option(help: "Why, in Markdown.")

@@ -113,9 +113,28 @@ extension ProposeCommand {
             }
             let own = options.body != nil || options.bodyFile != nil
             try await proposer.submit(
-                draft.decisions, conditions: draft.conditions, title: title,
+                await pinned(draft.decisions, builder), conditions: draft.conditions, title: title,
                 body: own ? try options.bodyText(isFileBody: false) : draft.body ?? "",
                 deposit: draft.deposit)
+        }
+
+        /// With the code that each call would run now, so that the proposer reads its arguments in
+        /// words. The ledger would write the same, except behind a migration of the contract.
+        private func pinned(_ all: [Decision], _ builder: TransactionBuilder) async -> [Decision] {
+            var decisions = all
+            var migrated: Set<Address> = []
+            for (index, decision) in all.enumerated() {
+                if case .contract(.migrate(let contract, _, _, _)) = decision {
+                    migrated.insert(contract)
+                }
+                guard case .contract(.call(let contract, nil, let method, let terms)) = decision,
+                    !migrated.contains(contract)
+                else { continue }
+                let name = builder.chain.text(contract)
+                let code = try? await builder.client.get(Routes.contract, name).code
+                decisions[index] = .contract(.call(contract, code: code, method: method, terms))
+            }
+            return decisions
         }
     }
 }

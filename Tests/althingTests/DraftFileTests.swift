@@ -19,11 +19,13 @@ private func book(_ chain: ChainInfo) -> AssetBook {
 @Suite struct DraftFileTests {
     private let now = Timestamp(1_700_000_000_000)
 
-    private func read(_ text: String) throws -> DraftFile {
+    private func desk() throws -> DraftDesk {
         let chain = try TestChain.info()
-        let desk = DraftDesk(
-            chain: chain, book: book(chain), now: now, home: "/nowhere/at/all")
-        return try DraftFile.parse(Array(text.utf8), name: "p.json", desk)
+        return DraftDesk(chain: chain, book: book(chain), now: now, home: "/nowhere/at/all")
+    }
+
+    private func read(_ text: String) throws -> DraftFile {
+        try DraftFile.parse(Array(text.utf8), name: "p.json", desk())
     }
 
     private var bob: String { address(2).text(prefix: "alth") }
@@ -118,6 +120,18 @@ private func book(_ chain: ChainInfo) -> AssetBook {
             ])
     }
 
+    @Test(arguments: KindJSON.all)
+    func `a file may have every field that is shown for its kind`(_ kind: KindJSON) throws {
+        let names = GovernanceCommand.Kinds.fields(of: kind).map(\.name)
+        for name in names where !name.hasPrefix(" ") {
+            var reader = DraftReader(desk: try desk())
+            let text = #"{"actions": [{"type": "\#(kind.kind)", "\#(name)": "x"}]}"#
+            _ = reader.draft(try JSON(parsing: text))
+            #expect(!reader.problems.contains { $0.message.hasPrefix("unknown field") }, "\(name)")
+        }
+        #expect(!names.isEmpty)
+    }
+
     @Test func `decisions about contracts are read by the fields of their kinds`() throws {
         let hash = String(repeating: "01", count: 32)
         let draft = try read(
@@ -126,7 +140,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
               {"type": "deploy", "code": "\(hash)", "depositMax": "0alt"},
               {"type": "call", "contract": "\(bob)", "method": "go", "arguments": "07",
                "payments": [{"amount": "2gold"}, {"amount": "1alt"}], "depositMax": "1alt"},
-              {"type": "set-keeper", "contract": "\(bob)"},
+              {"type": "set-keeper", "contract": "\(bob)", "keeper": "none"},
               {"type": "pause-contract", "contract": "\(bob)", "duration": "1d"}]}
             """)
         let code = try #require(Digest(hex: hash))

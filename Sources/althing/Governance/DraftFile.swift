@@ -48,12 +48,13 @@ struct DraftFile {
         var reader = DraftReader(desk: desk)
         let draft = reader.draft(json)
         guard let problem = reader.problems.first else { return draft }
-        let others = reader.problems.count - 1
+        let others = reader.problems.dropFirst()
+        let more = others.prefix(3).map { "\($0); " }.joined() + (others.count > 3 ? "…; " : "")
         throw CommandError(
             "proposal.file", "\(name): \(problem)",
-            hint: others > 0
-                ? "there are \(others) more mistakes; `althing gov kinds KIND` shows the fields"
-                : "`althing gov kinds KIND` shows the fields", exit: .usage)
+            hint: (more.isEmpty ? "" : "also ") + more
+                + "`althing gov kinds` shows the fields",
+            exit: .usage)
     }
 }
 
@@ -174,7 +175,7 @@ struct DraftReader {
             if let asset = all.first(where: { $0.type == .asset }) {
                 object[asset.name] = .number(Decimal(sum.asset.value))
             } else if sum.asset != .native {
-                reader.report(StrictReader.path(path, field.name), "it is of the native asset")
+                reader.report(StrictReader.path(path, field.name), "it must be of the native asset")
             }
         }
         return object
@@ -185,7 +186,12 @@ struct DraftReader {
     ) -> AnyJSON? {
         let (name, most) = (field.name, field.max.flatMap { UInt64($0) } ?? .max)
         switch field.type {
-        case .account: return account(fields, name, path).map { .text(desk.chain.text($0)) }
+        case .account:
+            // As on the command line, where an account may be left out.
+            if !field.required, fields[name]?.isNull == true || fields[name]?.text == "none" {
+                return nil
+            }
+            return account(fields, name, path).map { .text(desk.chain.text($0)) }
         case .integer: return number(fields, name, path).map { .number(Decimal($0)) }
         case .duration:
             return value(fields, name, path) { text in
@@ -249,6 +255,17 @@ struct DraftReader {
         return .spend(TreasurySpend(payments: payments))
     }
 
+    /// People write a stream without the API's object `schedule`.
+    static let streamFields = [
+        (name: "recipient", text: "account: who may claim it"),
+        ("amount", "amount with its unit: all of it, due in proportion to time"),
+        ("over", "duration: from the start until all is due"),
+        ("start", "time, may be left out: from when, like +1d; else from now"),
+        ("cliff", "duration, may be left out: nothing is due so long after the start"),
+        ("tranches", "list, instead of the four above: parts that are due at once"),
+        ("  time", "time: from when it is due"), ("  amount", "amount with its unit: how much"),
+    ]
+
     private mutating func stream(_ json: JSON, _ path: String) -> Decision? {
         let isLinear = json["tranches"] == nil
         let fields = fields(
@@ -307,7 +324,9 @@ struct DraftReader {
             : number(fields, "decimals", path, in: 0...UInt64(Asset.decimalsMax))
         let authority = value(fields, "mintAuthority", path) { text -> MintAuthority in
             guard let found = [MintAuthority.none, .governance].first(where: { $0.name == text })
-            else { throw CommandError("asset.mint", "`\(text)` is none of none and governance") }
+            else {
+                throw CommandError("asset.mint", "`\(text)` is neither `none` nor `governance`")
+            }
             return found
         }
         guard let symbol = value(fields, "symbol", path, { $0.lowercased() }), let decimals else {
@@ -401,7 +420,9 @@ struct DraftReader {
             guard text.contains(where: \.isLetter) else {
                 throw CommandError(
                     "amount.unit", "`\(text)` has no unit",
-                    hint: "write \"\(text)\(desk.chain.symbol)\" for whole tokens")
+                    hint:
+                        "write \"\(text)\(desk.chain.symbol)\" for whole tokens, or the symbol of "
+                        + "another asset")
             }
             return try desk.book.parse(text, "the amount")
         }

@@ -138,7 +138,8 @@ extension GovernanceCommand {
                     [
                         printable(item.kind), printable(item.group),
                         item.track.map { printable($0) } ?? "by its size or name",
-                        item.fields.map { printable($0.name) }.joined(separator: " "),
+                        Kinds.fields(of: item.value).filter { !$0.name.hasPrefix(" ") }.map(\.name)
+                            .joined(separator: " "),
                         printable(item.summary),
                     ]
                 }
@@ -158,18 +159,27 @@ extension GovernanceCommand {
                     "does    \(printable(found.summary))",
                     "topic   \(printable(found.group))",
                     "track   \(found.track.map { printable($0) } ?? printable(found.trackRule))",
-                ] + Kinds.lines(found.fields, indent: "")
+                ] + Kinds.fields(of: found.value).map { "field   \($0.name)  \($0.text)" }
             }
         }
 
-        private static func lines(_ fields: [FieldJSON], indent: String) -> [String] {
-            fields.flatMap { field in
+        /// The fields as a file has them; those of a list's items are indented.
+        static func fields(of kind: KindJSON) -> [(name: String, text: String)] {
+            kind.action == "stream" ? DraftReader.streamFields : lines(kind.fields, indent: "")
+        }
+
+        /// In a file the unit of an amount names the asset.
+        private static func lines(
+            _ fields: [FieldJSON], indent: String
+        ) -> [(name: String, text: String)] {
+            fields.filter { $0.type != .asset }.flatMap { field in
                 let choices = field.choices?.map(printable).joined(separator: " | ")
-                return [
-                    "field   \(indent)\(printable(field.name))  \(field.type.rawValue)"
-                        + (field.required ? "" : ", may be left out")
-                        + ": \(printable(field.description))" + (choices.map { " (\($0))" } ?? "")
-                ] + lines(field.fields ?? [], indent: indent + "  ")
+                let text =
+                    field.type.rawValue + (field.type == .amount ? " with its unit" : "")
+                    + (field.required ? "" : ", may be left out")
+                    + ": \(printable(field.description))" + (choices.map { " (\($0))" } ?? "")
+                return [(indent + printable(field.name), text)]
+                    + lines(field.fields ?? [], indent: indent + "  ")
             }
         }
     }
