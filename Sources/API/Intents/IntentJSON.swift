@@ -172,6 +172,7 @@ extension AnyJSON {
     /// What may be left out of actions, wherever it belongs.
     fileprivate static let usual: [String: AnyJSON] = [
         "asset": 0, "text": "", "time": "", "start": "", "cliff": "", "end": "", "supply": [],
+        "payments": [], "arguments": "",
     ]
 
     /// With what may be left out; a decoder passes over fields that a type does not have.

@@ -22,7 +22,8 @@ extension Handlers {
             guard !text.isEmpty else { return SearchJSON([]) }
             let state = await node.state()
             let named = names.of(state, node.chain).find(String(text), limit: Handlers.foundMax)
-            let found = await identified(String(text)) + named
+            let exact = await identified(String(text))
+            let found = exact + named.filter { !exact.contains($0) }
             return SearchJSON(Array(found.prefix(Handlers.foundMax)))
         }
     }
