@@ -9,75 +9,81 @@ enum Command {
         let errors: String
     }
 
-    /// Every command of a scenario has a shorter timeout of its own.
-    private static let patienceSeconds: Int64 = 180
     private static let launching = NSLock()
 
-    /// - Throws: `Failure` if the program does not end by itself.
-    /// - Note: each output has at most 64 KiB, what a pipe holds.
+    /// The output goes into files and the system is asked for the end, so that neither depends on
+    /// who else holds a pipe or a socket, as they do with Foundation's `Process`.
+    ///
+    /// - Parameter seconds: after which it is killed, and its status says so.
     static func run(
-        _ program: String, _ arguments: [String], environment: [String: String] = [:]
+        _ program: String, _ arguments: [String], environment: [String: String] = [:],
+        seconds: Int64 = 180
     ) async throws -> Result {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: program)
-        process.arguments = arguments
-        process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
-        process.standardInput = FileHandle.nullDevice
-        let (output, errors) = try launch(process) {
-            let pipes = (Pipe(), Pipe())
-            process.standardOutput = pipes.0
-            process.standardError = pipes.1
-            return pipes
+        let files = ["out", "err"].map { NSTemporaryDirectory() + "althing-\(UUID()).\($0)" }
+        defer { for file in files { unlink(file) } }
+        let settings = ProcessInfo.processInfo.environment.merging(environment) { $1 }
+        let id = try spawn([program] + arguments, settings.map { "\($0)=\($1)" }, into: files)
+        Cleanup.shared.add(process: id)
+        defer { Cleanup.shared.remove(process: id) }
+        let watch = Stopwatch()
+        var status: Int32 = 0
+        while waitpid(id, &status, WNOHANG) == 0 {
+            if watch.seconds >= seconds { kill(id, SIGKILL) }
+            await rest()
         }
-        guard let status = await wait(for: process, seconds: patienceSeconds) else {
-            throw Failure(
-                "\(program) \(arguments.joined(separator: " ")) has not ended after "
-                    + "\(patienceSeconds) s")
+        let texts = files.map {
+            String(decoding: FileManager.default.contents(atPath: $0) ?? Data(), as: UTF8.self)
         }
-        return Result(status: status, output: text(of: output), errors: text(of: errors))
+        let signal = status & 0x7F
+        return Result(
+            status: signal == 0 ? status >> 8 & 0xFF : 128 + signal, output: texts[0],
+            errors: texts[1])
+    }
+
+    private static func spawn(
+        _ words: [String], _ environment: [String], into files: [String]
+    ) throws -> Int32 {
+        var actions = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&actions)
+        defer { posix_spawn_file_actions_destroy(&actions) }
+        posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
+        for (file, number) in zip(files, [STDOUT_FILENO, STDERR_FILENO]) {
+            posix_spawn_file_actions_addopen(&actions, number, file, O_WRONLY | O_CREAT, 0o600)
+        }
+        let lists = [words, environment].map { $0.map { strdup($0) } + [nil] }
+        defer { for text in lists.joined() { free(text) } }
+        var id: pid_t = 0
+        let error = launching.withLock {
+            posix_spawn(&id, words[0], &actions, nil, lists[0], lists[1])
+        }
+        guard error == 0 else { throw Failure("\(words[0]) does not start: error \(error)") }
+        return id
     }
 
     /// Starts a process while no other thread does, and has `Cleanup` end it with `signal`.
     ///
-    /// Foundation closes in a child only the files that were open a moment before it began. So a
-    /// validator could inherit the pipes of a command that starts beside it, or the socket by which
-    /// Foundation sees that command end, and the command would seem to run as long as it does.
-    ///
-    /// - Parameter prepare: makes the pipes of the process.
-    static func launch<Pipes>(
-        _ process: Process, endedBy signal: Int32 = SIGKILL, prepare: () -> Pipes = {}
-    ) throws -> Pipes {
-        launching.lock()
-        defer { launching.unlock() }
-        let pipes = prepare()
-        try process.run()
+    /// A child that begins at the same moment could inherit the socket by which Foundation sees
+    /// this one end, and this one would seem to run as long as that child does.
+    static func launch(_ process: Process, endedBy signal: Int32 = SIGKILL) throws {
+        try launching.withLock { try process.run() }
         Cleanup.shared.add(process: process.processIdentifier, signal: signal)
-        return pipes
     }
 
-    /// Waits for the end of a process, also in a cancelled task: it is not to outlive the call.
-    ///
-    /// - Returns: its exit code, or 128 and the signal that ended it; nil if it had to be killed.
-    static func wait(for process: Process, seconds: Int64 = .max) async -> Int32? {
+    /// - Returns: the exit code of a process, or 128 and the signal that ended it.
+    static func wait(for process: Process) async -> Int32 {
         defer { Cleanup.shared.remove(process: process.processIdentifier) }
-        let watch = Stopwatch()
-        while process.isRunning {
-            guard watch.seconds < seconds else {
-                kill(process.processIdentifier, SIGKILL)
-                return nil
-            }
-            await withCheckedContinuation { waiting in
-                DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(10)) {
-                    waiting.resume()
-                }
-            }
-        }
+        while process.isRunning { await rest() }
         let isSignal = process.terminationReason == .uncaughtSignal
         return process.terminationStatus + (isSignal ? 128 : 0)
     }
 
-    private static func text(of pipe: Pipe) -> String {
-        String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+    /// A cancelled task rests too: a process is not to outlive the call that waits for it.
+    private static func rest() async {
+        await withCheckedContinuation { waiting in
+            DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(10)) {
+                waiting.resume()
+            }
+        }
     }
 }
 

@@ -86,7 +86,7 @@ enum Guardian {
         let signals = Cleanup.shared.catchSignals()
         defer { signals.forEach { $0.cancel() } }
         try Command.launch(process, endedBy: signal)
-        let status = await Command.wait(for: process) ?? 1
+        let status = await Command.wait(for: process)
         Cleanup.shared.run()
         return status
     }

@@ -158,14 +158,26 @@ struct NodeAPI: Sendable {
     /// Who is not on loopback may ask 50 times a second; who waits for a height asks oftener.
     private func data(_ path: String) async -> Data? {
         for _ in 0..<5 {
-            guard let url = URL(string: base + path),
-                let (data, response) = try? await NodeAPI.session.data(for: URLRequest(url: url)),
-                let status = (response as? HTTPURLResponse)?.statusCode
+            guard let url = URL(string: base + path), let (data, status) = await NodeAPI.ask(url)
             else { return nil }
             if status == 200 { return data }
             guard status == 429 else { return nil }
             try? await pause(milliseconds: 100)
         }
         return nil
+    }
+
+    /// With a deadline of its own, so that no scenario depends on the session to end a request to
+    /// a node that was killed.
+    private static func ask(_ url: URL) async -> (data: Data, status: Int)? {
+        let (answers, answer) = AsyncStream<(data: Data, status: Int)>.makeStream()
+        session.dataTask(with: url) { data, response, _ in
+            if let data, let status = (response as? HTTPURLResponse)?.statusCode {
+                answer.yield((data, status))
+            }
+            answer.finish()
+        }.resume()
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(5)) { answer.finish() }
+        return await answers.first { _ in true }
     }
 }

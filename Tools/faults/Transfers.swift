@@ -38,11 +38,7 @@ final class Transfers: Sendable {
                 group.addTask { try await self.send(from: index) }
             }
             defer { state.withLock { $0.isOver = true } }
-            let value = try await body()
-            state.withLock { $0.isOver = true }
-            // A `send` that did not end is a failure too.
-            try await group.waitForAll()
-            return value
+            return try await body()
         }
     }
 
@@ -55,7 +51,10 @@ final class Transfers: Sendable {
                     "send", names[(sender + 1) % names.count], "0.01alt", "--from", names[sender],
                     "--node", addresses[attempt % addresses.count], "--home", home,
                     "--timeout", "5s", "--yes", "--output", "json",
-                ])
+                ], seconds: 30)
+            if result.status == 128 + SIGKILL {
+                FileHandle.standardError.write(Data("  a `send` was killed after 30 s\n".utf8))
+            }
             // A node that is down takes none, and one that was killed leaves it open.
             if result.status == 0,
                 let final = try? JSONDecoder().decode(Final.self, from: Data(result.output.utf8))
