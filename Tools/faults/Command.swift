@@ -27,7 +27,8 @@ enum Command {
         defer { Cleanup.shared.remove(process: id) }
         let watch = Stopwatch()
         var status: Int32 = 0
-        while waitpid(id, &status, WNOHANG) == 0 {
+        while case let ended = waitpid(id, &status, WNOHANG), ended != id {
+            guard ended == 0 else { throw Failure("the end of \(program) is not known") }
             if watch.seconds >= seconds { kill(id, SIGKILL) }
             await rest()
         }
