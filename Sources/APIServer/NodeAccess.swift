@@ -74,7 +74,7 @@ public struct NodeAccess: Sendable {
     /// The encoded genesis.
     public var genesis: @Sendable () async -> [UInt8] = { [] }
 
-    /// A node that has a state and nothing else; whoever has more sets the other readers.
+    /// A node that has a state and nothing else; a caller that has more sets the other readers.
     public init(
         chain: ChainDescription,
         status: @escaping @Sendable () async -> NodeStatus,
