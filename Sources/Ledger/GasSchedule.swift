@@ -31,9 +31,13 @@ public enum GasSchedule {
         public static let imageBytesPerGas: UInt64 = 4
         /// For hashing and checking each byte of an image that is stored.
         public static let storedByte: UInt64 = 5
-        public static let hostCall: UInt64 = 100
+        public static let hostCall: UInt64 = 200
+        public static let facts: UInt64 = 300
         /// For a value of the state that is looked up.
         public static let record: UInt64 = 2_000
+        /// For a new path in the tree and on the disk, which a record needs once however often a
+        /// call changes it.
+        public static let changedRecord: UInt64 = 10_000
         public static let token: UInt64 = 20_000
         public static let event: UInt64 = 500
         /// For each byte of a result or an event.

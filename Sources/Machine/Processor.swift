@@ -39,9 +39,11 @@ public struct Processor: Sendable {
     public static let dataAddress: UInt64 = 0x2_8000
     public static let memoryBytes = 0x1_0000
 
-    public static let instructionGas: UInt64 = 3
+    /// The price follows the worst case: where a program mixes its instructions at random, the real
+    /// machine guesses none of them, and takes four times as long as for a run of additions.
+    public static let instructionGas: UInt64 = 10
     /// The whole price of a jump or of a branch that is taken.
-    public static let jumpGas: UInt64 = 6
+    public static let jumpGas: UInt64 = 20
     /// The whole price of a division or a remainder.
     public static let divisionGas: UInt64 = 48
 

@@ -99,6 +99,6 @@ extension Queries {
         return (try? calls.run(call, in: &state)).flatMap { ContractInterface(description: $0) }
     }
 
-    /// About a hundred instructions for each byte of the longest description.
+    /// About 25 instructions for each byte of the longest description.
     private static let descriptionGasMax: UInt64 = 1_000_000
 }

@@ -7,10 +7,11 @@ private enum HostCall: UInt64 {
     case input, finish, refuse, facts, read, write, remove, balance
     case pay, call, result, createAsset, mint, burn, emit, seal
 
-    /// Besides the bytes that it writes; payments and calls are charged where they happen.
+    /// Besides what it changes; payments and calls are charged where they happen.
     var gas: UInt64 {
         switch self {
-        case .input, .finish, .refuse, .facts, .result, .pay, .call: 0
+        case .input, .finish, .refuse, .result, .pay, .call: 0
+        case .facts: GasSchedule.Contract.facts
         case .read, .write, .remove, .balance, .seal: GasSchedule.Contract.record
         case .mint, .burn: 2 * GasSchedule.Contract.record
         case .createAsset: GasSchedule.Contract.token
@@ -55,10 +56,12 @@ extension Calls {
             let entry: StorageEntry? = state.read(try frame.slot().stateKey)
             try frame.give(entry?.value ?? [], to: 3, room: frame.number(4))
             return .resume(entry.map { UInt64($0.value.count) } ?? .max)
-        case .write:
-            let value = try frame.bytes(3, limit: Limits.Contract.valueBytesMax)
-            deposits.store(value, in: try frame.slot(), &state)
-        case .remove: deposits.store(nil, in: try frame.slot(), &state)
+        case .write, .remove:
+            let limit = Limits.Contract.valueBytesMax
+            let value = call == .write ? try frame.bytes(3, limit: limit) : nil
+            let slot = try frame.slot()
+            try charge(changeOf: slot.stateKey, in: &state)
+            deposits.store(value, in: slot, &state)
         case .balance:
             let asset = AssetID(frame.number(1))
             return .resume(state.balance(of: try frame.address(0), asset: asset).value)
@@ -70,11 +73,16 @@ extension Calls {
             let asset = Asset(symbol: symbol, decimals: try frame.byte(4))
             return .resume(try Tokens.create(asset, name, by: own, &deposits, in: &state).value)
         case .mint:
-            let recipient = try frame.address(0)
-            try Tokens.mint(frame.tokens(1), to: recipient, by: own, &deposits, in: &state)
-        case .burn: try Tokens.burn(frame.tokens(0), by: own, &deposits, in: &state)
+            let (recipient, tokens) = (try frame.address(0), frame.tokens(1))
+            try charge(changeOf: .balance(recipient, tokens.asset), in: &state)
+            try Tokens.mint(tokens, to: recipient, by: own, &deposits, in: &state)
+        case .burn:
+            try charge(changeOf: .balance(own, frame.tokens(0).asset), in: &state)
+            try Tokens.burn(frame.tokens(0), by: own, &deposits, in: &state)
         case .seal:
-            try Tokens.setMinter(nil, of: AssetID(frame.number(0)), by: own, &deposits, in: &state)
+            let asset = AssetID(frame.number(0))
+            try charge(changeOf: .contracts(.token(asset)), in: &state)
+            try Tokens.setMinter(nil, of: asset, by: own, &deposits, in: &state)
         case .emit:
             let name = try frame.text(0, limit: Limits.Contract.nameBytesMax)
             let data = try frame.bytes(2, limit: Limits.Contract.eventBytesMax)

@@ -93,7 +93,7 @@ import Testing
     @Test mutating func `the calls of a proposal share its gas and its events`() throws {
         let emit = Assembler.Step.host(.emit, [0, 0, 0, 0])
         let contract = try deploy([
-            "go": [.repeating(500_000, [])], "emit": [.repeating(512, [emit])],
+            "go": [.repeating(150_000, [])], "emit": [.repeating(512, [emit])],
         ])
         let (slow, loud) = (Self.call(contract), Self.call(contract, "emit"))
         let before = world.state.spentGas
@@ -137,7 +137,7 @@ import Testing
 
     @Test func `the account that submits a proposal pays for its dry run`() throws {
         var world = try ContractWorld()
-        let call = Self.call(try world.deploy(["go": [.repeating(500_000, [])]]))
+        let call = Self.call(try world.deploy(["go": [.repeating(150_000, [])]]))
         let draft = ProposalDraft(
             title: "A", body: "", decisions: [call], conditions: [], deposit: Amount(1_000_000_000))
         #expect(
