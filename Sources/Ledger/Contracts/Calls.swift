@@ -84,7 +84,7 @@ struct Calls {
         try Transfers.transfer(
             payment.amount, of: payment.asset, from: sender, to: recipient, in: &state)
         deposits.endBalance(of: sender, payment.asset, in: &state)
-        if isNew { try deposits.beginBalance(payment, of: recipient, in: &state) }
+        if isNew { deposits.beginBalance(payment, of: recipient, in: &state) }
     }
 
     mutating func charge(changeOf key: StateKey, in state: inout State) throws(Rejection) {

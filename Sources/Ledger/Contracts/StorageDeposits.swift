@@ -25,6 +25,8 @@ struct StorageDeposits {
     private let parameters: Parameters
     /// Below 0 if the sender gets something.
     private var owed: Int128 = 0
+    /// The accounts whose native balance began below the least.
+    private var small: [Address] = []
 
     init(_ parameters: Parameters) {
         self.parameters = parameters
@@ -76,16 +78,17 @@ struct StorageDeposits {
 
     /// As `BalanceDeposits.begin`, but the sender of the action deposits and not a contract, which
     /// may have no native tokens or hold them for others.
-    mutating func beginBalance(
-        _ balance: AssetBalance, of owner: Address, in state: inout State
-    ) throws(Rejection) {
+    ///
+    /// The sender also fills up a native balance that is too small. An account could otherwise
+    /// empty itself, and so hold up each call that owes it a little and another account much.
+    mutating func beginBalance(_ balance: AssetBalance, of owner: Address, in state: inout State) {
         let least = BalanceDeposits.least(parameters)
         guard least > .zero else { return }
         if balance.asset != .native {
             state.write(.balanceDeposit(owner, balance.asset), least)
             owed += Int128(least.value)
         } else if balance.amount < least, !Contracts.exists(owner, in: state) {
-            throw .balanceTooSmall(account: owner, found: balance.amount, minimum: least)
+            small.append(owner)
         }
     }
 
@@ -94,14 +97,24 @@ struct StorageDeposits {
     }
 
     func settle(with sender: Address, limit: Amount, in state: inout State) throws(Rejection) {
+        // `BalanceDeposits.checkRest` judges what the sender is left with.
+        let gaps = small.filter { $0 != sender }.compactMap { owner in
+            BalanceDeposits.least(parameters).subtracting(state.balance(of: owner))
+                .map { (owner: owner, amount: $0) }
+        }
+        let owed = gaps.reduce(owed) { $0 + Int128($1.amount.value) }
         guard owed <= limit.value else {
             throw .contract(.deposit(needed: owed.magnitude, limit: limit))
         }
-        guard owed != 0 else { return }
         let account = BalanceDeposits.account
-        let (payer, payee) = owed > 0 ? (sender, account) : (account, sender)
-        try Transfers.transfer(
-            Amount(UInt64(owed.magnitude)), of: .native, from: payer, to: payee, in: &state)
+        if owed != 0 {
+            let (payer, payee) = owed > 0 ? (sender, account) : (account, sender)
+            try Transfers.transfer(
+                Amount(UInt64(owed.magnitude)), of: .native, from: payer, to: payee, in: &state)
+        }
+        for (owner, amount) in gaps where amount > .zero {
+            try Transfers.transfer(amount, of: .native, from: account, to: owner, in: &state)
+        }
     }
 
     /// Counts all entries again.

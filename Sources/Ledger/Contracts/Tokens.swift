@@ -55,7 +55,7 @@ enum Tokens {
         let mint = AssetMint(asset: new.asset, amount: new.amount, recipient: recipient)
         state.write(.supply(new.asset), try Assets.supply(of: mint, in: state))
         try state.credit(recipient, new.amount, asset: new.asset)
-        if isNew { try deposits.beginBalance(new, of: recipient, in: &state) }
+        if isNew { deposits.beginBalance(new, of: recipient, in: &state) }
         state.emit(.token(.minted(new.asset, new.amount, to: recipient)))
     }
 

@@ -123,7 +123,6 @@ import Testing
             (.pay, [.address(bob), 0, 0], "bank.amount_zero"),
             (.pay, [.address(bob), .number(.max), 1], "bank.unknown_asset"),
             (.pay, [.buffer, 0, 4_000], "ok"),
-            (.pay, [.buffer, 0, 3_999], "bank.balance_too_small"),
             (.mint, [.address(bob), 2, .number(1 << 63 - 1)], "ok"),
             (.mint, [.address(bob), 2, .number(1 << 63)], "gov.supply_overflow"),
             (.mint, [.address(bob), 2, 0], "bank.amount_zero"),

@@ -37,6 +37,23 @@ import Testing
         #expect(Queries.contract(contract, over: world.chain.state)?.usage.bytes == 100)
     }
 
+    @Test(arguments: [([1], 3_999), ([1_000, 2_000], 1_000), ([1, 3_999], 0), ([1, 9_000], 0)])
+    mutating func `the caller fills up a balance that a contract begins too small`(
+        payments: [UInt64], gap: UInt64
+    ) throws {
+        let empty = TestChain.nobody.address
+        let steps = payments.map { Assembler.Step.host(.pay, [.address(empty), 0, .number($0)]) }
+        let payer = try world.deploy(["go": steps], paying: [.native(10_000)])
+        if gap > 0 {
+            let short = try world.send(.call(payer, depositMax: gap - 1), by: bob)
+            let refusal = ContractRejection.deposit(needed: UInt128(gap), limit: Amount(gap - 1))
+            #expect(short.status == .failed(contract: refusal))
+        }
+        #expect(try world.send(.call(payer, depositMax: gap), by: bob).status == .ok)
+        #expect(world.balance(empty) == payments.reduce(gap, +))
+        #expect(world.balance(bob.address) == fortune - gap)
+    }
+
     @Test mutating func `a caller without tokens stores only what the same call frees`() throws {
         #expect(
             try world.send(.call(contract), by: TestChain.nobody).verdict
