@@ -102,7 +102,13 @@ enum Decisions {
             gas += decision.rules.gas
             context.earlier = decisions[..<index]
             context.gasLeft = GasSchedule.proposalLimit - min(gas, GasSchedule.proposalLimit)
-            try decision.rules.perform(context, in: &state)
+            do {
+                try decision.rules.perform(context, in: &state)
+            } catch {
+                // A contract may have run long before it failed, and nodes charge clients by it.
+                if block.revision >= .two { gas += state.spentGas - spent }
+                throw error
+            }
             try charge(since: spent, to: &gas, in: state)
         }
         let changed = try ParameterChanges.changed(by: decisions, parameters, in: state)

@@ -105,6 +105,15 @@ import Testing
         #expect(world.status(ids[1]) == .executed)
     }
 
+    @Test mutating func `a run that fails tells the gas that it used`() throws {
+        let call = Self.call(try deploy(["go": [.repeating(150_000, []), .refuse]]))
+        var (state, gas) = (world.state, UInt64(0))
+        #expect(throws: Rejection.self) {
+            try Decisions.perform([call], of: ProposalID(1), at: world.block, gas: &gas, in: &state)
+        }
+        #expect((6_000_000...6_100_000).contains(gas))
+    }
+
     @Test mutating func `holders mint a token whose minter is the treasury, and no other`() throws {
         for minter in [treasury, world.outsider] {
             let gold = Asset(symbol: "gold", decimals: 0)
