@@ -4,11 +4,16 @@
 // are sources for the machine. An image depends on the files of its folder and on the toolchain,
 // and on nothing else, so that anybody can check a deployed contract against its source.
 
+import Cryptography
 import Foundation
 import Machine
 
 /// A folder with a contract's sources, its scenarios and its copy of the SDK.
 public struct ContractFolder: Sendable {
+    private typealias Inputs = (sources: [String: [UInt8]], sdk: [String: [UInt8]])
+
+    private static let stampName = ".built"
+
     public let path: String
 
     public init(path: String) {
@@ -42,19 +47,53 @@ public struct ContractFolder: Sendable {
     /// Builds the contract, and writes the image and the ELF file beside its sources.
     @discardableResult
     public func build(anyToolchain: Bool = false) throws(KitError) -> Image {
-        let (image, elf) = try compile(anyToolchain: anyToolchain)
-        try Files.write(["\(name).image": image.bytes, "\(name).elf": elf], into: path)
+        let inputs = try inputs()
+        let (image, elf) = try compile(inputs, anyToolchain: anyToolchain)
+        let stamp = stamp(of: inputs, image: image.bytes, elf: elf)
+        try Files.write(
+            ["\(name).image": image.bytes, "\(name).elf": elf, Self.stampName: stamp], into: path)
         return image
+    }
+
+    /// The image of the last build in this very folder, if no file of that build has changed since.
+    ///
+    /// It spares an author the compiler. What is deployed or verified is always compiled anew.
+    public var currentImage: Image? {
+        guard let inputs = try? inputs(), let image = try? Files.read(imagePath),
+            let elf = try? Files.read(elfPath),
+            (try? Files.read(file(Self.stampName))) == stamp(of: inputs, image: image, elf: elf)
+        else { return nil }
+        return try? Image(checking: image)
     }
 
     /// Builds the contract and leaves its folder as it is.
     public func compile(anyToolchain: Bool = false) throws(KitError) -> (image: Image, elf: [UInt8])
     {
+        try compile(inputs(), anyToolchain: anyToolchain)
+    }
+
+    private func inputs() throws(KitError) -> Inputs {
         let sources = try Files.read(in: path, ending: ".swift")
         guard !sources.isEmpty else { throw .noSources(path: path) }
         // The standard contracts have no copy of their own, and take the program's SDK.
         let own = try Files.read(in: file("SDK"))
-        let sdk = own.isEmpty ? EmbeddedFiles.inFolder("SDK") : own
+        return (sources, own.isEmpty ? EmbeddedFiles.inFolder("SDK") : own)
+    }
+
+    /// The folder's place is part of it, so that the stamp of a stranger's folder says nothing.
+    private func stamp(of inputs: Inputs, image: [UInt8], elf: [UInt8]) -> [UInt8] {
+        var parts = [Array(URL(fileURLWithPath: path).standardizedFileURL.path.utf8), image, elf]
+        for files in [inputs.sources, inputs.sdk] {
+            parts += files.sorted { $0.key < $1.key }.flatMap { [Array($0.key.utf8), $0.value] }
+        }
+        let digests = parts.flatMap { Digest(.code, $0).bytes }
+        return Array("\(Digest(.code, digests).hex)\n".utf8)
+    }
+
+    private func compile(_ inputs: Inputs, anyToolchain: Bool) throws(KitError) -> (
+        image: Image, elf: [UInt8]
+    ) {
+        let (sources, sdk) = inputs
         let toolchain = try Toolchain()
         let expected = String(
             decoding: sdk["TOOLCHAIN"] ?? Array("no toolchain".utf8), as: UTF8.self

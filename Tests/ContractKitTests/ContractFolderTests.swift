@@ -19,6 +19,25 @@ import Testing
         }
     }
 
+    @Test func `an image is current until a file changes or its folder moves`() throws {
+        try Folders.withNew { folder in
+            #expect(folder.currentImage == nil)
+            let image = try folder.build()
+            try folder.edit("vault.scenario", "alice", to: "carol")
+            #expect(folder.currentImage?.bytes == image.bytes)
+            for name in ["Vault.swift", "SDK/Runtime.c", "vault.image", "vault.elf"] {
+                let bytes = try Files.read("\(folder.path)/\(name)")
+                try Files.write([name: bytes + [10]], into: folder.path)
+                #expect(folder.currentImage == nil, "\(name)")
+                try Files.write([name: bytes], into: folder.path)
+            }
+            #expect(folder.currentImage != nil)
+            try Files.write([:], into: folder.path + "s")
+            try FileManager.default.moveItem(atPath: folder.path, toPath: folder.path + "s/vault")
+            #expect(ContractFolder(path: folder.path + "s/vault").currentImage == nil)
+        }
+    }
+
     @Test func `a new contract overwrites nothing`() throws {
         try Folders.withNew { folder in
             for path in [folder.path, folder.path + "/Vault.swift"] {

@@ -19,7 +19,10 @@ extension ContractCommand {
         @OptionGroup var output: OutputOptions
 
         func run() throws {
-            let path = try CommandError.ofKit { try ContractFolder.create(at: folder) }.path
+            let created = try CommandError.ofKit { try ContractFolder.create(at: folder) }
+            // The first `test` finds the image ready, or says why there can be none.
+            _ = try? created.build()
+            let path = created.path
             output.show(JSON.object(["folder": .string(path)]), id: path) { ["folder  \(path)"] }
             output.note(["to try it: " + Shell.command(["contract", "test", folder])])
         }
@@ -44,7 +47,7 @@ extension ContractCommand {
 
     struct Test: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Build a contract and run its scenarios on a ledger in memory.",
+            abstract: "Run a contract's scenarios on a ledger in memory; build it if it changed.",
             discussion: """
                 Example:
                   althing contract test vault
@@ -57,7 +60,7 @@ extension ContractCommand {
 
         func run() throws {
             let folder = ContractFolder(path: folder)
-            let image = try build.build(folder)
+            let image = try folder.currentImage ?? build.build(folder)
             guard !folder.scenarioPaths.isEmpty else {
                 throw CommandError(
                     "contract.no_scenario", "\(folder.path) has no .scenario file", exit: .notFound)
