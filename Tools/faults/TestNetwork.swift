@@ -58,6 +58,24 @@ final class TestNetwork {
         Cleanup.remove(folder)
     }
 
+    /// Lets Dave make a token and a pool that trades it.
+    ///
+    /// - Returns: the address of the pool.
+    func foundPool() async throws -> String {
+        func run(_ words: String...) async throws -> String {
+            let options = ["--from", "dave", "--node", nodes[0].api.base, "--home", folder]
+            let result = try await Command.run(
+                program, words + options + ["--timeout", "60s", "--yes", "-q"])
+            try require(result.status == 0, "\(words.joined(separator: " ")): \(result.errors)")
+            return result.output.trimmingCharacters(in: .whitespacesAndNewlines)
+        }
+        let gold = try await run("token", "create", "gold", "1000")
+        let pool = try await run("contract", "deploy", "pool", gold, "native")
+        _ = try await run(
+            "contract", "call", pool, "add", "0", "--pay", "500\(gold)", "--pay", "500alt")
+        return pool
+    }
+
     // MARK: Heights
 
     /// The highest height that these nodes have. All of them must run: it waits for the answer of

@@ -1,9 +1,10 @@
 import Foundation
 import Synchronization
 
-/// A light stream of transfers, each sent by `althing send`, which waits until it is final.
+/// A light stream of transfers, and of swaps where there is a pool. The program sends each, and
+/// waits until it is final.
 final class Transfers: Sendable {
-    /// What `althing send` prints.
+    /// What the program prints.
     struct Final: Decodable, Sendable {
         let hash: String
         let height: UInt64
@@ -11,6 +12,7 @@ final class Transfers: Sendable {
 
     private struct State {
         var finals: [Final] = []
+        var swapCount = 0
         var attempts = 0
         var isOver = false
     }
@@ -20,9 +22,12 @@ final class Transfers: Sendable {
     private let program: String
     private let home: String
     private let addresses: [String]
+    private let pool: String?
     private let state = Mutex(State())
 
-    init(_ network: TestNetwork) {
+    /// - Parameter pool: a contract that takes the native asset for another.
+    init(_ network: TestNetwork, pool: String? = nil) {
+        self.pool = pool
         program = network.program
         home = network.folder
         addresses = network.nodes.map(\.api.base)
@@ -34,32 +39,38 @@ final class Transfers: Sendable {
     /// Lets the stream flow while `body` runs.
     func flow<Value>(during body: () async throws -> Value) async throws -> Value {
         try await withThrowingTaskGroup(of: Void.self) { group in
-            for index in Transfers.senders.indices {
-                group.addTask { try await self.send(from: index) }
+            let names = Transfers.senders
+            for (sender, recipient) in zip(names, names.dropFirst() + names) {
+                group.addTask { try await self.send(["send", recipient, "0.01alt"], from: sender) }
+            }
+            if let pool {
+                let swap = ["contract", "call", pool, "swap", "0", "--pay", "0.01alt"]
+                group.addTask { try await self.send(swap, from: "dave") }
             }
             defer { state.withLock { $0.isOver = true } }
             return try await body()
         }
     }
 
-    private func send(from sender: Int) async throws {
-        let names = Transfers.senders
+    private func send(_ words: [String], from sender: String) async throws {
         while let attempt = next() {
-            let result = try await Command.run(
-                program,
-                [
-                    "send", names[(sender + 1) % names.count], "0.01alt", "--from", names[sender],
-                    "--node", addresses[attempt % addresses.count], "--home", home,
-                    "--timeout", "5s", "--yes", "--output", "json",
-                ], seconds: 30)
+            let options = [
+                "--from", sender, "--node", addresses[attempt % addresses.count], "--home", home,
+                "--timeout", "5s", "--yes", "--output", "json",
+            ]
+            let result = try await Command.run(program, words + options, seconds: 30)
             if result.status == 128 + SIGKILL {
-                FileHandle.standardError.write(Data("  a `send` was killed after 30 s\n".utf8))
+                let line = "  a `\(words[0])` was killed after 30 s\n"
+                FileHandle.standardError.write(Data(line.utf8))
             }
             // A node that is down takes none, and one that was killed leaves it open.
             if result.status == 0,
                 let final = try? JSONDecoder().decode(Final.self, from: Data(result.output.utf8))
             {
-                state.withLock { $0.finals.append(final) }
+                state.withLock {
+                    $0.finals.append(final)
+                    if words[0] == "contract" { $0.swapCount += 1 }
+                }
             }
             try? await pause(milliseconds: 250)
         }
@@ -87,6 +98,8 @@ final class Transfers: Sendable {
                     "\(node.name) lost the transfer \(final.hash), final at \(final.height)")
             }
         }
-        return "\(finals.count) final transfers still there"
+        let swapCount = state.withLock { $0.swapCount }
+        let swaps = pool == nil ? "" : " and \(swapCount) swaps"
+        return "\(finals.count - swapCount) final transfers\(swaps) still there"
     }
 }

@@ -5,7 +5,7 @@ import Harness
 enum CrashScenarios {
     static let all = [
         Scenario(
-            "kill-minus-nine", "kill -9 at random moments, under transfers (S10)",
+            "kill-minus-nine", "kill -9 at random moments, under transfers and swaps (S10)",
             body: killMinusNine),
         Scenario("stopped", "SIGSTOP for longer than the timeouts, then SIGCONT", body: stopped),
         Scenario(
@@ -15,7 +15,7 @@ enum CrashScenarios {
 
     private static func killMinusNine(_ trial: Trial) async throws -> String {
         let network = try await trial.runningNetwork()
-        let transfers = Transfers(network)
+        let transfers = Transfers(network, pool: try await network.foundPool())
         var killed = 0
         try await transfers.flow {
             try await network.rise(by: 2)
