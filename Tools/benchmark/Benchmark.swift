@@ -25,7 +25,7 @@ struct Benchmark: AsyncParsableCommand {
             """)
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
-        case core, state, stake, governance, contracts, latency, throughput, restart
+        case core, state, stake, governance, contracts, gas, latency, throughput, restart
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -97,6 +97,9 @@ struct Benchmark: AsyncParsableCommand {
         let own: [Part] = [.core, .state, .stake, .governance, .contracts]
         guard parts.contains(where: { !own.contains($0) }) else { return }
         let program = try program()
+        if parts.contains(.gas), !quick || only.contains(.gas) {
+            try await FullBlockFigures.measure(program: program, isQuick: quick, into: &report)
+        }
         if parts.contains(.latency) {
             try await LatencyFigures(program: program, seconds: quick ? 6 : 30)
                 .measure(into: &report)

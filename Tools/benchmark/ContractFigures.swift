@@ -52,17 +52,8 @@ struct ContractFigures {
     }
 
     private mutating func measureGas(into report: inout Report) {
-        let empty = deploy(GasProgram.empty.image)
-        var deep = empty
-        for _ in 2..<Limits.Contract.framesMax {
-            deep = deploy(GasProgram.calling("link", deep, rounds: 1).image)
-        }
-        let calls: [GasProgram] = [
-            .calling("calls", empty, rounds: 0), .calling("deep calls", deep, rounds: 1),
-            .calling("calls of a large image", deploy(GasProgram.large.image), rounds: 0),
-        ]
         var rates: [Int64] = []
-        for program in GasProgram.ofInstructions + GasProgram.ofHostCalls + calls {
+        for program in GasProgram.all(deploy: { deploy($0) }) {
             let contract = deploy(program.image)
             var rounds: UInt64 = 4
             while 2 * rounds <= program.roundsMax,
@@ -107,7 +98,7 @@ struct ContractFigures {
         var arguments = GasProgram.arguments(rounds: rounds)
         arguments += repeatElement(0, count: Limits.Contract.inputBytesMax - 2 - arguments.count)
         let action = call(
-            contract, "x", arguments, paying: [AssetBalance(amount: Amount(20_000_000))])
+            contract, "x", arguments, paying: [AssetBalance(amount: GasProgram.purse)])
         return cost(of: [chain.transaction([action], from: 0, gas: 30_000_000)], times: times)
     }
 

@@ -5,8 +5,8 @@ import Harness
 
 /// A contract that is slow in one way, for as many rounds as its argument says.
 ///
-/// In each round `s0` points at 12 KiB of memory that begin with the round's number, `s1` holds
-/// that number, `s2` and `s3` hold large numbers, and `sp` points at the data.
+/// In each round `s0` points at 12 KiB of memory that begin with the round's number and the call's
+/// salt, `s1` holds that number, `s2` and `s3` hold large numbers, and `sp` points at the data.
 struct GasProgram {
     let name: String
     let round: [UInt32]
@@ -18,7 +18,7 @@ struct GasProgram {
         // The method has one letter; for `init` the program finds 0 where the rounds would be.
         let start: [UInt32] =
             [0x0002_D437]  // lui s0, 0x2D
-            + Self.host(0, Self.buffer - 10, 18) + [
+            + Self.host(0, Self.buffer - 10, 26) + [
                 0x0004_3483,  // ld s1, 0(s0)
                 0x9E37_79B7, 0x7B59_8993,  // li s3, a large odd number
                 0x0339_8933,  // mul s2, s3, s3
@@ -30,24 +30,41 @@ struct GasProgram {
         return ([0x0154_4C41, UInt32(4 * text.count)] + text).withUnsafeBytes { $0 + data }
     }
 
-    static func arguments(rounds: UInt64) -> [UInt8] {
-        [0, rounds.littleEndian].withUnsafeBytes { Array($0) }
+    /// - Parameter salt: gives a call other keys and recipients than the calls before it.
+    static func arguments(rounds: UInt64, salt: UInt64 = 0) -> [UInt8] {
+        [0, rounds.littleEndian, salt.littleEndian].withUnsafeBytes { Array($0) }
+    }
+
+    /// What a call pays, so that the program can pay out.
+    static let purse = Amount(20_000_000)
+
+    /// - Parameter deploy: makes the contracts that some of the programs call.
+    static func all(deploy: (_ image: [UInt8]) -> Address) -> [GasProgram] {
+        let empty = deploy(Self.empty.image)
+        var deep = empty
+        for _ in 2..<Limits.Contract.framesMax {
+            deep = deploy(calling("link", deep, rounds: 1).image)
+        }
+        return ofInstructions + ofHostCalls + [
+            calling("calls", empty, rounds: 0), calling("deep calls", deep, rounds: 1),
+            calling("calls of a large image", deploy(large.image), rounds: 0),
+        ]
     }
 
     static let empty = GasProgram(name: "empty rounds", round: [])
     static let additions = repeating("additions", 0x0132_82B3)
-    static let large = GasProgram(
+    private static let large = GasProgram(
         name: "large", round: Array(repeating: 0x13, count: 11_000),
         data: Array(repeating: 1, count: 16_384))
 
     /// Calls a contract for one round, or for none.
-    static func calling(_ name: String, _ contract: Address, rounds: UInt64) -> GasProgram {
+    private static func calling(_ name: String, _ contract: Address, rounds: UInt64) -> GasProgram {
         GasProgram(
             name: name, round: host(9, data, data + 32, 18, 0, 0),
             data: contract.encoded() + [1, 0x78] + arguments(rounds: rounds))
     }
 
-    static var ofInstructions: [GasProgram] {
+    private static var ofInstructions: [GasProgram] {
         var numbers = SplitMix(seed: 1)
         // These are add, sub, xor, or, and, sll, srl, mul, addi, addiw, lui, ld, lbu, sd and sw.
         let kinds: [UInt32] = [
@@ -74,7 +91,7 @@ struct GasProgram {
         ]
     }
 
-    static var ofHostCalls: [GasProgram] {
+    private static var ofHostCalls: [GasProgram] {
         let token = host(11, data, 4, data, 4, 0)
         // mv a1, a0 passes the new asset to `mint`.
         let mint = [0x0005_0593] + load(buffer, into: 10) + load(1, into: 12) + host(12)
@@ -85,11 +102,11 @@ struct GasProgram {
             GasProgram(name: "facts", round: host(3, buffer)),
             GasProgram(name: "reads of long keys", round: host(4, 0, buffer, 128, 0, 0)),
             GasProgram(name: "long reads", round: host(5, 0, 0, 0, buffer, 4_096) + longReads),
-            GasProgram(name: "new entries", round: host(5, 0, buffer, 2, 0, 0)),
+            GasProgram(name: "new entries", round: host(5, 0, buffer, 16, 0, 0)),
             GasProgram(name: "long entries", round: host(5, 0, buffer, 128, buffer, 4_096)),
             GasProgram(name: "rewrites", round: host(5, 0, 0, 0, buffer, 8)),
             GasProgram(
-                name: "removals", round: host(5, 0, buffer, 2, 0, 0) + host(6, 0, buffer, 2)),
+                name: "removals", round: host(5, 0, buffer, 16, 0, 0) + host(6, 0, buffer, 16)),
             GasProgram(name: "balances", round: host(7, buffer, 0)),
             GasProgram(name: "payments", round: host(8, buffer, 0, 10_000), roundsMax: 2_000),
             GasProgram(name: "tokens", round: token, data: gold),
