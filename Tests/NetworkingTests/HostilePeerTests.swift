@@ -7,14 +7,6 @@ import Testing
 
 /// What a node does with a peer that breaks the rules on the wire.
 @Suite(.timeLimit(.minutes(10))) struct HostilePeerTests {
-    /// A starved machine may need longer for a handshake than a node waits for one; that wait is
-    /// longer here than a test may take, so that it never is what closes a connection.
-    private static var patient: NetworkLimits {
-        var limits = NetworkLimits()
-        limits.handshakeTimeoutMilliseconds = 3_600_000
-        return limits
-    }
-
     @Test func `garbage of any length closes the connection and nothing else`() async throws {
         let node = TestNode(1)
         try await withRunning([node]) { addresses in
@@ -66,7 +58,7 @@ import Testing
     @Test func `handshakes under way are bounded, and whoever is silent goes for the next`()
         async throws
     {
-        var limits = Self.patient
+        var limits = NetworkLimits.patient
         limits.pendingHandshakesMax = 1
         let node = TestNode(1, limits: limits)
         try await withRunning([node]) { addresses in
@@ -85,7 +77,7 @@ import Testing
     }
 
     @Test func `a forged frame ends the connection and the peer is banned`() async throws {
-        let node = TestNode(1, limits: Self.patient)
+        let node = TestNode(1)
         try await withRunning([node]) { addresses in
             try await RawPeer.connect(to: addresses[0]) { peer in
                 _ = try await peer.shakeHands(as: 2)
@@ -104,7 +96,7 @@ import Testing
     }
 
     @Test func `a message above its limit ends the connection`() async throws {
-        let node = TestNode(1, limits: Self.patient)
+        let node = TestNode(1)
         try await withRunning([node]) { addresses in
             try await RawPeer.connect(to: addresses[0]) { peer in
                 var (send, _) = try await peer.shakeHands(as: 2)
@@ -119,7 +111,7 @@ import Testing
     }
 
     @Test func `a silent peer is asked, and given up`() async throws {
-        var limits = Self.patient
+        var limits = NetworkLimits.patient
         limits.pingAfterMilliseconds = 50
         limits.deadAfterMilliseconds = 1_500
         let node = TestNode(1, limits: limits)
@@ -138,7 +130,7 @@ import Testing
     }
 
     @Test func `nodes that answer pings stay connected`() async throws {
-        var limits = Self.patient
+        var limits = NetworkLimits.patient
         limits.pingAfterMilliseconds = 250
         limits.deadAfterMilliseconds = 5_000
         let a = TestNode(1, limits: limits)
@@ -157,7 +149,7 @@ import Testing
     }
 
     @Test func `a second connection of the same peer replaces the first`() async throws {
-        let node = TestNode(1, limits: Self.patient)
+        let node = TestNode(1)
         try await withRunning([node]) { addresses in
             try await RawPeer.connect(to: addresses[0]) { first in
                 _ = try await first.shakeHands(as: 2)

@@ -250,7 +250,7 @@ import Testing
 
     /// SEC-28: every slot comes back, whatever way the connection went.
     @Test func `connecting and disconnecting leaves nothing behind`() async throws {
-        var limits = NetworkLimits()
+        var limits = NetworkLimits.patient
         limits.dialTickMilliseconds = 1
         limits.firstRetryMilliseconds = 1
         limits.retryMilliseconds = 1

@@ -186,6 +186,19 @@ func eventually(_ what: String, _ condition: () -> Bool) async throws {
     throw EventLog.TimedOut(what: what, seen: 0)
 }
 
+extension NetworkLimits {
+    /// A starved machine may need longer for a step than a node waits for it. These waits are
+    /// longer than a test may take, so that only one that a test shortens closes a connection.
+    static var patient: NetworkLimits {
+        var limits = NetworkLimits()
+        limits.connectTimeoutMilliseconds = 3_600_000
+        limits.handshakeTimeoutMilliseconds = 3_600_000
+        limits.deadAfterMilliseconds = 3_600_000
+        limits.fragmentTimeoutMilliseconds = 3_600_000
+        return limits
+    }
+}
+
 /// A real node on the loopback.
 struct TestNode: Sendable {
     let network: Network
@@ -195,7 +208,7 @@ struct TestNode: Sendable {
     var id: PeerID { network.localID }
 
     init(
-        _ number: UInt8, networkID: Digest = testNetwork, limits: NetworkLimits = NetworkLimits(),
+        _ number: UInt8, networkID: Digest = testNetwork, limits: NetworkLimits = .patient,
         peers: [PeerAddress] = [], port: Int = 0, hasChangingLinks: Bool = false
     ) {
         let lines = lines
