@@ -110,10 +110,10 @@ import Testing
         }
     }
 
-    @Test func `a silent peer is asked, and given up`() async throws {
+    /// It is not given up here: a node that stalls for that long does so without having asked.
+    @Test func `a silent peer is asked`() async throws {
         var limits = NetworkLimits.patient
         limits.pingAfterMilliseconds = 50
-        limits.deadAfterMilliseconds = 1_500
         let node = TestNode(1, limits: limits)
         try await withRunning([node]) { addresses in
             try await RawPeer.connect(to: addresses[0]) { peer in
@@ -122,6 +122,18 @@ import Testing
                 let frame = try receive.open(try await peer.read(Int(length[0])))
                 #expect(frame[1] == 7)
                 #expect(frame[10] == 1)
+            }
+        }
+    }
+
+    @Test func `a silent peer is given up`() async throws {
+        var limits = NetworkLimits.patient
+        limits.pingAfterMilliseconds = 50
+        limits.deadAfterMilliseconds = 1_500
+        let node = TestNode(1, limits: limits)
+        try await withRunning([node]) { addresses in
+            try await RawPeer.connect(to: addresses[0]) { peer in
+                _ = try await peer.shakeHands(as: 2)
                 try await peer.waitForClose()
             }
             try await node.log.wait("the end") { $0.disconnections(from: makeID(2)) == 1 }
@@ -132,18 +144,19 @@ import Testing
     @Test func `nodes that answer pings stay connected`() async throws {
         var limits = NetworkLimits.patient
         limits.pingAfterMilliseconds = 250
-        limits.deadAfterMilliseconds = 5_000
+        // A stall of this length looks like a silent peer, so it is as long as a real node's.
+        limits.deadAfterMilliseconds = 15_000
         let a = TestNode(1, limits: limits)
         let b = TestNode(2, limits: limits)
         try await withRunning([a, b]) { addresses in
             a.network.connect(to: addresses[1])
             try await a.log.wait("connected") { $0.isConnected(to: b.id) }
             let before = a.network.statistics.bytesReceived
-            // A ping or an answer to one is 37 bytes, and in 250 ms there is at most one of each:
-            // this takes longer than the time after which a silent peer is given up.
-            try await eventually("pongs") {
-                a.network.statistics.bytesReceived > before + 44 * 37
-            }
+            // After this time a silent peer has been given up.
+            try await Task.sleep(for: .milliseconds(limits.deadAfterMilliseconds + 1_000))
+            // A ping or an answer to one is 37 bytes. Many have come, and they still do.
+            let least = max(before + 44 * 37, a.network.statistics.bytesReceived)
+            try await eventually("pongs") { a.network.statistics.bytesReceived > least }
             #expect(a.log.events.disconnections(from: b.id) == 0)
         }
     }
