@@ -1,6 +1,7 @@
 import Codec
 import Cryptography
 import NIOCore
+import Synchronization
 import Testing
 
 @testable import Networking
@@ -64,7 +65,10 @@ import Testing
         try await withRunning([node]) { addresses in
             try await RawPeer.connect(to: addresses[0]) { first in
                 try await first.write([1])
-                try await eventually("the first has a slot") { !node.network.isQuiet }
+                // One that loses its slot before it is among the connections goes without a word.
+                try await eventually("the first has a slot") {
+                    node.network.state.withLock { $0.connections.count == 1 }
+                }
                 try await RawPeer.connect(to: addresses[0]) { second in
                     try await first.waitForClose()
                     _ = try await second.shakeHands(as: 2)

@@ -43,7 +43,7 @@ import Testing
                     node.network.connect(to: address)
                 }
             }
-            try await eventually("a mesh") { nodes.allSatisfy { $0.isSettled(peers: 3) } }
+            try await eventually("a mesh") { TestNode.areSettled(nodes) }
             let ids = nodes.map(\.id)
             for node in nodes {
                 #expect(node.network.connectedPeers == ids.filter { $0 != node.id }.sorted())
@@ -73,9 +73,7 @@ import Testing
                 a.network.connect(to: addresses[1])
                 b.network.connect(to: addresses[0])
                 // Calls that do not cross leave the first; PeerTableTests has those that do.
-                try await eventually("one connection") {
-                    a.isSettled(peers: 1) && b.isSettled(peers: 1)
-                }
+                try await eventually("one connection") { TestNode.areSettled([a, b]) }
                 let outbound = [a, b].compactMap { $0.network.peers.first?.isOutbound }
                 #expect(Set(outbound) == [true, false])
                 #expect(a.network.send([1], on: .votes, to: b.id) == .queued)
@@ -228,7 +226,9 @@ import Testing
         let b = TestNode(2)
         try await withRunning([a, b]) { addresses in
             try await connect(a, b, addresses[1])
-            b.network.disconnect(a.id, banSeconds: 60)
+            b.network.disconnect(a.id, banSeconds: 3_600)
+            // The refusal may come on another thread before this one has let the connection go.
+            try await b.log.wait("the end") { $0.disconnections(from: a.id) >= 1 }
             try await a.log.wait("the loss") { $0.disconnections(from: b.id) >= 1 }
             try await eventually("a refusal") { b.network.statistics.faults >= 1 }
             #expect(b.network.connectedPeers == [])
@@ -308,10 +308,25 @@ extension [NetworkEvent] {
 }
 
 extension TestNode {
-    /// Whether each peer has one connection that speaks, and no other is under way.
-    func isSettled(peers: Int) -> Bool {
-        network.state.withLock { state in
-            state.active.count == peers && state.connections.count == peers
+    /// Whether nodes that all call each other have the connections that stay.
+    static func areSettled(_ nodes: [TestNode]) -> Bool {
+        let first = nodes.map { $0.settledConnections(peers: nodes.count - 1) }
+        // The nodes are asked one after the other; what two rounds find was so at one moment.
+        let second = nodes.map { $0.settledConnections(peers: nodes.count - 1) }
+        return first == second && first.allSatisfy { $0 != nil }
+    }
+
+    /// The connections if each peer has one that speaks, and no other is under way.
+    private func settledConnections(peers: Int) -> [ConnectionID]? {
+        network.state.withLock { state -> [ConnectionID]? in
+            guard state.active.count == peers, state.connections.count == peers else { return nil }
+            // A call that has just begun is not among the connections yet, and may replace one.
+            // A copy of the plan tells how many peers are not being called.
+            var plan = state.dialing
+            let uncalled = plan.due(at: .distantFuture, isExcused: { _ in false })
+            let inbound = state.peers.values.filter { !$0.isOutbound }
+            guard uncalled.count == inbound.count else { return nil }
+            return state.connections.keys.sorted()
         }
     }
 }
