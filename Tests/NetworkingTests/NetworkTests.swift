@@ -96,8 +96,16 @@ import Testing
         try await withRunning([a, b]) { addresses in
             try await connect(a, b, addresses[1])
             let block = [UInt8](repeating: 7, count: 1 << 20)
-            for _ in 0..<4 { #expect(a.network.send(block, on: .proposals, to: b.id) == .queued) }
-            #expect(a.network.send([1], on: .votes, to: b.id) == .queued)
+            let connection = a.network.state.withLock { $0.active[b.id] }
+            let loop = try #require(connection).channel.eventLoop
+            // On the connection's own thread the vote comes right after the first turn of writing.
+            // Any other thread could stall until all blocks have left.
+            let sent = loop.flatSubmit { () -> EventLoopFuture<[SendOutcome]> in
+                let blocks = (0..<4).map { _ in a.network.send(block, on: .proposals, to: b.id) }
+                return loop.submit { blocks + [a.network.send([1], on: .votes, to: b.id)] }
+            }
+            let outcomes = try await sent.get()
+            #expect(outcomes == [SendOutcome](repeating: .queued, count: 5))
             try await b.log.wait("all") {
                 $0.messages(on: .proposals).count == 4 && $0.messages(on: .votes).count == 1
             }
