@@ -214,10 +214,9 @@ import Testing
     @Test func `a restarted peer is found again and a stopped one is noticed`() async throws {
         let a = TestNode(1)
         try await withRunning([a]) { _ in
-            let first = TestNode(2)
-            var port = 0
+            let port = try await lastingPort()
+            let first = TestNode(2, port: port)
             try await withRunning([first]) { addresses in
-                port = addresses[0].port
                 try await connect(a, first, addresses[0])
             }
             try await a.log.wait("the loss") { $0.disconnections(from: first.id) == 1 }

@@ -2,6 +2,8 @@ import Codec
 import Cryptography
 import Glibc
 import Logging
+import NIOCore
+import NIOPosix
 import Synchronization
 import Testing
 
@@ -251,6 +253,21 @@ func withRunning(
         for node in nodes { node.network.shutDown() }
         try await group.waitForAll()
     }
+}
+
+/// A free port below those that the system gives out, so that nobody gets it while its node is
+/// down. Other tests that choose ports begin at 10,000, and another process begins elsewhere.
+func lastingPort() async throws -> Int {
+    for offset in 0..<1_000 {
+        let port = 9_000 + (Int(getpid()) + offset) % 1_000
+        let bootstrap = ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+        guard let listener = try? await bootstrap.bind(host: "127.0.0.1", port: port).get() else {
+            continue
+        }
+        try await listener.close().get()
+        return port
+    }
+    throw EventLog.TimedOut(what: "a free port", seen: 0)
 }
 
 /// What the system may do to a socket, from outside.
