@@ -82,6 +82,12 @@ struct ConnectionTests {
         try await withServer(FakeChain(), configuration: configuration) { client in
             var idle: [any Channel] = []
             for _ in 0..<20 { idle.append(try await connect(client)) }
+            // Those that the server comes to late would push out a client that has not asked yet.
+            // It has come to all once it has closed all but four, which only a reader sees.
+            for channel in idle { channel.read() }
+            while idle.filter({ $0.isActive }).count > 4 {
+                try await Task.sleep(for: .milliseconds(10))
+            }
             for _ in 0..<5 {
                 let answer = try await client.get("/livez")
                 #expect(answer.status == 200)

@@ -248,7 +248,8 @@ struct TransactionRoutesTests {
         let chain = FakeChain()
         try await withServer(chain) { client in
             let transaction = chain.transfer(memo: "rent")
-            async let waiting = client.post("/v1/txs?wait=final", transaction.encoded())
+            async let waiting = client.post(
+                "/v1/txs?wait=final&timeout=60000", transaction.encoded())
             while chain.mempoolCount == 0 {
                 await Task.yield()
             }
@@ -261,12 +262,14 @@ struct TransactionRoutesTests {
         }
     }
 
-    @Test func `waiting for a transaction that is final already ends at once`() async throws {
+    @Test(arguments: ["wait=final", "wait=final&timeout=60000"])
+    func `waiting for a transaction that is final already ends at once`(
+        query: String
+    ) async throws {
         let chain = FakeChain()
         chain.makeBlock(of: [chain.transfer()])
         try await withServer(chain) { client in
-            let answer = try await client.post(
-                "/v1/txs?wait=final&timeout=60000", chain.transfer().encoded())
+            let answer = try await client.post("/v1/txs?\(query)", chain.transfer().encoded())
             #expect(answer.status == 200)
             #expect(answer.string("status") == "ok")
         }
