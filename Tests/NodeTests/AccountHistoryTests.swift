@@ -29,6 +29,7 @@ import Testing
             try await body(client)
             group.cancelAll()
         }
+        try await network.waitUntilClosed()
     }
 
     /// Takes out what release 0.1 did not write.

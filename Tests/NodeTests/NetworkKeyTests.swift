@@ -75,6 +75,7 @@ import Testing
             try await body()
             group.cancelAll()
         }
+        for member in members { try await network.waitUntilClosed(member: member.index) }
     }
 
     private static func edit(

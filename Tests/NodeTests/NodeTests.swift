@@ -181,6 +181,7 @@ import Testing
                 #expect(last >= start + 3)
                 group.cancelAll()
             }
+            try await network.waitUntilClosed()
         }
     }
 

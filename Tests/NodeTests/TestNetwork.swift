@@ -100,7 +100,7 @@ struct TestNetwork {
     func remove() {
         // RocksDB aborts a process that ends while a database closes.
         for _ in 0..<200 {
-            guard isOpen else { break }
+            guard isOpen(member: nil) else { break }
             usleep(10_000)
         }
         try? FileManager.default.removeItem(atPath: folder)
@@ -111,13 +111,16 @@ struct TestNetwork {
     /// A node's last thread closes its database a moment after `run` has returned. Until then
     /// RocksDB writes and deletes files by their paths, also in a folder that was put in their
     /// place.
-    func waitUntilClosed() async throws {
-        while isOpen { try await Task.sleep(for: .milliseconds(10)) }
+    ///
+    /// - Parameter member: whose files alone count, while others run.
+    func waitUntilClosed(member: Int? = nil) async throws {
+        while isOpen(member: member) { try await Task.sleep(for: .milliseconds(10)) }
     }
 
-    private var isOpen: Bool {
+    private func isOpen(member: Int?) -> Bool {
         let files = FileManager.default
-        let name = URL(fileURLWithPath: folder).lastPathComponent
+        let home: String = member.map { "/v\($0)/" } ?? ""
+        let name = URL(fileURLWithPath: folder).lastPathComponent + home
         func isOurs(_ descriptor: String) -> Bool {
             let path = try? files.destinationOfSymbolicLink(atPath: "/proc/self/fd/" + descriptor)
             return path?.contains(name) ?? false
