@@ -200,12 +200,14 @@ import Testing
             group.addTask { try await node.run() }
             let client = try await TestClient(port: port.value())
             #expect(try await client.waitForHeight(3 * 16 + 2).height > 3 * 16)
-            // This epoch's log, and the last one's.
-            let logs = try VoteLogs(root: root, on: SystemFiles()).instances()
-            #expect(logs.count == 3)
-            #expect(logs.contains(kept))
             group.cancelAll()
         }
+        // A node that runs has one more for a moment: it opens the next before it deletes any.
+        try await network.waitUntilClosed()
+        // This epoch's log, and the last one's.
+        let logs = try VoteLogs(root: root, on: SystemFiles()).instances()
+        #expect(logs.count == 3)
+        #expect(logs.contains(kept))
     }
 
     /// A key on two hosts: the second has a fresh record, as after `init` with a copied key.
@@ -228,7 +230,7 @@ import Testing
             try Data().write(to: URL(fileURLWithPath: home.signedVotes))
             var configuration = network.members[0].configuration
             configuration.listen.port = 0
-            configuration.watchMilliseconds = 60_000
+            configuration.watchMilliseconds = 600_000
             let second = try Node(
                 configuration: configuration, home: home, genesis: network.genesis,
                 consensusKey: TestNetwork.consensusKey(0), networkKey: TestNetwork.networkKey(9),
