@@ -104,12 +104,15 @@ extension RefusalBudgetTests {
             loop: loop)
         let batch = (0..<64).map { Self.poor(network, $0) }
         let peer = Self.peer(1)
+        let tickets = TicketOffice()
         while verifier.droppedCount == 0 {
             for _ in 0..<32 { verifier.check(batch, source: peer, tickets: nil, credit: nil) }
-            await Task.yield()
+            // The queue has no bound: without a wait for it, it grows for as long as it stalls.
+            let turn = tickets.open(count: 1)
+            verifier.check([batch[0]], source: nil, tickets: turn, credit: nil)
+            _ = await turn.all()
         }
         // Clients of this node wait for their answers, whatever peers send.
-        let tickets = TicketOffice()
         let open = tickets.open(count: 1)
         verifier.check([batch[0]], source: nil, tickets: open, credit: nil)
         let answers = await open.all()
