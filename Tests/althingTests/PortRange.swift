@@ -10,7 +10,8 @@ final class PortRange: Sendable {
     private let descriptor: Int32
 
     init() throws {
-        for block in 0..<5 {
+        // A range stays taken for a minute after its last connection, so one run uses some 25.
+        for block in 0..<15 {
             for part in 0..<5 {
                 let port = 23_000 + 200 * block + 20 * part
                 if let descriptor = PortRange.bind(port) {
@@ -24,7 +25,7 @@ final class PortRange: Sendable {
                 }
             }
         }
-        throw CommandError("ports.taken", "no ports are free from 23000 to 23999")
+        throw CommandError("ports.taken", "no ports are free from 23000 to 25999")
     }
 
     deinit { close(descriptor) }

@@ -31,9 +31,14 @@ final class StubNode: Sendable {
         ports = try PortRange()
         listener = try PortRange.listener(at: ports.first)
         address = "http://127.0.0.1:\(ports.first)"
-        let thread = Thread { [listener, weak self] in
+        // The thread may come back to `accept` after `deinit`, when the number of `listener` is
+        // another stub's already. So it has a number of its own for the same socket.
+        let own = dup(listener)
+        let thread = Thread { [weak self] in
+            defer { close(own) }
             while true {
-                let connection = accept(listener, nil, nil)
+                let connection = accept(own, nil, nil)
+                if connection < 0, errno == EINTR { continue }
                 guard connection >= 0 else { return }
                 self?.serve(connection)
                 close(connection)
