@@ -44,7 +44,9 @@ import Testing
             let command = try step.command(after: outputs)
             var result = try await shell.run(
                 command, inBackground: step.isInBackground, seconds: Self.secondsMax)
-            for _ in 0..<200 where step.isRepeated && result.code != step.code {
+            // What is waited for takes epochs, which are slow where a refusal is quick.
+            let end = ContinuousClock.now.advanced(by: .seconds(2 * Self.secondsMax))
+            while step.isRepeated, result.code != step.code, ContinuousClock.now < end {
                 guard result.code != nil else { break }
                 try await Task.sleep(for: .milliseconds(50))
                 result = try await shell.run(command, seconds: Self.secondsMax)
