@@ -99,23 +99,25 @@ struct ConnectionTests {
     @Test func `a client that never reads loses its connection`() async throws {
         var configuration = Server.Configuration(port: 0)
         configuration.unreadTime = .milliseconds(100)
+        configuration.idleSeconds = 3_600
         let chain = FakeChain()
         chain.makeBlock(of: (0..<60).map { chain.transfer(sequence: $0) })
         try await withServer(chain, configuration: configuration) { client in
             let question = "GET /v1/events?limit=100 HTTP/1.1\r\nHost: localhost\r\n\r\n"
-            // Far more answers than the buffers of both systems hold.
-            let channel = try await connect(
-                client, sending: String(repeating: question, count: 2_000))
-            defer { channel.close(promise: nil) }
-            // Whoever does not read does not see the end either; the server counts who is left.
-            for count in [2, 1] {
-                var isSeen = false
-                for _ in 0..<600 where !isSeen {
-                    isSeen = try await connectionCount(client) == count
-                    if !isSeen { try await Task.sleep(for: .milliseconds(50)) }
+            // A client that does not read does not see the end either, so the server counts.
+            func waitForCount(_ count: Int) async throws {
+                while try await connectionCount(client) != count {
+                    try await Task.sleep(for: .milliseconds(50))
                 }
-                #expect(isSeen, "\(count) connections")
             }
+            let channel = try await connect(client)
+            defer { channel.close(promise: nil) }
+            // Only a connection that has asked nothing yet stays until it is counted.
+            try await waitForCount(2)
+            // Far more answers than the buffers of both systems hold.
+            let questions = ByteBuffer(string: String(repeating: question, count: 2_000))
+            channel.writeAndFlush(questions, promise: nil)
+            try await waitForCount(1)
         }
     }
 
