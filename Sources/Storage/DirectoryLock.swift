@@ -41,6 +41,8 @@ public struct DirectoryLock: ~Copyable, Sendable {
     }
 
     deinit {
+        // A child that is just being started shares the open file, and would keep its lock.
+        flock(descriptor, LOCK_UN)
         close(descriptor)
     }
 }

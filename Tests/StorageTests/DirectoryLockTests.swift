@@ -46,6 +46,18 @@ import Testing
         _ = try DirectoryLock(path)
     }
 
+    @Test func `a copy of the open directory keeps no lock that was released`() throws {
+        let path = directory.path("folder")
+        try FileSystem.makeDirectory(path)
+        var copy: Int32 = -1
+        _ = try DirectoryLock(path) { descriptor in
+            copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
+            return flock(descriptor, LOCK_EX | LOCK_NB)
+        }
+        defer { close(copy) }
+        _ = try DirectoryLock(path)
+    }
+
     @Test func `a file is no directory to lock`() throws {
         try directory.write([1], to: "file")
         #expect(throws: StorageError.self) { _ = try DirectoryLock(directory.path("file")) }

@@ -56,7 +56,11 @@ struct NodeLock {
     }
 
     func release() {
-        for file in files { close(file) }
+        for file in files {
+            // A child that is just being started shares the open file, and would keep its lock.
+            flock(file, LOCK_UN)
+            close(file)
+        }
     }
 }
 
