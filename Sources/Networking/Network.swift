@@ -22,6 +22,8 @@ import Synchronization
 public final class Network: Sendable {
     enum Phase {
         case idle
+        /// It was shut down before it ran.
+        case calledOff
         case running(stop: EventLoopPromise<NetworkError?>)
         case stopped
     }
@@ -100,14 +102,15 @@ public final class Network: Sendable {
     ) async throws(NetworkError) {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: limits.threads)
         let stop = group.next().makePromise(of: NetworkError?.self)
-        let isFirst = state.withLock { state in
-            guard case .idle = state.phase else { return false }
-            state.phase = .running(stop: stop)
-            return true
+        let before = state.withLock { state in
+            let before = state.phase
+            if case .idle = before { state.phase = .running(stop: stop) }
+            return before
         }
-        guard isFirst else {
+        guard case .idle = before else {
             stop.succeed(nil)
             try? await group.shutdownGracefully()
+            if case .calledOff = before { return }
             throw .alreadyStarted
         }
         do throws(NetworkError) {
@@ -141,8 +144,9 @@ public final class Network: Sendable {
     /// Makes `run` end so; only the first end counts.
     private func finish(_ failure: NetworkError?) {
         let stop: EventLoopPromise<NetworkError?>? = state.withLock { state in
-            defer { state.phase = .stopped }
+            if case .idle = state.phase { state.phase = .calledOff }
             guard case .running(let stop) = state.phase else { return nil }
+            state.phase = .stopped
             return stop
         }
         stop?.succeed(failure)

@@ -191,6 +191,12 @@ import Testing
         await #expect(throws: NetworkError.alreadyStarted) { try await a.run() }
     }
 
+    @Test func `a node that is shut down before it runs ends without an error`() async {
+        let node = TestNode(1)
+        node.network.shutDown()
+        await #expect(throws: Never.self) { try await node.run() }
+    }
+
     @Test func `a node that cannot be called any more ends with an error`() async throws {
         let a = TestNode(1)
         let b = TestNode(2)
