@@ -168,9 +168,11 @@ extension NodeAccess {
         blockHead = { parts.blockHead(at: $0) }
         heightOfBlock = { parts.heightOfBlock($0) }
         transactionPlace = { id in
-            parts.blocks.transaction(id).map {
-                TransactionPlace(height: $0.height, index: $0.index)
-            }
+            // A client that hears of the end asks for a balance next, so the state must be there.
+            guard let found = parts.blocks.transaction(id),
+                found.height <= parts.view.current.head.height
+            else { return nil }
+            return TransactionPlace(height: found.height, index: found.index)
         }
         pending = { id in await parts.inputs.ask { $0.waitingTransaction(id) } }
         nextSequence = { sender, lane in
