@@ -16,11 +16,11 @@ struct APIContext: RequestContext {
     }
 
     /// Of a question that this process asks itself.
-    init(_ parameters: [(key: Substring, value: Substring)]) {
+    init(_ parameters: [(key: Substring, value: Substring)], for client: IPAddress) {
         coreContext = CoreRequestContextStorage(source: NoConnection())
         coreContext.parameters = Parameters(parameters)
         channel = nil
-        client = .unknown
+        self.client = client
     }
 
     /// Ends the connection after the answer had time to leave.

@@ -106,4 +106,37 @@ struct ContractRoutesTests {
         allowed += [16_999, 17_000].map { limiter.takeRequest(from: .unknown, at: $0) }
         #expect(allowed == [true, false, true])
     }
+
+    /// A dry run that fails counts as all the gas of a proposal, which is that of ten requests.
+    @Test(arguments: ["", "&at=3", "&proof=1"])
+    func `a dry run of now is charged to the client, over whichever state`(_ more: String)
+        async throws
+    {
+        func swap(_ paid: UInt64, least: UInt64) -> ContractAction {
+            let terms = CallTerms(
+                arguments: Amount(least).encoded(), payments: [AssetBalance(amount: Amount(paid))],
+                depositMax: Amount(45_000))
+            return .call(pool, code: code, method: "swap", terms)
+        }
+        let draft = ProposalDraft(
+            title: "Swap", body: "", decisions: [.contract(swap(4_000, least: 900))],
+            deposit: Amount(200_000_000))
+        // Alice's swap spoils the price that the proposal counts on.
+        for transaction in [
+            chain.signed([.submitProposal(draft)], from: FakeChain.validator, gasLimit: 2_000_000),
+            chain.signed([.contract(swap(4_000_000, least: 0))], sequence: 1),
+        ] {
+            let status = chain.makeBlock(of: [transaction]).receipts.first?.status
+            try #require(status == .ok, "\(String(describing: status))")
+        }
+        chain.keepState()
+        var configuration = Server.Configuration(port: 0)
+        configuration.loopbackBurst = 5
+        configuration.loopbackPerSecond = 0
+        try await withServer(chain, configuration: configuration) { client in
+            let run = try await client.get("/v1/gov/proposals/1/dryrun?now=1" + more)
+            #expect(run["ok"] as? Bool == false)
+            #expect(try await client.get("/livez").status == 429)
+        }
+    }
 }

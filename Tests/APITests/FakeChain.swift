@@ -72,6 +72,7 @@ final class FakeChain: Sendable {
         var writesWhenAsked = false
         var isSetForgotten = false
         var keepsPowers = false
+        var keptState: FinalState?
         var views: [ViewJSON] = []
         /// The node has listed by account what is above.
         var listedFrom = Height(1)
@@ -277,6 +278,15 @@ final class FakeChain: Sendable {
         content.withLock { $0.objection = objection }
     }
 
+    /// The node answers every question for a certain state with the present one.
+    func keepState() {
+        content.withLock { content in
+            guard let header = content.blocks.last?.block.header else { return }
+            let proof = BlockProof(header: header, finalization: Self.finalization(of: header))
+            content.keptState = FinalState(content.state, after: proof)
+        }
+    }
+
     var mempoolCount: Int { content.withLock { $0.mempool.count } }
 
     // MARK: What the API sees
@@ -337,6 +347,7 @@ final class FakeChain: Sendable {
                 return signed.last { $0.transaction.sender == address }?.signatures.first?.key
             }
         }
+        if let kept = content.withLock({ $0.keptState }) { access.finalState = { _ in kept } }
         access.views = { [self] in content.withLock { $0.views } }
         access.history = { [self] question in
             content.withLock {

@@ -60,7 +60,7 @@ struct RouteTable {
         let router = Router(context: APIContext.self, options: [.autoGenerateHeadEndpoints])
         router.add(middleware: gate)
         router.add(middleware: MethodRule(routes: routes.map(\.description)))
-        router.add(middleware: StateRule(routes: routes.map(\.description), node: node))
+        router.add(middleware: StateRule(routes: routes.map(\.description), node: node, gate: gate))
         for route in routes {
             let description = route.description
             router.on(

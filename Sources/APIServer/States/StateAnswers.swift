@@ -12,17 +12,25 @@ public struct StateAnswers: Sendable {
     }
 
     private let routes: [ServedRoute]
+    private let client: IPAddress
 
     public init(over state: any StateReader & Sendable, after header: Header) {
-        let node = NodeAccess(over: state, after: header)
-        let proxies = TrustedProxies.standard
         let limits = RateLimiter.Limits(burst: 1, perSecond: 1)
+        let gate = Gate(
+            hosts: HostRule(names: []), proxies: .standard,
+            limiter: RateLimiter(loopback: limits, others: limits))
+        self.init(over: state, after: header, for: .unknown, behind: gate)
+    }
+
+    /// - Parameter gate: where the handlers charge the client for the contracts that they run.
+    init(
+        over state: any StateReader & Sendable, after header: Header, for client: IPAddress,
+        behind gate: Gate
+    ) {
+        self.client = client
         routes = Handlers(
-            node: node, feed: FinalityFeed(),
-            connections: Connections(countMax: 0, clientMax: 0, proxies: proxies),
-            gate: Gate(
-                hosts: HostRule(names: []), proxies: proxies,
-                limiter: RateLimiter(loopback: limits, others: limits)),
+            node: NodeAccess(over: state, after: header), feed: FinalityFeed(),
+            connections: Connections(countMax: 0, clientMax: 0, proxies: .standard), gate: gate,
             metricsNamespace: "", bodyTime: .zero
         ).makeTable().routes.filter(\.description.isOfState)
     }
@@ -39,7 +47,7 @@ public struct StateAnswers: Sendable {
             else { continue }
             do {
                 try route.description.check(request.query)
-                return .value(try await answer(request, APIContext(parameters)))
+                return .value(try await answer(request, APIContext(parameters, for: client)))
             } catch let problem as Problem {
                 return .problem(problem.document)
             }

@@ -8,6 +8,7 @@ import StateTree
 struct StateRule: RouterMiddleware {
     let routes: [RouteDescription]
     let node: NodeAccess
+    let gate: Gate
 
     func handle(
         _ request: Request, context: APIContext,
@@ -29,7 +30,8 @@ struct StateRule: RouterMiddleware {
             throw Problem(error)
         }
         let recorder = StateRecorder(state.reader)
-        let answers = StateAnswers(over: recorder, after: state.block.header)
+        let answers = StateAnswers(
+            over: recorder, after: state.block.header, for: context.client, behind: gate)
         guard let answer = try await answers.answer(to: request.head.path ?? "") else {
             return try await next(request, context)
         }
