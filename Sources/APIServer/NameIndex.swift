@@ -5,7 +5,8 @@ import Ledger
 import StateTree
 import Synchronization
 
-/// Everything of a state that has a name for people: validators, proposals, assets, parameters.
+/// Everything of a state that has a name for people: the treasury, validators, proposals, assets,
+/// parameters.
 struct NameIndex: Sendable {
     struct Entry: Sendable {
         let found: FoundJSON
@@ -49,7 +50,11 @@ struct NameIndex: Sendable {
         let proposals = titles.sorted { $0.key > $1.key }.map { id, title in
             Entry(FoundJSON(type: "proposal", id: id.description, title: title), called: title)
         }
-        entries = validators + proposals + assets + parameters
+        let address = ModuleID.treasury.address.text(prefix: chain.addressPrefix)
+        let treasury = FoundJSON(type: "account", id: address, title: "Treasury")
+        // The treasury stands first, because anybody can give its name to something else.
+        entries =
+            [Entry(treasury, called: "treasury")] + validators + proposals + assets + parameters
     }
 
     /// A title never changes, and goes when only a receipt is left of its proposal.

@@ -139,4 +139,22 @@ struct ContractRoutesTests {
             #expect(try await client.get("/livez").status == 429)
         }
     }
+
+    @Test func `a search finds a contract before its account, code, and the treasury`()
+        async throws
+    {
+        let address = pool.text(prefix: "alth")
+        let treasury = ModuleID.treasury.address.text(prefix: "alth")
+        try await withServer(chain) { client in
+            func search(_ text: String) async throws -> [[String?]] {
+                try await client.get("/v1/search?q=" + text).items.map {
+                    [$0["type"] as? String, $0["id"] as? String]
+                }
+            }
+            let found = try await [search(address), search(code.hex), search("Treasury")]
+            #expect(found[0] == [["contract", address], ["account", address]])
+            #expect(found[1] == [["code", code.hex]])
+            #expect(found[2].first == ["account", treasury])
+        }
+    }
 }

@@ -37,9 +37,15 @@ extension Handlers {
             return []
         }
         let id = account.text(prefix: node.chain.addressPrefix)
-        let record = Queries.validator(operator: account, over: await node.state())
-        return [record.map { FoundJSON(type: "validator", id: id, title: $0.moniker) }]
-            .compactMap(\.self) + [FoundJSON(type: "account", id: id, title: "Account")]
+        let state = await node.state()
+        var found: [FoundJSON] = []
+        if let record = Queries.validator(operator: account, over: state) {
+            found.append(FoundJSON(type: "validator", id: id, title: record.moniker))
+        }
+        if Queries.contract(account, over: state) != nil {
+            found.append(FoundJSON(type: "contract", id: id, title: "Contract"))
+        }
+        return found + [FoundJSON(type: "account", id: id, title: "Account")]
     }
 
     private func numbered(_ number: UInt64) async -> [FoundJSON] {
@@ -73,8 +79,12 @@ extension Handlers {
         if let height = await node.heightOfBlock(digest) {
             return [FoundJSON(type: "block", id: digest.hex, title: "Block \(height)")]
         }
+        let state = await node.state()
+        if Queries.image(digest, over: state) != nil {
+            return [FoundJSON(type: "code", id: digest.hex, title: "Code of contracts")]
+        }
         let key = PublicKey(digest.bytes)
-        guard let record = Queries.validator(key: key, over: await node.state()) else { return [] }
+        guard let record = Queries.validator(key: key, over: state) else { return [] }
         let id = record.operatorAddress.text(prefix: node.chain.addressPrefix)
         return [FoundJSON(type: "validator", id: id, title: record.moniker)]
     }
