@@ -68,6 +68,7 @@ final class FakeChain: Sendable {
         var departures: [Digest: Refusal] = [:]
         var offerToExceed: GasOffer?
         var objection: Refusal?
+        var refusal: Refusal?
         /// Whether the block of what waits is written as soon as somebody asks for it.
         var writesWhenAsked = false
         var isSetForgotten = false
@@ -278,6 +279,11 @@ final class FakeChain: Sendable {
         content.withLock { $0.objection = objection }
     }
 
+    /// The mempool refuses all that is submitted.
+    func refuse(_ refusal: Refusal) {
+        content.withLock { $0.refusal = refusal }
+    }
+
     /// The node answers every question for a certain state with the present one.
     func keepState() {
         content.withLock { content in
@@ -411,6 +417,7 @@ final class FakeChain: Sendable {
 
     private func admit(_ transaction: SignedTransaction) -> Refusal? {
         content.withLock { content in
+            if let refusal = content.refusal { return refusal }
             if content.mempool.contains(where: { $0.id == transaction.id }) { return nil }
             do {
                 let height = Height(UInt64(content.blocks.count) + 1)

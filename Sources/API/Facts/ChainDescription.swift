@@ -57,7 +57,7 @@ extension ChainDescription {
     }
 
     /// An amount of the native asset with its unit.
-    func amountText(_ amount: Amount) -> String {
+    public func amountText(_ amount: Amount) -> String {
         AmountText.print(amount, symbol: symbol.uppercased(), decimals: decimals)
     }
 

@@ -127,7 +127,14 @@ extension Handlers {
 
     private func admit(_ transaction: SignedTransaction) async throws(Problem) {
         guard case let refusal?? = await refusals(of: [transaction]).first else { return }
-        throw Problem(refusal, node.chain, await dates())
+        var problem = Problem(refusal, node.chain, await dates())
+        // The pool names the fee that would get in only to one who asks for it.
+        if refusal.code == "pool.replacement_underpriced",
+            let least = await node.objection(transaction)?.leastFee
+        {
+            problem.hint = "Offer at least \(node.chain.amountText(least))."
+        }
+        throw problem
     }
 
     /// Hands transactions in. One that is final already is not refused: its sender asks twice.
