@@ -45,14 +45,26 @@ public enum ContractText {
         return rest.isEmpty ? texts : nil
     }
 
-    /// As in `asset: 0, amount: 5`; nil if the bytes are not what the contract described.
+    /// As in `asset: gold-17, amount: 5`; nil if the bytes are not what the contract described.
+    ///
+    /// - Parameter symbol: gives nil for an asset that it does not know, which keeps its number.
     public static func words(
-        _ bytes: [UInt8], as fields: [ContractInterface.Field], prefix: String
+        _ bytes: [UInt8], as fields: [ContractInterface.Field], prefix: String,
+        symbol: (AssetID) -> String?
     ) -> String? {
         decode(bytes, as: fields, prefix: prefix).map { texts in
-            zip(fields, texts).map { $0.label.isEmpty ? $1 : "\($0.label): \($1)" }
-                .joined(separator: ", ")
+            zip(fields, texts).map { field, text in
+                let word = asset(text, of: field).flatMap(symbol) ?? text
+                return field.label.isEmpty ? word : "\(field.label): \(word)"
+            }.joined(separator: ", ")
         }
+    }
+
+    /// The assets whose symbols `words` asks for.
+    public static func assets(
+        in bytes: [UInt8], as fields: [ContractInterface.Field], prefix: String
+    ) -> [AssetID] {
+        zip(decode(bytes, as: fields, prefix: prefix) ?? [], fields).compactMap(asset)
     }
 
     /// As in `quote(asset: asset, amount: u64) -> u64`.
@@ -63,6 +75,10 @@ public enum ContractText {
         let head = method.name + list(method.arguments)
         guard let first = method.result.first else { return head }
         return head + " -> " + (first.label.isEmpty ? first.type.rawValue : list(method.result))
+    }
+
+    private static func asset(_ text: String, of field: ContractInterface.Field) -> AssetID? {
+        field.type == .asset ? UInt64(text).map { AssetID($0) } : nil
     }
 
     private static func encode(

@@ -56,6 +56,20 @@ extension JSON {
         self = (try? JSON(parsing: API.json(part))) ?? .null
     }
 
+    /// The values of all fields of a name, at whatever depth; the outer ones first.
+    func values(named name: String) -> [JSON] {
+        var found: [JSON] = []
+        var level = [self]
+        while !level.isEmpty {
+            found += level.compactMap { $0[name] }
+            level = level.flatMap { value -> [JSON] in
+                guard case .object(let members) = value else { return value.items ?? [] }
+                return members.map(\.value)
+            }
+        }
+        return found
+    }
+
     /// For people, who need no quotes around a text.
     var shown: String {
         switch self {

@@ -21,7 +21,7 @@ extension GovernanceCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let view = try await ProposalView(client, chain, home: options.home)
+            let view = ProposalView(chain, home: options.home)
             let query = status.map { [("status", $0)] } ?? []
             let list = try await client.list(Routes.proposals, query: query, limit: limit)
             options.output.show(
@@ -53,9 +53,8 @@ extension GovernanceCommand {
         func run() async throws {
             let (client, chain) = try await options.connect()
             let answer = try await ProposalView.present(id, client)
-            let view = try await ProposalView(
-                client, chain, home: options.home, actions: answer.actions)
             let proposal = answer.value
+            let view = try await ProposalView(chain, home: options.home).knowing(proposal, client)
             let weights = try await OwnWeights(id, account, client, chain, home: options.home)
             let isTable = options.format == .table
             let depositors =
@@ -103,7 +102,7 @@ extension GovernanceCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let view = try await ProposalView(client, chain, home: options.home)
+            let view = ProposalView(chain, home: options.home)
             let clock = ContinuousClock()
             let deadline = try timeout.map { text in
                 clock.now
@@ -124,7 +123,8 @@ extension GovernanceCommand {
                 if status == until { return }
                 if proposal.isOver {
                     if options.format == .table, !options.quiet {
-                        view.outcome(proposal).forEach(Console.write)
+                        try await view.knowing(proposal, client).outcome(proposal)
+                            .forEach(Console.write)
                     }
                     guard proposal.status == .executed else {
                         throw CommandError(

@@ -8,7 +8,7 @@ import Texts
 struct ProposalView {
     let chain: ChainInfo
     let names: NameBook
-    let book: AssetBook
+    var book: AssetBook
     /// By which the arguments of calls are told in words.
     var interfaces: [Digest: ContractInterface] = [:]
 
@@ -289,14 +289,17 @@ struct ProposalView {
 }
 
 extension ProposalView {
-    /// - Parameter actions: those whose arguments for contracts are to be told in words.
-    init(
-        _ client: Client, _ chain: ChainInfo, home: String?, actions: [ActionJSON] = []
-    ) async throws {
-        self.init(
-            chain: chain, names: NameBook(chain, home: home),
-            book: try await AssetBook(client, chain),
-            interfaces: await client.interfaces(for: actions))
+    init(_ chain: ChainInfo, home: String?) {
+        self.init(chain: chain, names: NameBook(chain, home: home), book: AssetBook(chain))
+    }
+
+    /// With the descriptions of the code that a proposal runs, and the assets that it names.
+    func knowing(_ proposal: ProposalJSON, _ client: Client) async throws -> ProposalView {
+        var view = self
+        view.interfaces = await client.interfaces(for: proposal.actions)
+        view.book = try await book.adding(in: proposal.actions, view.interfaces, client)
+            .adding(in: proposal, client)
+        return view
     }
 }
 

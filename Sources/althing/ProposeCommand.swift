@@ -115,7 +115,8 @@ struct ProposeCommand: ParsableCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let book = try await proposer.builder.assets()
+            let book = try await proposer.builder.assets(
+                in: stride(from: 1, to: payments.count, by: 2).map { payments[$0] })
             var list: [TreasuryPayment] = []
             var facts: [String] = []
             for index in stride(from: 0, to: payments.count, by: 2) {
@@ -226,14 +227,10 @@ struct Proposer {
                 hint: "keep a summary on the chain, and link to the rest", exit: .usage)
         }
         let deposit = try await self.deposit(for: decisions, deposit)
-        let view = try await ProposalView(
-            builder.client, builder.chain, home: options.write.client.home,
-            actions: decisions.map { ActionJSON($0, builder.chain.description) })
-        let conditions =
-            try conditions
-            + options.onlyIf.map {
-                try ConditionText.parse($0, view.book)
-            }
+        let book = try await builder.assets(
+            in: options.onlyIf.filter { $0.hasPrefix("treasury") }.map(\.afterEqualSign))
+        let view = ProposalView(chain: builder.chain, names: builder.names, book: book)
+        let conditions = try conditions + options.onlyIf.map { try ConditionText.parse($0, book) }
         let draft = ProposalDraft(
             title: title, body: body, decisions: decisions, conditions: conditions, deposit: deposit
         )
@@ -249,7 +246,8 @@ struct Proposer {
             [.submitProposal(draft)],
             summary: "propose `\(printable(title))`, deposit \(builder.chain.text(deposit))",
             details: { simulation in
-                simulation.proposals.flatMap { view.preview($0, earliest) }
+                guard let proposal = simulation.proposals.first else { return [] }
+                return try await view.knowing(proposal, builder.client).preview(proposal, earliest)
             })
         for result in results {
             try await report(result, view, earliest)

@@ -99,13 +99,16 @@ extension ProposeCommand {
         func run() async throws {
             let proposer = try await Proposer(options)
             let builder = proposer.builder
+            let path = options.file ?? ""
+            let bytes = Array(try GivenText.read(fileOrInput: path, missing: "file.read").utf8)
+            let amounts = (try? JSON(parsing: bytes))?.values(named: "amount") ?? []
             let desk = DraftDesk(
-                chain: builder.chain, book: try await builder.assets(),
+                chain: builder.chain,
+                book: try await builder.assets(in: amounts.compactMap(\.text)),
                 now: try await builder.client.get(Routes.status).timeMs,
                 home: options.write.client.home,
                 groups: try await KeyGroups(builder.client, builder.chain))
-            let path = options.file ?? ""
-            let draft = try DraftFile.read(path, desk)
+            let draft = try DraftFile.parse(bytes, name: path, desk)
             guard let title = options.title ?? draft.title else {
                 throw CommandError(
                     "proposal.file", "\(path): title: the field is missing",

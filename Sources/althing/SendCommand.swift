@@ -43,7 +43,7 @@ struct SendCommand: AsyncParsableCommand {
     }
 
     private func send(_ builder: TransactionBuilder) async throws {
-        let book = try await AssetBook(builder.client, builder.chain, for: amount)
+        let book = try await builder.assets(in: [amount])
         if to.first?.isNumber == true, (try? book.parse(to, "")) != nil,
             (try? book.parse(amount, "")) == nil
         {

@@ -28,6 +28,9 @@ extension String {
             throw CommandError("file.write", "\(file) cannot be written")
         }
     }
+
+    /// The value of `NAME=VALUE`; empty without the sign.
+    var afterEqualSign: String { String(drop { $0 != "=" }.dropFirst()) }
 }
 
 /// A size of memory or of a disk as people read it.

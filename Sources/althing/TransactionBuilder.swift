@@ -71,7 +71,10 @@ struct TransactionBuilder {
         return senders[0]
     }
 
-    func assets() async throws -> AssetBook { try await AssetBook(client, chain) }
+    /// The assets that a person names in amounts.
+    func assets(in amounts: [String]) async throws -> AssetBook {
+        try await AssetBook(client, chain, reading: amounts)
+    }
 
     /// What the home calls addresses.
     var names: NameBook { NameBook(chain, home: options.client.home) }
@@ -79,6 +82,9 @@ struct TransactionBuilder {
     /// Is told what came of all, and says of the ones that failed why that is no failure of the
     /// command; nil if it is one.
     typealias Excuse = ([TransactionJSON]) async throws -> (TransactionJSON) -> String?
+
+    /// Tells what follows from a dry run, in lines for people.
+    typealias Details = (SimulationJSON) async throws -> [String]
 
     /// Sends the same actions from every sender of `--from`. What the chain refuses to one of them
     /// keeps back none of the others, and is told at the end.
@@ -92,7 +98,7 @@ struct TransactionBuilder {
     @discardableResult
     func send(
         _ actions: [Action], summary: String, effects: [String] = [],
-        details: (SimulationJSON) -> [String] = { _ in [] },
+        details: Details = { _ in [] },
         excuse: Excuse = { _ in { _ in nil } }
     ) async throws -> [TransactionJSON] {
         try await send(
@@ -103,7 +109,7 @@ struct TransactionBuilder {
     @discardableResult
     func send(
         _ actions: @escaping TransactionPlan.Actions, summary: String,
-        effects: [String] = [], details: (SimulationJSON) -> [String] = { _ in [] },
+        effects: [String] = [], details: Details = { _ in [] },
         excuse: Excuse = { _ in { _ in nil } }
     ) async throws -> [TransactionJSON] {
         var failures = GroupFailures(of: senders.count)
@@ -116,7 +122,7 @@ struct TransactionBuilder {
             }
         }
         guard !plans.isEmpty else { throw failures.error }
-        show(plans, summary: summary, effects: effects, details: details)
+        try await show(plans, summary: summary, effects: effects, details: details)
         options.note(failures.lines.map { "  not for      \($0)" })
         guard !options.dryRun else {
             for plan in plans {
@@ -147,16 +153,15 @@ struct TransactionBuilder {
     // MARK: Show
 
     private func show(
-        _ plans: [TransactionPlan], summary: String, effects: [String],
-        details: (SimulationJSON) -> [String]
-    ) {
+        _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
+    ) async throws {
         for warning in plans.first?.simulation.warnings ?? [] {
             Console.note("warning: " + printable(warning))
         }
         options.note([summary] + effects.map { "  " + $0 })
         for plan in plans {
             let transaction = plan.transaction
-            options.note(details(plan.simulation.value))
+            options.note(try await details(plan.simulation.value))
             options.note([
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"
                     + "  sequence \(transaction.sequence)",

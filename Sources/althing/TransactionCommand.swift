@@ -27,10 +27,12 @@ struct TransactionCommand: ParsableCommand {
             let client = try options.client()
             let transaction = try await client.get(Routes.transaction, hash)
             let chain = try await ChainInfo(client)
+            let interfaces = await client.interfaces(for: transaction.actions)
             let view = TransactionView(
                 chain: chain, names: NameBook(chain, home: options.home),
-                book: try await AssetBook(client, chain),
-                interfaces: await client.interfaces(for: transaction.actions))
+                book: try await AssetBook(chain).adding(
+                    in: transaction.actions, interfaces, client),
+                interfaces: interfaces)
             options.output.show(transaction, id: hash.hex) { view.lines(transaction.value) }
         }
     }

@@ -157,4 +157,29 @@ struct ContractRoutesTests {
             #expect(found[2].first == ["account", treasury])
         }
     }
+
+    @Test func `a built call tells arguments and payments in words`() async throws {
+        let address = pool.text(prefix: "alth")
+        let arguments = (AssetID(1).encoded() + Amount(250).encoded()).hex
+        let call = """
+            {"type":"callContract","contract":"\(address)","code":null,"method":"quote",
+             "arguments":"\(arguments)","payments":[{"asset":1,"amount":"150"}],"depositMax":"0"}
+            """
+        let migration = """
+            {"type":"migrateContract","contract":"\(address)","code":"\(Digest.zero)",
+             "arguments":"","depositMax":"0"}
+            """
+        try await withServer(chain) { client in
+            func text(_ actions: String) async throws -> [String] {
+                let intent = #"{"sender":"\#(FakeChain.alice.text)","actions":[\#(actions)]}"#
+                let answer = try await client.post(
+                    "/v1/txs/build", Array(intent.utf8), type: "application/json")
+                return answer["text"] as? [String] ?? []
+            }
+            let rest = " of \(address), pay 1.5 GOLD-1, deposit at most 0 ALT."
+            #expect(try await text(call).first == "Call quote(asset: gold-1, amount: 250)" + rest)
+            let behind = try await text(migration + "," + call)
+            #expect(behind.contains("Call quote(bytes \(arguments))" + rest))
+        }
+    }
 }

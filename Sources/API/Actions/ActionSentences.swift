@@ -10,9 +10,14 @@ public struct ActionSentences {
     /// An account, by a name if it has one.
     let account: (AddressJSON) -> String
     public var time: (TimeJSON) -> String = \.text
-    /// The arguments of a method of some code in words; nil where its description is not at hand.
-    public var arguments: (_ code: Digest, _ method: String, [UInt8]) -> String? = { _, _, _ in nil
-    }
+    /// The symbol of an asset as people type it; nil where it is not at hand.
+    public var symbol: (AssetID) -> String? = { _ in nil }
+    /// The descriptions of code, by which arguments are told in words and not as bytes.
+    public var interfaces: [Digest: ContractInterface] = [:]
+    /// What the contracts run that a call names without their code.
+    public var presentCode: [AddressJSON: Digest] = [:]
+    /// Of the addresses among arguments.
+    public var prefix = ""
 
     public init(
         amount: @escaping (Amount, AssetID) -> String,

@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Texts
 
 /// What an account asks for about contracts; in a proposal the treasury asks for it.
 public enum ContractActionJSON: Codable, Sendable {
@@ -63,13 +64,26 @@ public enum ContractActionJSON: Codable, Sendable {
         }
     }
 
-    /// The code that it runs, where it names one.
-    public var code: Digest? {
+    /// What it runs, where it names the code.
+    public var run: (code: Digest, method: String, arguments: [UInt8])? {
         switch self {
-        case .createContract(let code, _, _, _, _), .migrateContract(_, let code, _, _): code
-        case .callContract(_, let code, _, _, _, _): code.wrappedValue
+        case .createContract(let code, _, let arguments, _, _):
+            (code, ContractInterface.initName, arguments.bytes)
+        case .migrateContract(_, let code, let arguments, _):
+            (code, ContractInterface.migrateName, arguments.bytes)
+        case .callContract(_, let code, let method, let arguments, _, _):
+            code.wrappedValue.map { ($0, method, arguments.bytes) }
         case .storeCode, .setKeeper: nil
         }
+    }
+}
+
+extension [ActionJSON] {
+    /// What these actions ask of contracts, by themselves or in what they propose.
+    public var ofContracts: [ContractActionJSON] {
+        var all = self
+        for case .account(.submitProposal(_, _, let decisions, _, _)) in self { all += decisions }
+        return all.compactMap { if case .contract(let action) = $0 { action } else { nil } }
     }
 }
 
@@ -83,8 +97,8 @@ extension ActionSentences {
                 + call(ContractInterface.initName, code, bytes) + costs(payments, depositMax) + " "
                 + keeping(keeper)
         case .callContract(let contract, let code, let method, let bytes, let payments, let most):
-            "Call \(call(method, code.wrappedValue, bytes)) of \(account(contract))"
-                + costs(payments, most)
+            "Call \(call(method, code.wrappedValue ?? presentCode[contract], bytes)) of "
+                + account(contract) + costs(payments, most)
         case .migrateContract(let contract, let code, let bytes, let depositMax):
             "Give \(account(contract)) the code \(code) by "
                 + call(ContractInterface.migrateName, code, bytes) + costs([], depositMax)
@@ -94,7 +108,9 @@ extension ActionSentences {
     }
 
     private func call(_ method: String, _ code: Digest?, _ bytes: BytesJSON) -> String {
-        let words = code.flatMap { arguments($0, method, bytes.bytes) }
+        let words = code.flatMap { interfaces[$0]?[method] }.flatMap {
+            ContractText.words(bytes.bytes, as: $0.arguments, prefix: prefix, symbol: symbol)
+        }
         let raw = bytes.bytes.isEmpty ? "" : "bytes \(bytes.formText)"
         return "\(String(printable: method.utf8))(\(words ?? raw))"
     }

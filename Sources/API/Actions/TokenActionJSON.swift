@@ -55,7 +55,7 @@ extension ActionSentences {
             "Mint \(amount(sum, asset)) for \(account(recipient))."
         case .burnToken(let asset, let sum): "Destroy \(amount(sum, asset))."
         case .setMinter(let asset, let minter):
-            "Give up minting the asset \(asset). " + minting(minter)
+            "Give up minting the asset \(symbol(asset) ?? asset.description). " + minting(minter)
         }
     }
 

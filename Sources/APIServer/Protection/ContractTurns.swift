@@ -23,7 +23,7 @@ actor ContractTurns {
 
 extension Handlers {
     /// So much gas counts as one more request of the client.
-    private static let requestGas: UInt64 = 1_000_000
+    static let requestGas: UInt64 = 1_000_000
 
     /// Runs what may call contracts in its turn, and charges its gas to the client's rate.
     func inTurn<Value>(

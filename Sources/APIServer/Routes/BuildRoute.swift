@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import Hummingbird
 import Ledger
+import StateTree
 import Texts
 
 extension Handlers {
@@ -51,13 +52,44 @@ extension Handlers {
             answer, isSigned: false, objection: await objection(to: signed, answer), node.chain,
             DeadlineDates(after: status))
         simulation.warnings = await warnings(about: transaction)
-        let sentences = ActionSentences(amount: { amount, asset in
+        let sentences = await sentences(for: transaction, context, over: state)
+        return BuildJSON(transaction, simulation, sentences, node.chain)
+    }
+
+    /// For so many codes one request runs the description; arguments for others stay bytes.
+    private static let descriptionsMax = 8
+
+    private func sentences(
+        for transaction: Transaction, _ context: APIContext, over state: some StateReader
+    ) async -> ActionSentences {
+        var sentences = ActionSentences(amount: { amount, asset in
             Queries.asset(asset, over: state).map {
-                AmountText.print(
-                    amount, symbol: $0.symbol.uppercased(), decimals: $0.decimals)
+                AmountText.print(amount, symbol: $0.symbol.uppercased(), decimals: $0.decimals)
             } ?? "\(amount) base units of asset \(asset)"
         })
-        return BuildJSON(transaction, simulation, sentences, node.chain)
+        sentences.symbol = { Queries.asset($0, over: state)?.symbol }
+        sentences.prefix = node.chain.addressPrefix
+        let actions = transaction.actions.map { ActionJSON($0, node.chain) }.ofContracts
+        for case .callContract(let contract, _, _, _, _, _) in actions {
+            let address = try? Address(text: contract.text, prefix: node.chain.addressPrefix)
+            sentences.presentCode[contract] = address.flatMap {
+                Queries.contract($0, over: state)?.record.code
+            }
+        }
+        // The present code would mislead a signer where the transaction itself replaces it.
+        for case .migrateContract(let contract, _, _, _) in actions {
+            sentences.presentCode[contract] = nil
+        }
+        var new: [Digest: [UInt8]] = [:]
+        for case .storeCode(let image) in actions { new[Digest(.code, image.bytes)] = image.bytes }
+        let codes = Set(actions.compactMap { $0.run?.code } + sentences.presentCode.values)
+        for code in codes.sorted().prefix(Handlers.descriptionsMax) {
+            guard let image = new[code] ?? Queries.image(code, over: state) else { continue }
+            (sentences.interfaces[code], _) = await inTurn(of: context) {
+                (Queries.interface(of: image), Handlers.requestGas)
+            }
+        }
+        return sentences
     }
 
     private func leastFee(

@@ -76,13 +76,13 @@ struct CallDesk {
     }
 
     func amount(_ text: String, _ name: String) async throws -> AssetBalance {
-        try await AssetBook(client, chain, for: text).parse(text, name)
+        try await AssetBook(client, chain, reading: [text]).parse(text, name)
     }
 
     func asset(_ text: String, _ name: String) async throws -> AssetID {
         if text == "native" { return .native }
         if let number = UInt64(text) { return try await client.get(Routes.asset, number).asset }
-        return try await AssetBook(client, chain, for: text).entry(text.lowercased(), name).id
+        return try await AssetBook(client, chain, reading: [text]).entry(text.lowercased(), name).id
     }
 
     private func plain(_ text: String, _ field: ContractInterface.Field) async throws -> String {
@@ -107,10 +107,18 @@ struct CallDesk {
     }
 
     /// What a contract gave back; nil for nothing.
-    func words(_ result: [UInt8], of method: ContractInterface.Method) -> String? {
+    ///
+    /// - Parameter hasSymbols: whether assets are told by their symbols; scripts read numbers.
+    func words(
+        _ result: [UInt8], of method: ContractInterface.Method, hasSymbols: Bool
+    ) async -> String? {
         guard !result.isEmpty else { return nil }
-        return ContractText.words(result, as: method.result, prefix: chain.prefix)
-            ?? "bytes \(result.hex)"
+        let assets = ContractText.assets(in: result, as: method.result, prefix: chain.prefix)
+        // The call has happened, so the command tells its result even if the node says no more.
+        let book = hasSymbols ? try? await AssetBook(chain).adding(assets, client) : nil
+        return ContractText.words(result, as: method.result, prefix: chain.prefix) {
+            book?[$0].map { printable($0.symbol) }
+        } ?? "bytes \(result.hex)"
     }
 }
 

@@ -120,8 +120,7 @@ extension Client {
     /// The descriptions of the code that actions run, as far as the chain has it.
     func interfaces(for actions: [ActionJSON]) async -> [Digest: ContractInterface] {
         var found: [Digest: ContractInterface] = [:]
-        for case .contract(let action) in actions {
-            guard let code = action.code, found[code] == nil else { continue }
+        for (code, _, _) in actions.ofContracts.compactMap(\.run) where found[code] == nil {
             found[code] = try? await ContractCode(code, self).interface
         }
         return found

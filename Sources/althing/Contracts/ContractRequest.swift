@@ -93,7 +93,7 @@ struct ContractRequest {
             } else if case .tokenCreated(_, let symbol, _, _) = event {
                 builder.report("token", printable(symbol))
             } else if case .contractCalled(_, _, _, let result) = event,
-                let words = desk.words(result.bytes, of: method)
+                let words = await desk.words(result.bytes, of: method, hasSymbols: true)
             {
                 builder.report("result", words)
             }

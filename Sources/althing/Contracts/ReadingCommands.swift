@@ -41,7 +41,10 @@ extension ContractCommand {
             if let failure = answer.failure {
                 throw names.relabel(CommandError(failure.code, failure.message, hint: failure.hint))
             }
-            let result = desk.words(answer.result?.bytes ?? [], of: method) ?? "ok"
+            let result =
+                await desk.words(
+                    answer.result?.bytes ?? [], of: method,
+                    hasSymbols: options.format == .table && !options.quiet) ?? "ok"
             options.output.show(answer, id: result) { [names.relabel(result)] }
         }
     }

@@ -11,23 +11,24 @@ extension TransactionBuilder {
     func send(
         telling actions: [Action], interfaces: [Digest: ContractInterface] = [:]
     ) async throws -> [TransactionJSON] {
-        let book = try await assets()
+        let told = actions.map { ActionJSON($0, chain.description) }
+        let book = try await AssetBook(chain).adding(in: told, interfaces, client)
         let names = names
         let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
-        let lines = actions.map { text.action(ActionJSON($0, chain.description)) }
+        let lines = told.map(text.action)
         return try await send(
             actions, summary: lines.first ?? "", effects: Array(lines.dropFirst()),
-            details: { Self.movements($0.events, book, names) })
+            details: { try await Self.movements($0.events, book, names, client) })
     }
 
     static func movements(
-        _ events: [EventJSON], _ known: AssetBook, _ names: NameBook
-    ) -> [String] {
+        _ events: [EventJSON], _ known: AssetBook, _ names: NameBook, _ client: Client
+    ) async throws -> [String] {
         var entries = known.entries
         for case .tokenCreated(let id, let symbol, let decimals, _) in events {
             entries.append(AssetBook.Entry(id: id, symbol: symbol, decimals: decimals))
         }
-        let book = AssetBook(known.chain, entries)
+        let book = try await AssetBook(known.chain, entries).adding(in: events, client)
         func name(_ account: AddressJSON) -> String {
             for case .contractCalled(account, _, _, _) in events { return "the contract" }
             return names.short(account.text)

@@ -15,11 +15,9 @@ struct ActionText {
     private var sentences: ActionSentences {
         var sentences = ActionSentences(amount: amount, account: account)
         sentences.time = WhenText.time
-        sentences.arguments = { code, method, bytes in
-            interfaces[code]?[method].flatMap {
-                ContractText.words(bytes, as: $0.arguments, prefix: chain.prefix)
-            }
-        }
+        sentences.symbol = { book?[$0]?.symbol }
+        sentences.interfaces = interfaces
+        sentences.prefix = chain.prefix
         return sentences
     }
 

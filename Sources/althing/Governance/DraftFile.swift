@@ -25,13 +25,6 @@ struct DraftFile {
     var conditions: [ProposalCondition] = []
 
     /// A file in either form: written by hand, or what `--dry-run -o json` printed.
-    ///
-    /// - Parameter path: `-` is standard input.
-    static func read(_ path: String, _ desk: DraftDesk) throws -> DraftFile {
-        let text = try GivenText.read(fileOrInput: path, missing: "file.read")
-        return try parse(Array(text.utf8), name: path, desk)
-    }
-
     static func parse(_ bytes: [UInt8], name: String, _ desk: DraftDesk) throws -> DraftFile {
         let json: JSON
         do {

@@ -84,10 +84,10 @@ extension GovernanceCommand {
             func run() async throws {
                 let (client, chain) = try await options.connect()
                 var proposal = try await client.get(Routes.proposal, id).value
-                let view = try await ProposalView(
-                    client, chain, home: options.home, actions: proposal.actions)
                 let run = try await client.get(Routes.dryRun, id, query: [("now", "1")])
                 proposal.dryRun = run.value
+                let view = try await ProposalView(chain, home: options.home)
+                    .knowing(proposal, client)
                 options.output.show(run, id: run.ok ? "ok" : "failing") {
                     let when =
                         proposal.status == .executed

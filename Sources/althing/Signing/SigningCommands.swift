@@ -95,10 +95,9 @@ extension TransactionCommand {
         {
             let names = NameBook(chain, home: options.home)
             let actions = transaction.actions.map { ActionJSON($0, chain.description) }
-            let book = try await AssetBook(client, chain)
-            let text = ActionText(
-                chain: chain, names: names, book: book,
-                interfaces: await client.interfaces(for: actions))
+            let interfaces = await client.interfaces(for: actions)
+            let book = try await AssetBook(chain).adding(in: actions, interfaces, client)
+            let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
             for action in actions { Console.note(text.sentence(action)) }
             let trial = try await client.simulate(transaction)
             guard !["tx.sequence_too_low", "tx.expired"].contains(trial.code) else {
@@ -106,7 +105,8 @@ extension TransactionCommand {
                     trial.code, "the file has expired, or the account has sent something since",
                     hint: "unless that was this transaction, write a new file")
             }
-            TransactionBuilder.movements(trial.events, book, names).forEach(Console.note)
+            try await TransactionBuilder.movements(trial.events, book, names, client)
+                .forEach(Console.note)
             for warning in trial.warnings ?? [] { Console.note("warning: " + printable(warning)) }
             Console.note("  from         \(names.long(chain.text(transaction.sender)))")
             Console.note("  highest fee  \(chain.text(transaction.maxFee))")

@@ -1,9 +1,11 @@
 import API
 import Chain
+import Cryptography
 import Terminal
 import Texts
 
-/// The assets of a chain, for amounts with a unit.
+/// The assets that a command reads or shows. Anybody can make more tokens than a list holds, so the
+/// node is asked for each.
 struct AssetBook {
     struct Entry {
         let id: AssetID
@@ -11,36 +13,68 @@ struct AssetBook {
         let decimals: UInt8
     }
 
-    private static let entriesMax = 1_000
+    /// For so many assets the node is asked at a time; the others are shown by their numbers.
+    static let questionsMax = 100
+    /// Among so many of the first assets a mistyped symbol looks for its like.
+    private static let suggestionsMax = 1_000
 
     let chain: ChainInfo
     let entries: [Entry]
 
-    init(_ chain: ChainInfo, _ entries: [Entry]) {
+    init(_ chain: ChainInfo, _ entries: [Entry] = []) {
         self.chain = chain
         self.entries = entries
     }
 
-    init(_ client: Client, _ chain: ChainInfo) async throws {
-        let assets = try await client.list(Routes.assets, limit: AssetBook.entriesMax)
-        self.init(
-            chain,
-            assets.map { Entry(id: $0.asset, symbol: $0.symbol, decimals: $0.decimals) })
+    /// With the assets that amounts or symbols name, as people type them.
+    init(_ client: Client, _ chain: ChainInfo, reading texts: [String]) async throws {
+        let foreign = texts.filter { (try? AssetBook(chain).parse($0, "")) == nil }
+        let symbols = Set(foreign.map { AssetBook.unit(of: $0.trimmingInvisible) })
+        var entries: [Entry] = []
+        for symbol in symbols.sorted().prefix(AssetBook.questionsMax) {
+            guard AssetBook.isSymbol(symbol), let found = try await client.asset(symbol) else {
+                continue
+            }
+            entries.append(Entry(found))
+        }
+        if entries.count < symbols.count {
+            entries += try await client.list(Routes.assets, limit: AssetBook.suggestionsMax)
+                .map { Entry($0.value) }
+        }
+        self.init(chain, entries)
     }
 
-    /// Asks for the assets only if an amount is not one of the native asset.
-    init(_ client: Client, _ chain: ChainInfo, for amount: String) async throws {
-        self.init(chain, [])
-        guard (try? parse(amount, "")) == nil else { return }
-        // Anybody can make more tokens than a list holds, so the node is asked for this one first.
-        let symbol = AssetBook.unit(of: amount.trimmingInvisible)
-        guard AssetBook.isSymbol(symbol), let found = try? await client.get(Routes.asset, symbol)
-        else {
-            self = try await AssetBook(client, chain)
-            return
+    /// With these assets, as far as the chain has them.
+    func adding(_ assets: [AssetID], _ client: Client) async throws -> AssetBook {
+        var seen: Set<AssetID> = []
+        let unknown = assets.filter { self[$0] == nil && seen.insert($0).inserted }
+        var entries = entries
+        for id in unknown.prefix(AssetBook.questionsMax) {
+            if let found = try await client.asset(id.description) { entries.append(Entry(found)) }
         }
-        self = AssetBook(
-            chain, [Entry(id: found.asset, symbol: found.symbol, decimals: found.decimals)])
+        return AssetBook(chain, entries)
+    }
+
+    /// With the assets that a part of an answer names in its fields.
+    func adding(in part: some Encodable, _ client: Client) async throws -> AssetBook {
+        let numbers = JSON(sent: part).values(named: "asset").compactMap(\.integer)
+        return try await adding(numbers.map { AssetID($0) }, client)
+    }
+
+    /// With the assets that actions name, also among their arguments for contracts.
+    func adding(
+        in actions: [ActionJSON], _ interfaces: [Digest: ContractInterface], _ client: Client
+    ) async throws -> AssetBook {
+        let named = actions.ofContracts.compactMap(\.run).flatMap { code, method, bytes in
+            let fields = interfaces[code]?[method]?.arguments ?? []
+            return ContractText.assets(in: bytes, as: fields, prefix: chain.prefix)
+        }
+        return try await adding(in: actions, client).adding(named, client)
+    }
+
+    subscript(asset: AssetID) -> Entry? {
+        guard asset == .native else { return entries.first { $0.id == asset } }
+        return Entry(id: .native, symbol: chain.symbol, decimals: chain.decimals)
     }
 
     static func isSymbol(_ text: String) -> Bool { text.wholeMatch(of: /[A-Za-z0-9-]+/) != nil }
@@ -67,7 +101,7 @@ struct AssetBook {
     }
 
     func symbol(of asset: AssetID) -> String {
-        entries.first { $0.id == asset }?.symbol.uppercased() ?? "asset \(asset)"
+        self[asset].map { printable($0.symbol).uppercased() } ?? "asset \(asset)"
     }
 
     /// An amount and the asset that its unit names; without a unit the native one.
@@ -106,11 +140,29 @@ struct AssetBook {
     }
 
     func text(_ amount: Amount, of asset: AssetID) -> String {
-        guard asset != .native else { return chain.text(amount) }
-        guard let entry = entries.first(where: { $0.id == asset }) else {
-            return "\(amount) of asset \(asset)"
-        }
+        guard let entry = self[asset] else { return "\(amount) of asset \(asset)" }
         return AmountText.print(amount, unit: entry.symbol, decimals: entry.decimals)
+    }
+}
+
+extension AssetBook.Entry {
+    init(_ asset: AssetViewJSON) {
+        self.init(id: asset.asset, symbol: asset.symbol, decimals: asset.decimals)
+    }
+}
+
+extension AssetViewJSON {
+    var supplyText: String { AmountText.print(supply, unit: symbol, decimals: decimals) }
+}
+
+extension Client {
+    /// The asset of a symbol or a number; nil if the chain has none.
+    fileprivate func asset(_ name: String) async throws -> AssetViewJSON? {
+        do {
+            return try await get(Routes.asset, name).value
+        } catch let error as CommandError where error.exit == .notFound {
+            return nil
+        }
     }
 }
 

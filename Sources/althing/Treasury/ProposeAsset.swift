@@ -81,7 +81,7 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let book = try await proposer.builder.assets()
+            let book = try await proposer.builder.assets(in: [amount])
             let parsed = try book.parse(amount, "the amount")
             let recipient = try proposer.builder.address(named: to)
             let shown = book.text(parsed.amount, of: parsed.asset)

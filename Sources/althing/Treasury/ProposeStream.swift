@@ -49,7 +49,8 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let book = try await proposer.builder.assets()
+            let book = try await proposer.builder.assets(
+                in: amount.map { [$0] } ?? tranche.map(\.afterEqualSign))
             let now = try await proposer.builder.client.get(Routes.status).timeMs
             let recipient = try proposer.builder.address(named: to)
             let (asset, schedule) = try schedule(book, now)
@@ -117,7 +118,8 @@ extension ProposeCommand {
         func run() async throws {
             let proposer = try await Proposer(options)
             let stream = try await proposer.builder.client.get(Routes.paymentStream, id)
-            let book = try await proposer.builder.assets()
+            let book = try await AssetBook(proposer.builder.chain)
+                .adding([stream.asset], proposer.builder.client)
             let rest = stream.unclaimed.lowered(by: stream.claimable.value)
             try await proposer.submit(
                 [.recallStream(StreamID(id))], title: "Recall stream \(id)",

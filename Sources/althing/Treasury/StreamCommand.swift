@@ -28,7 +28,7 @@ struct StreamCommand: ParsableCommand {
                 [("recipient", chain.text(try chain.address($0, home: options.home)))]
             }
             let list = try await client.list(Routes.streams, query: query ?? [], limit: limit)
-            let book = try await AssetBook(client, chain)
+            let book = try await AssetBook(chain).adding(list.map(\.value.asset), client)
             let names = NameBook(chain, home: options.home)
             options.output.show(
                 list: list, id: { "\($0.id)" },
@@ -56,7 +56,7 @@ struct StreamCommand: ParsableCommand {
         func run() async throws {
             let (client, chain) = try await options.connect()
             let stream = try await client.get(Routes.paymentStream, id)
-            let book = try await AssetBook(client, chain)
+            let book = try await AssetBook(chain).adding([stream.asset], client)
             let names = NameBook(chain, home: options.home)
             options.output.show(stream, id: String(id)) {
                 [
@@ -86,7 +86,7 @@ struct StreamCommand: ParsableCommand {
         func run() async throws {
             let builder = try await TransactionBuilder(options)
             let stream = try await builder.client.get(Routes.paymentStream, id)
-            let book = try await builder.assets()
+            let book = try await AssetBook(builder.chain).adding([stream.asset], builder.client)
             try await builder.send(
                 [.claimStream(StreamID(id))], summary: "claim what is due of stream \(id)",
                 effects: [
@@ -158,7 +158,6 @@ struct AssetCommand: ParsableCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let book = try await AssetBook(client, chain)
             let names = NameBook(chain, home: options.home)
             let list = try await client.list(Routes.assets, limit: limit)
             options.output.show(
@@ -166,8 +165,7 @@ struct AssetCommand: ParsableCommand {
                 header: ["asset", "symbol", "supply", "minted by", "name"]
             ) { asset in
                 [
-                    "\(asset.asset)", printable(asset.symbol),
-                    book.text(asset.supply, of: asset.asset),
+                    "\(asset.asset)", printable(asset.symbol), asset.supplyText,
                     asset.minter.map { names.short($0.text) } ?? printable(asset.mintAuthority),
                     asset.name.map(printable) ?? "-",
                 ]
@@ -185,8 +183,7 @@ struct AssetCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let (client, chain) = try await options.connect()
-            let book = try await AssetBook(client, chain)
+            let client = try options.client()
             guard AssetBook.isSymbol(asset) else {
                 throw CommandError(
                     "asset.unknown", "`\(asset)` is neither a symbol nor a number", exit: .usage)
@@ -197,7 +194,7 @@ struct AssetCommand: ParsableCommand {
                     "asset      \(found.asset)  \(printable(found.symbol))",
                     "name       \(found.name.map(printable) ?? "-")",
                     "decimals   \(found.decimals)",
-                    "supply     \(book.text(found.supply, of: found.asset))",
+                    "supply     \(found.supplyText)",
                     "minted by  \(printable(found.minter?.text ?? found.mintAuthority))",
                     found.creator.map { "creator    \(printable($0))" }
                         ?? "proposal   \(found.proposal?.description ?? "-")",
