@@ -231,19 +231,40 @@ struct ProposalView {
     /// `key: old → new`, records that mean nothing to people left out.
     private func changes(of proposal: ProposalJSON) -> [String] {
         let book = book.adding(of: proposal)
-        return (proposal.dryRun?.changes ?? []).compactMap { change in
+        return (proposal.dryRun?.changes ?? []).flatMap { change -> [String] in
             guard change.type != "other" else {
-                return change.key.contains("contracts")
-                    ? "contracts: \(printable(change.new))" : nil
+                return change.key.contains("contracts") ? contractLines(proposal, change) : []
             }
             let key = names.relabel(printable(change.key))
             guard let asset = change.asset, let old = change.oldAmount, let new = change.newAmount
-            else { return "\(key): \(printable(change.old)) → \(printable(change.new))" }
+            else { return ["\(key): \(printable(change.old)) → \(printable(change.new))"] }
             let difference = new > old ? new.lowered(by: old.value) : old.lowered(by: new.value)
-            return key + (change.type == "supply" ? " of \(book.symbol(of: asset))" : "")
+            let line =
+                key + (change.type == "supply" ? " of \(book.symbol(of: asset))" : "")
                 + ": \(book.text(old, of: asset)) → \(book.text(new, of: asset))"
                 + " (\(new > old ? "+" : "−")\(book.text(difference, of: asset)))"
+            return [line]
         }
+    }
+
+    /// A dry run only counts the records of contracts. The ledger performs all decisions or none,
+    /// so the actions tell what became of each contract, except for what its own code wrote.
+    private func contractLines(_ proposal: ProposalJSON, _ count: DryRunChangeJSON) -> [String] {
+        var lines: [String] = []
+        for action in proposal.actions {
+            if case .decision(.pauseContract(let contract, let duration)) = action {
+                lines.append(
+                    "contract \(printable(contract)): paused for "
+                        + DurationText.print(duration.value))
+            } else if case .decision(.resumeContract(let contract)) = action {
+                lines.append("contract \(printable(contract)): no longer paused")
+            } else if case .contract(.setKeeper(let contract, let keeper)) = action {
+                let name = keeper.wrappedValue.map { names.long($0.text) } ?? "nobody"
+                lines.append("contract \(printable(contract)): kept by \(name)")
+            }
+        }
+        let isAll = !lines.isEmpty && lines.count == proposal.actions.count
+        return isAll ? lines : lines + ["contracts: \(printable(count.new))"]
     }
 
     private func tallyLines(_ proposal: ProposalJSON) -> [String] {
