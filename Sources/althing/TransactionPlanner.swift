@@ -117,7 +117,9 @@ struct TransactionPlanner {
             throw NameBook(chain, home: options.client.home).relabel(
                 CommandError(
                     simulation.code,
-                    await message(of: simulation.value),
+                    simulation.code == "gov.mixed_topics"
+                        ? Self.topics(of: transaction.actions, chain.parameters)
+                        : await message(of: simulation.value),
                     hint: (simulation.hint.map { $0 + " " } ?? "") + "Nothing was sent.",
                     exit: .failed))
         }
@@ -130,6 +132,20 @@ struct TransactionPlanner {
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
+    }
+
+    /// The ledger's refusal names no topics, so the program finds them by the same rules.
+    static func topics(of actions: [Action], _ parameters: Parameters) -> String {
+        var parts: [String] = []
+        for case .submitProposal(let draft) in actions {
+            for (index, decision) in draft.decisions.enumerated() {
+                let alone = try? GovernanceQueries.classify([decision], parameters: parameters) {
+                    _ in .zero
+                }
+                parts.append("\(alone?.group.name ?? "unknown") (action \(index + 1))")
+            }
+        }
+        return "The actions are of more than one topic: \(parts.joined(separator: ", "))."
     }
 
     /// Why a dry run failed. A node tells amounts of other assets in base units.

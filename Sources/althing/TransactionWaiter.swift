@@ -22,9 +22,11 @@ struct TransactionWaiter {
         var pause: Duration = .milliseconds(20)
         while true {
             var reason = "it may still become so"
+            var pending: TransactionJSON?
             do {
                 let answer = try await client.get(Routes.transaction, hash)
                 if answer.status != "pending" { return answer }
+                pending = answer.value
             } catch let error as CommandError where error.exit == .notFound {
                 try checkFate(error)
                 if let sent { try await checkExpiry(of: sent) }
@@ -38,6 +40,9 @@ struct TransactionWaiter {
                 reason = "the node does not answer"
             }
             guard clock.now < deadline else {
+                if let pending, let missing = await missingSequence(before: pending) {
+                    reason = "it has sequence \(pending.sequence.value), and \(missing) is missing"
+                }
                 throw CommandError(
                     "tx.timeout", "\(hash) is not final yet; \(reason)",
                     hint: "ask again: " + NextCommand.text(["tx", "wait", hash.hex]),
@@ -46,6 +51,20 @@ struct TransactionWaiter {
             try await Task.sleep(for: pause)
             pause = min(pause * 3 / 2, .milliseconds(250))
         }
+    }
+
+    /// The first sequence before a transaction's that is neither used nor in the node's pool; nil
+    /// if there is none, or the node does not tell.
+    private func missingSequence(before transaction: TransactionJSON) async -> UInt64? {
+        let (node, sender) = (client.trusting, transaction.sender.text)
+        let next =
+            if transaction.lane == 0 {
+                try? await node.get(Routes.account, sender).pendingSequence.value
+            } else {
+                try? await node.list(Routes.lanes, sender, limit: Limits.lanesPerAccountMax)
+                    .first { $0.lane == transaction.lane }?.pendingSequence.value
+            }
+        return next.flatMap { $0 < transaction.sequence.value ? $0 : nil }
     }
 
     /// What a node says of a transaction that it takes again.

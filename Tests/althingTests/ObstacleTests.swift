@@ -1,0 +1,40 @@
+import API
+import Chain
+import Cryptography
+import Terminal
+import Testing
+
+@testable import althing
+
+/// An error names what stands in the way.
+@Suite struct ObstacleTests {
+    @Test(arguments: [
+        (5, "it has sequence 7, and 5 is missing"), (8, "it may still become so"),
+    ])
+    func `a wait that is over names the sequence that is missing`(_ next: Int, _ reason: String)
+        async throws
+    {
+        let sender = ModuleID.treasury.address.text(prefix: "alth")
+        let pending = try Sample.text(
+            TransactionJSON.self,
+            #"{"status": "pending", "lane": 0, "sequence": "7", "sender": "\#(sender)"}"#)
+        let account = try Sample.text(AccountJSON.self, #"{"pendingSequence": "\#(next)"}"#)
+        let node = try StubNode { .answer(200, $0.line.contains("/txs/") ? pending : account) }
+        let waiter = TransactionWaiter(
+            client: try Client(base: node.address), timeoutMilliseconds: 0)
+        let error = await #expect(throws: CommandError.self) { try await waiter.result(of: .zero) }
+        #expect(error?.code == "tx.timeout")
+        #expect(error?.message == "\(Digest.zero) is not final yet; \(reason)")
+        #expect(node.requests.count == 2)
+    }
+
+    @Test func `a proposal of several topics is told the topic of each action`() {
+        let contract = ModuleID.treasury.address
+        let draft = ProposalDraft(
+            title: "Both", body: "",
+            decisions: [.contract(.setKeeper(contract, nil)), .resumeContract(contract)],
+            deposit: Amount(1))
+        let text = TransactionPlanner.topics(of: [.submitProposal(draft)], .standard)
+        #expect(text.hasSuffix("more than one topic: treasury (action 1), default (action 2)."))
+    }
+}
