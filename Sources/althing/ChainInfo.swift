@@ -56,6 +56,11 @@ struct ChainInfo {
         try AmountHint.parse(text, name, symbol: symbol, decimals: decimals)
     }
 
+    /// How many blocks there are in a span at most; at least one.
+    func blocks(in milliseconds: UInt64) -> UInt64 {
+        max(1, milliseconds / max(1, parameters.blockInterval))
+    }
+
     func text(_ amount: Amount) -> String {
         AmountText.print(amount, symbol: symbol.uppercased(), decimals: decimals)
     }

@@ -103,6 +103,13 @@ struct WriteOptions: ParsableArguments {
             """)
     var writeTo: String?
 
+    @Option(
+        help: """
+            With --write-to: for how long the file is valid, like 2h. Up to 20,000 blocks it gets \
+            a lane of its own, so that nothing else that the account sends ends it.
+            """)
+    var valid: String?
+
     @Option(help: "What to wait for: none, pool or final.")
     var wait: WaitFor = .final
 
@@ -128,6 +135,9 @@ struct WriteOptions: ParsableArguments {
     var sends: Bool { !dryRun && writeTo == nil }
 
     func validate() throws {
+        guard valid == nil || writeTo != nil else {
+            throw ValidationError("--valid needs --write-to")
+        }
         guard memo.utf8.count <= Limits.memoBytesMax else {
             throw ValidationError(
                 "--memo has at most \(Limits.memoBytesMax) bytes, and this one has "

@@ -164,6 +164,7 @@ struct TransactionBuilder {
             options.note(try await details(plan.simulation.value))
             options.note([
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"
+                    + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
                     + "  sequence \(transaction.sequence)",
                 "  highest fee  \(chain.text(transaction.maxFee))",
             ])
@@ -262,6 +263,7 @@ struct TransactionBuilder {
     /// Signs all and writes each on a line of its own, as `tx submit` reads them.
     private func write(_ plans: [TransactionPlan], to file: String) throws {
         var lines: [String] = []
+        var signers: [PublicKey] = []
         for plan in plans {
             try checkLimit(of: plan.transaction)
             let keys = try OpenKeys(for: plan, self)
@@ -269,13 +271,15 @@ struct TransactionBuilder {
                 return try share(plan, keys, in: file)
             }
             lines.append(signed.encoded().hex)
+            signers += signed.signatures.map(\.key)
         }
+        try SharedTransaction.checkLoss(in: file, keeping: signers)
         try Self.write(lines, to: file)
         guard file != "-" else { return }
         options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
     }
 
-    /// Writes a transaction that others still have to sign, who get a week for it.
+    /// Writes a transaction that others still have to sign, who get a week or `--valid` for it.
     private func share(_ plan: TransactionPlan, _ keys: OpenKeys, in file: String) throws {
         guard senders.count == 1 else {
             throw CommandError(
@@ -283,11 +287,20 @@ struct TransactionBuilder {
                 hint: "write a file for this account alone", exit: .refused)
         }
         var transaction = plan.transaction
-        let blocks = 7 * Milliseconds.day / max(1, chain.parameters.blockInterval)
-        transaction.validUntil = transaction.validUntil.advanced(by: blocks)
+        if options.valid == nil {
+            let week = chain.blocks(in: 7 * Milliseconds.day)
+            transaction.validUntil = transaction.validUntil.advanced(by: week)
+        }
         let shared = keys.sign(transaction)
+        try SharedTransaction.checkLoss(in: file, keeping: shared.signatures.map(\.key))
         try Self.write([shared.text], to: file)
         options.note(["more must sign it with `tx sign`, of \(shared.missing(plan.authority))"])
+        guard transaction.lane == 0 else { return }
+        let most = Limits.laneValidityHeightsMax * chain.parameters.blockInterval
+        options.note([
+            "it ends when the account sends something else in lane 0; with --valid "
+                + "\(DurationText.print(most)) or less it would have a lane of its own"
+        ])
     }
 
     static func write(_ lines: [String], to file: String) throws {

@@ -48,9 +48,10 @@ struct TransactionPlanner {
 
     /// What an account's next transaction has to follow.
     private struct Standing {
-        let sequence: UInt64
+        var sequence: UInt64
         let balance: Amount
-        let validUntil: Height
+        var validUntil: Height
+        var lane: UInt16 = 0
         var authority = AuthorityJSON.unsigned
 
         init(sequence: UInt64, balance: Amount, after height: Height, blocks: UInt64 = 0) {
@@ -110,8 +111,9 @@ struct TransactionPlanner {
             .fee(forGas: trialGas, chain.text)
         let transaction = Transaction(
             chainID: chain.chainID, sender: sender, sequence: standing.sequence,
-            validUntil: standing.validUntil, maxFee: trialFee, gasLimit: trialGas,
-            actions: try actions(trialFee, standing.balance), memo: Array(options.memo.utf8))
+            lane: standing.lane, validUntil: standing.validUntil, maxFee: trialFee,
+            gasLimit: trialGas, actions: try actions(trialFee, standing.balance),
+            memo: Array(options.memo.utf8))
         let simulation = try await client.simulate(transaction)
         guard simulation.code == "ok" else {
             throw NameBook(chain, home: options.client.home).relabel(
@@ -190,7 +192,27 @@ struct TransactionPlanner {
             balance: account.balances.first { $0.asset == .native }?.amount ?? .zero,
             after: try await status.height)
         standing.authority = account.authority
+        guard let valid = options.valid else { return standing }
+        let blocks = chain.blocks(in: try DurationHint.parse(valid, "--valid"))
+        standing.validUntil = try await status.height.advanced(by: blocks)
+        // The ledger lets only a transaction of lane 0 be valid for longer.
+        guard blocks <= Limits.laneValidityHeightsMax else { return standing }
+        let live = try await client.trusting.list(
+            Routes.lanes, chain.text(sender), limit: Limits.lanesPerAccountMax)
+        (standing.lane, standing.sequence) = Self.lane(beside: live.map(\.value))
         return standing
+    }
+
+    /// No node knows of the files that wait for signatures, so each takes a free lane by chance.
+    /// An account that may open no more goes on in the lane that lives longest.
+    private static func lane(beside live: [LaneJSON]) -> (number: UInt16, sequence: UInt64) {
+        if live.count >= Limits.lanesPerAccountMax,
+            let last = live.max(by: { $0.validUntil < $1.validUntil })
+        {
+            return (last.lane, last.pendingSequence.value)
+        }
+        let taken = Set(live.map(\.lane))
+        return ((1...UInt16.max).filter { !taken.contains($0) }.randomElement() ?? 1, 0)
     }
 
     /// The next free sequence of the account, with what waits in the node's mempool counted.

@@ -2,6 +2,7 @@ import API
 import Chain
 import Codec
 import Cryptography
+import Foundation
 import KeyTool
 import Terminal
 
@@ -77,6 +78,22 @@ struct SharedTransaction {
 }
 
 extension SharedTransaction {
+    /// Refuses to let a file be overwritten that has signatures of other keys than these, which
+    /// the writer could not make again.
+    static func checkLoss(in file: String, keeping signers: [PublicKey]) throws {
+        // A reader of a pipe or a terminal would wait for ever.
+        let path = URL(fileURLWithPath: file).resolvingSymlinksInPath().path
+        let type = try? FileManager.default.attributesOfItem(atPath: path)[.type]
+        guard file != "-", type as? FileAttributeType == .typeRegular,
+            let bytes = try? GivenText.bytes(file: file, atMost: GivenText.smallBytesMax),
+            let old = try? SharedTransaction(file: file, bytes),
+            old.signatures.contains(where: { !signers.contains($0.key) })
+        else { return }
+        throw CommandError(
+            "file.exists", "\(file) has signatures that others gave, which would be lost",
+            hint: "name another file, or remove this one", exit: .refused)
+    }
+
     /// Reads a file; nil if it is not of this format.
     init?(file name: String, _ bytes: [UInt8]) throws {
         guard let text = try? GivenText.decode(bytes),
