@@ -22,14 +22,12 @@ struct CertificatePromises: Sendable {
     private var entries: [Entry] = []
     /// When the syncs of the database came back, the last two.
     private var databaseSyncs: [UInt64] = [0, 0]
-    private var isLogLost = false
 
     /// - Parameter sequence: that of the last record.
     mutating func wrote(_ records: [SafetyRecord], in instance: Digest, upTo sequence: UInt64) {
         if self.instance != instance {
             self.instance = instance
             entries = []
-            isLogLost = false
         }
         for (index, record) in records.enumerated() {
             guard case .certificate(let certificate) = record else { continue }
@@ -51,8 +49,10 @@ struct CertificatePromises: Sendable {
 
     /// What was not durable never was; with the log goes what only it had.
     mutating func crashed(withoutLog: Bool) {
-        entries.removeAll { $0.durable == nil }
-        isLogLost = isLogLost || withoutLog
+        // A certificate is written into the database after the log's sync, and durable there with
+        // the sync that begins after that.
+        let end = withoutLog ? databaseSyncs[0] : .max
+        entries.removeAll { $0.durable ?? .max >= end }
     }
 
     /// - Returns: the view of a certificate that a start should have found and did not.
@@ -64,12 +64,8 @@ struct CertificatePromises: Sendable {
         }
         // What lies at or below the floor is proven by finalizations.
         let floor = recovery.floor?.certificate.value.view ?? .zero
-        return entries.first { entry in
-            // A certificate is written into the database after the log's sync, and durable there
-            // with the sync that begins after that.
-            let isKept = !isLogLost || entry.durable ?? .max < databaseSyncs[0]
-            return isKept && entry.view > floor
-                && !found.contains(Place(view: entry.view, kind: entry.kind))
+        return entries.first {
+            $0.view > floor && !found.contains(Place(view: $0.view, kind: $0.kind))
         }?.view
     }
 }
