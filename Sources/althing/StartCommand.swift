@@ -61,10 +61,7 @@ extension NodeCommand {
             }
             let networkKey = try home.readKey(.network)
             let folder = HomeFolder(path: home.path)
-            let host = configuration.api.host
-            let onListening: @Sendable (Int) async -> Void = { port in
-                logger.info("The API answers at http://\(host):\(port).")
-            }
+            let onListening = Self.announcement(at: configuration.api.host, logger)
             let node: Node
             do {
                 if home.exists(home.file(of: .consensus)) {
@@ -86,6 +83,22 @@ extension NodeCommand {
             try home.checkPresent()
             try await run(node, home, logger) {
                 PortAdvice.hint(for: $0, configuration, home: home)
+            }
+        }
+
+        /// A node is ready for its service manager once it answers. It may wait for the start of
+        /// its chain, or catch up, for longer than any manager would.
+        private static func announcement(
+            at host: String, _ logger: Logger
+        ) -> @Sendable (_ port: Int) async -> Void {
+            let manager = ServiceManager(
+                socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])
+            return { port in
+                let line = "The API answers at http://\(host):\(port)."
+                logger.info("\(line)")
+                if manager?.sayReady(line) == false {
+                    logger.warning("The service manager does not listen at NOTIFY_SOCKET.")
+                }
             }
         }
 
