@@ -29,9 +29,6 @@ static const struct PageFile files[] = {
     {"js/deeds.js", (const unsigned char[]){
 #embed "www/js/deeds.js" suffix(, 0)
     }},
-    {"js/deeds/contracts.js", (const unsigned char[]){
-#embed "www/js/deeds/contracts.js" suffix(, 0)
-    }},
     {"js/deeds/money.js", (const unsigned char[]){
 #embed "www/js/deeds/money.js" suffix(, 0)
     }},
@@ -44,9 +41,6 @@ static const struct PageFile files[] = {
     {"js/deeds/votes.js", (const unsigned char[]){
 #embed "www/js/deeds/votes.js" suffix(, 0)
     }},
-    {"js/difference.js", (const unsigned char[]){
-#embed "www/js/difference.js" suffix(, 0)
-    }},
     {"js/dom.js", (const unsigned char[]){
 #embed "www/js/dom.js" suffix(, 0)
     }},
@@ -58,9 +52,6 @@ static const struct PageFile files[] = {
     }},
     {"js/forms.js", (const unsigned char[]){
 #embed "www/js/forms.js" suffix(, 0)
-    }},
-    {"js/hash.js", (const unsigned char[]){
-#embed "www/js/hash.js" suffix(, 0)
     }},
     {"js/keys.js", (const unsigned char[]){
 #embed "www/js/keys.js" suffix(, 0)

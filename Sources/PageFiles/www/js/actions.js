@@ -3,14 +3,17 @@
 
 import { addressBytes } from './address.js';
 import { Writer, fromHex, toHex, utf8 } from './bytes.js';
-import { digest } from './hash.js';
 
 const [u8, u16, u64, text] = ['u8', 'u16', 'u64', 'text'].map((type) => (writer, value) =>
   writer[type](value));
 const bytes = (writer, value) => writer.raw(fromHex(value));
 const blob = (writer, value = '') => writer.blob(fromHex(value));
-const optional = (type) => (writer, value) => writer.optional(value, type);
-const list = (type) => (writer, value) => writer.list(value, type);
+const optional = (type) => (writer, value) =>
+  (value == null ? writer.u8(0) : type(writer.u8(1), value));
+const list = (type) => (writer, items) => {
+  writer.count(items.length);
+  for (const item of items) type(writer, item);
+};
 const struct = (fields) => (writer, value) => {
   for (const [name, type] of Object.entries(fields)) type(writer, value[name]);
 };
@@ -41,11 +44,12 @@ function schedule(writer, value) {
   if (value.kind === 'linear') {
     writer.count(0).u64(value.amount).u64(value.startMs).u64(value.cliffMs).u64(value.endMs);
   } else {
-    writer.count(1).list(value.tranches, struct({ timeMs: u64, amount: u64 }));
+    list(struct({ timeMs: u64, amount: u64 }))(writer.count(1), value.tranches);
   }
 }
 
-const topic = choice('default', 'treasury', 'protocol', 'people');
+export const topicNames = ['default', 'treasury', 'protocol', 'people'];
+const topic = choice(...topicNames);
 const module = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
 
 /** A value of one of several forms, by `type`: its tags, then its fields. */
@@ -57,27 +61,28 @@ const oneOf = (forms) => (writer, value) => {
   struct(fields)(writer, value);
 };
 
+const sum = { asset: u64, amount: u64 };
+
 const condition = oneOf({
-  treasuryAtLeast: [[0], { asset: u64, amount: u64 }],
+  treasuryAtLeast: [[0], sum],
   heightAtMost: [[1], { height: u64 }],
   executed: [[2], { proposal: u64 }],
 });
 
 const keeper = optional(address);
-const terms = { arguments: blob, payments: list(struct({ asset: u64, amount: u64 })),
-  depositMax: u64 };
+const terms = { arguments: blob, payments: list(struct(sum)), depositMax: u64 };
 const call = { contract: address, code: optional(bytes), method: text, ...terms };
 
 const decision = oneOf({
   setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
-  spend: [[33], { payments: list(struct({ recipient: address, asset: u64, amount: u64 })) }],
+  spend: [[33], { payments: list(struct({ recipient: address, ...sum })) }],
   stream: [[34], { recipient: address, asset: u64, schedule }],
   recallStream: [[35], { stream: u64 }],
   createAsset: [[36], {
     name: text, symbol: text, decimals: u8, mintAuthority: choice('none', 'governance'),
     supply: list(struct({ recipient: address, amount: u64 })),
   }],
-  mint: [[37], { asset: u64, amount: u64, recipient: address }],
+  mint: [[37], { ...sum, recipient: address }],
   returnStake: [[38], { escrow: u64 }],
   pause: [[40], { module, duration: u64 }],
   resume: [[41], { module }],
@@ -95,7 +100,7 @@ const decision = oneOf({
 const content = { title: text, body: text, actions: list(decision), conditions: list(condition) };
 
 const action = oneOf({
-  transfer: [[0], { to: address, asset: u64, amount: u64 }],
+  transfer: [[0], { to: address, ...sum }],
   submitProposal: [[1], { ...content, deposit: u64 }],
   addDeposit: [[2], { proposal: u64, amount: u64 }],
   castBallot: [[3], {
@@ -136,8 +141,8 @@ export const writeActions = list(action);
 
 export const writeContent = struct({ id: u64, proposer: address, ...content });
 
-export async function contentHash(proposal) {
+export function contentBytes(proposal) {
   const writer = new Writer();
   writeContent(writer, proposal);
-  return digest('alt.proposal.v1', writer.bytes);
+  return writer.bytes;
 }

@@ -1,6 +1,6 @@
 // Addresses as people write them: Bech32m (BIP-350) over 32 bytes, behind the chain's prefix.
 
-import { digest } from './hash.js';
+import { digest } from './bytes.js';
 
 const letters = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
 const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];

@@ -1,18 +1,13 @@
 // The frame around all pages: which one is shown, when it asks the node again, and what the page
 // says about itself.
 
-import { Problem, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
-  heading, html, lie, seal, sleep, trouble, warning } from './kit.js';
+import { Problem, bdi, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
+  heading, html, lie, paragraphs, seal, sleep, trouble, warning } from './kit.js';
 
 /** The first part of the path behind `#/`, with the modules of its page and of the page of one. */
 const pages = {
-  '': ['home'],
-  propose: ['propose', 'propose'],
-  do: ['review', 'review'],
-  move: ['leave'],
-  accounts: ['missing', 'account'],
-  txs: ['missing', 'transaction'],
-  epochs: ['missing', 'epoch'],
+  '': ['home'], propose: ['propose', 'propose'], do: ['review', 'review'], move: ['leave'],
+  accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
 };
 for (const one of ['proposal', 'validator', 'block', 'stream', 'asset', 'contract']) {
   pages[`${one}s`] = [`${one}s`, one];
@@ -73,7 +68,7 @@ async function open() {
   visit = own;
   beginSeal(() => show(visit));
   markPlace(own.section);
-  const [overview, single = 'missing'] = pages[own.section] ?? ['missing'];
+  const name = pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
   // Nothing for half a second: an answer is there before, as a rule.
   const waiting = setTimeout(() => {
     if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Asking the node
@@ -81,7 +76,7 @@ async function open() {
   }, 500);
   try {
     if (!chain) await begin();
-    own.module = await import(`./pages/${own.id ? single : overview}.js`);
+    own.module = await import(`./pages/${name}.js`);
     own.data = await own.module.load?.(own) ?? null;
   } catch (error) {
     own.problem = error;
@@ -134,9 +129,8 @@ function showFrame() {
   if (status) {
     draw(places.pulse, html`<span class="${isOld || status.standstill ? 'dot off'
       : 'dot'}"></span><span>Block ${status.height}</span>`);
-    const found = seal();
-    draw(places.foot, html`${found && html`<p>${found}</p>`}<p>It comes from ${location.host} and
-      asks nobody else. Chain <bdi>${status.chainID}</bdi>, version ${status.version}.</p>`);
+    draw(places.foot, paragraphs([seal(), html`It comes from ${location.host} and asks nobody else.
+      Chain ${bdi(status.chainID)}, version ${status.version}.`]));
   }
   draw(places.notice, notice(isOld, age));
 }
@@ -147,11 +141,9 @@ function notice(isOld, age) {
     return caution('care', `This page is ${duration(age)} old.`, `The node does not answer. What you
       see was true on ${date(contact.at)} and may have changed.`);
   }
-  if (status?.standstill) {
-    return caution('bad', `No new block for ${duration(status.standstill.milliseconds)}.`,
+  return status?.standstill
+    && caution('bad', `No new block for ${duration(status.standstill.milliseconds)}.`,
       `${status.standstill.message}. Nothing is lost; votes end later by as much.`);
-  }
-  return '';
 }
 
 function hear(event, data) {

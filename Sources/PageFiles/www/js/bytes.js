@@ -1,4 +1,4 @@
-// Bytes and their canonical encoding (BCS), as transactions and proofs have them.
+// Bytes, their hashes, and their canonical encoding (BCS), as transactions and proofs have them.
 
 export const utf8 = (text) => new TextEncoder().encode(text);
 export const toHex = (bytes) => Array.from(bytes, (byte) =>
@@ -30,6 +30,16 @@ export function integer(value, count) {
     Number((rest >> BigInt(8 * index)) & 255n));
 }
 
+/** Browsers give WebCrypto only to pages from https or from this very machine. */
+export const hasCrypto = Boolean(globalThis.crypto?.subtle);
+
+export const sha256 = async (...parts) =>
+  new Uint8Array(await crypto.subtle.digest('SHA-256', concat(...parts)));
+
+/** Each purpose has a tag of its own, so that bytes of one never pass for bytes of another. */
+export const digest = (tag, ...parts) =>
+  sha256(utf8(tag), new Uint8Array(16 - tag.length), ...parts);
+
 export class Writer {
   #parts = [];
 
@@ -51,18 +61,6 @@ export class Writer {
 
   blob(bytes) { return this.count(bytes.length).raw(bytes); }
   text(text) { return this.blob(utf8(text)); }
-
-  list(items, write) {
-    this.count(items.length);
-    for (const item of items) write(this, item);
-    return this;
-  }
-
-  optional(value, write) {
-    if (value == null) return this.u8(0);
-    write(this.u8(1), value);
-    return this;
-  }
 }
 
 /** Reads what strangers send: it fails where there is less, or more, than there should be. */

@@ -1,8 +1,7 @@
 // Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
 // A link opens the review and signs nothing.
 
-export { call, token } from './deeds/contracts.js';
-export { claimStream as 'claim-stream', send } from './deeds/money.js';
+export { call, claimStream as 'claim-stream', send, token } from './deeds/money.js';
 export { propose } from './deeds/propose.js';
 export { collect, delegate, leave, move, putBack as return } from './deeds/stake.js';
 export { cancel, claimDeposit as 'claim-deposit', deposit, execute, petition, represent, vote }

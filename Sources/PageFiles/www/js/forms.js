@@ -67,8 +67,8 @@ function readScalar(field, typed, path) {
 }
 
 function readParameter(typed, path) {
-  const { name, unit, value: expected, text: expectedText } = chain.parameters.find((parameter) =>
-    parameter.name === typed.get(`${path}.name`));
+  const { name, unit, value: expected, text: expectedText } =
+    chain.entry(typed.get(`${path}.name`));
   const value = readScalar({ type: units[unit] ?? 'integer', required: true }, typed,
     `${path}.value`);
   return { name, value, text: typed.get(`${path}.value`).trim(), expected, expectedText };

@@ -2,8 +2,7 @@
 // give the same account in `althing keys import`.
 
 import { regroup } from './address.js';
-import { concat, utf8 } from './bytes.js';
-import { sha256 } from './hash.js';
+import { concat, sha256, utf8 } from './bytes.js';
 import { wordList } from './wordlist.js';
 
 /** `m/44'/coin'/account'/0'/0'`, where the coin is "ALTH" in ASCII. */

@@ -1,8 +1,7 @@
 // Will it pass? The four lines of an open vote, or what became of one.
 
-import { answers, bar, capital, chain, date, duration, html, icon, refund, sure, verdict }
-  from './kit.js';
-import { phases } from './proposals.js';
+import { answers, bar, capital, chain, date, duration, html, icon, paragraph, phases, refund,
+  section, sure, verdict } from './kit.js';
 
 const gauges = (proposal, lines, votes) => html`<ol class="gauges">
     <li class="needed" aria-hidden="true"><span>needed</span></li>
@@ -40,13 +39,11 @@ function story(proposal) {
 
 export function outcome({ data: { proposal, weight }, state }) {
   const { status, endsAtMs, totalPower } = proposal;
-  const { votes, lines, passes, fact } = verdict(proposal, weight, state.answer);
+  const { votes, lines, fact } = verdict(proposal, weight, state.answer);
   const isOpen = status === 'voting';
-  const [head, text] = !isOpen ? story(proposal) : [state.answer
-    ? `With your ${state.answer} it would ${passes ? '' : 'not '}pass.` : fact,
-  `Every bar must cross the line by ${date(endsAtMs)}.`];
-  return html`<section aria-labelledby="passing"><div class="head"><h2 id="passing" class="asks">
-      ${isOpen ? 'Will it pass?' : phases[status].name}</h2><p class="fact">${head}</p>
-      ${text && html`<p>${text}</p>`}</div>
-    ${status === 'deposit' || !totalPower ? '' : gauges(proposal, lines, votes)}</section>`;
+  const [head, text] = !isOpen ? story(proposal) : [fact,
+    `Every bar must cross the line by ${date(endsAtMs)}.`];
+  return section('passing', isOpen ? 'Will it pass?' : phases[status].name,
+    status !== 'deposit' && totalPower && gauges(proposal, lines, votes),
+    [paragraph(head, 'fact'), paragraph(text)], 'asks');
 }

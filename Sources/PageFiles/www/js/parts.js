@@ -5,9 +5,15 @@ import { date, moment } from './format.js';
 import { sleep } from './node.js';
 import { isMine, nameOf } from './session.js';
 
-export const icon = (name, tone) =>
-  html`<svg class="icon ${tone}" viewBox="0 0 20 20" aria-hidden="true"><use
-    href="#i-${name}"/></svg>`;
+const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
+const icons = {
+  check: 'M4 10.5l4 4 8-9', cross: 'M5 5l10 10M15 5L5 15', ring: ring(6.5),
+  clock: `${ring(7.25)}M10 6v4.5l3 1.75`, seal: `${ring(7.25)}M6.75 10.25l2.25 2.25 4.25-4.75`,
+  alert: 'M10 3L2.5 16.5h15zM10 8.5v3.5M10 14.4v.1',
+};
+
+export const icon = (name, tone) => html`<svg class="icon ${tone}" viewBox="0 0 20 20"
+  aria-hidden="true"><path d="${icons[name]}"/></svg>`;
 
 export const time = (milliseconds, write = date) =>
   html`<time datetime="${new Date(milliseconds).toISOString()}">${write(milliseconds)}</time>`;
@@ -18,19 +24,18 @@ export const link = (path, text, tone) =>
   html`<a class="${tone}" href="#/${path}">${text}</a>`;
 export const quiet = (path, text) => link(path, text, 'quiet');
 export const numbered = (kind, id) => link(`${kind}s/${id}`, `${kind} ${id}`);
-export const more = (path, { next }, text = 'More') =>
-  next && html`<p>${link(`${path}?cursor=${next}`, text)}</p>`;
-export const goTo = (path, query) => { location.hash = `#/${path}?${new URLSearchParams(query)}`; };
+export const more = (path, { next }, text = 'More', query = {}) =>
+  next && paragraph(link(asked(path, { ...query, cursor: next }), text));
+export const asked = (path, query) => `${path}?${new URLSearchParams(query)}`;
+export const goTo = (path, query) => { location.hash = `#/${asked(path, query)}`; };
 
 // MARK: Accounts
 
 export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
 
 /** An account by its name, or else by the beginning and the end of its address. */
-export function who(address) {
-  return html`<a class="quiet ${nameOf(address) ? '' : 'code'}" href="#/accounts/${address}"
-    title="${address}">${bdi(whoText(address))}</a>`;
-}
+export const who = (address) => html`<a class="quiet ${nameOf(address) ? '' : 'code'}"
+  href="#/accounts/${address}" title="${address}">${bdi(whoText(address))}</a>`;
 
 export const whoText = (address) => nameOf(address) ?? short(address);
 
@@ -42,15 +47,22 @@ export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(ad
 
 export const bdi = (text) => html`<bdi>${text}</bdi>`;
 export const mono = (text) => html`<span class="code">${text}</span>`;
-export const soft = (text) => text && html`<p class="soft">${text}</p>`;
-export const small = (text) => text && html`<p class="small soft">${text}</p>`;
-export const paragraphs = (lines) => lines.map((line) => line && html`<p>${line}</p>`);
+export const bold = (text) => html`<b>${text}</b>`;
+export const paragraph = (text, tone) => text && html`<p class="${tone}">${text}</p>`;
+export const soft = (text) => paragraph(text, 'soft');
+export const small = (text) => paragraph(text, 'small soft');
+export const paragraphs = (lines) => lines.map((line) => paragraph(line));
+export const listed = (tone, items, write) =>
+  html`<ul class="${tone}">${items.map((item) => html`<li>${write(item)}</li>`)}</ul>`;
 
 export const folded = (summary, ...content) =>
   html`<details class="terminal"><summary>${summary}</summary>${content}</details>`;
 
-export const terminal = (...commands) => folded('The same in a terminal',
-  commands.map((command) => html`<code>althing ${command}</code>`));
+export const shell = (...lines) =>
+  html`<div class="terminal">${lines.map((line) => html`<code>${line}</code>`)}</div>`;
+
+export const terminal = (...commands) =>
+  folded('The same in a terminal', shell(...commands.map((command) => `althing ${command}`)));
 
 export const quoted = (text) => (/^[\w@%+=:,./-]+$/.test(text) ? text
   : `'${text.replace(/'/g, "'\\''")}'`);
@@ -59,7 +71,7 @@ export const note = (tone, name, content) =>
   html`<div class="note ${tone}">${icon(name)}<div>${content}</div></div>`;
 
 export const caution = (tone, head, text, rest) =>
-  note(tone, 'alert', [paragraphs([html`<b>${head}</b>`, text]), rest]);
+  note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
 
 /** What went wrong, whether anything happened, and what can be done; the code last. */
 export const trouble = ({ message, hint, code }, consequence = '') =>
@@ -84,11 +96,11 @@ export const copy = (address) => button(
 // MARK: Chapters
 
 export const heading = (title, lead, above, below) =>
-  html`<section class="head">${above && html`<p class="meta">${above}</p>`}
-  <h1>${title}</h1>${lead && html`<p class="lead">${lead}</p>`}${below}</section>`;
+  html`<section class="head">${paragraph(above, 'meta')}
+  <h1>${title}</h1>${paragraph(lead, 'lead')}${below}</section>`;
 
-export const section = (id, title, content, lead) => html`<section aria-labelledby="${id}">
-  <div class="head"><h2 id="${id}">${title}</h2>${lead}</div>${content}</section>`;
+export const section = (id, title, content, lead, tone) => html`<section aria-labelledby="${id}">
+  <div class="head"><h2 id="${id}" class="${tone}">${title}</h2>${lead}</div>${content}</section>`;
 
 /**
  * A table that becomes a list of cards where the window is narrow.
@@ -115,7 +127,7 @@ export const figures = (items) => html`<dl class="figures">${items.map(([name, v
 /** What was, is and comes: `[tone, when, what, remark]`, with the tone `past`, `now` or none. */
 export const times = (steps) => html`<ol class="times">${steps.map(([tone, at, name, remark]) =>
   html`<li class="${tone}"><span class="at">${at}</span><span class="knot"></span>
-    <div>${name}${remark && html`<p>${remark}</p>`}</div></li>`)}</ol>`;
+    <div>${name}${paragraph(remark)}</div></li>`)}</ol>`;
 
 /**
  * A line to write in.
@@ -137,8 +149,9 @@ export const select = (name, label, options, chosen, change) => html`<div class=
   ${options.map(([value, text]) => html`<option value="${value}"
     .selected="${String(value) === chosen}">${text}</option>`)}</select></div>`;
 
-export const form = (act, text, content, tone) => html`<form class="narrow stack"
-  @submit="${act}">${content}<button class="button ${tone}">${text}</button></form>`;
+export const form = (act, text, content, tone, beside) => html`<form class="narrow stack"
+  @submit="${act}">${content}<p class="row"><button class="button ${tone}">${text}</button>
+  ${beside}</p></form>`;
 
 /** A page of the wallet that asks what is to be signed. */
 export const asking = (title, lead, review, content) => html`<div class="narrow stack">

@@ -1,7 +1,7 @@
-// Proposals in a list: what they do, where they stand, and what is one's own part in them.
+// Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
-import { answerText, bdi, chain, effects, html, icon, left, link, me, place, quiet, soft, svg,
-  verdict, whoText } from './kit.js';
+import { amountOf, answerText, bdi, chain, effects, exact, grouped, html, icon, left, link, listed,
+  me, place, small, soft, svg, units, verdict, who, whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -20,7 +20,8 @@ export const phases = {
 
 export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
 
-export const titled = (proposal) => quiet(`proposals/${proposal.id}`, bdi(titleOf(proposal)));
+export const titled = (proposal, tone = 'quiet') =>
+  link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
 
 const glyph = (lines) => html`<svg class="glyph" aria-hidden="true">${lines.map(
   ({ parts, needed, isMet }, index) => {
@@ -56,12 +57,39 @@ function standing(proposal) {
     return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }
-  const { lines, passes, brief, failing } = verdict(proposal);
+  const { lines, brief, failing } = verdict(proposal);
   return html`${glyph(lines)}<div class="verdict small"><b>${brief}</b>
-      ${soft(passes ? 'All four reached' : failing.state)}</div>
+      ${soft(failing?.state ?? 'All four reached')}</div>
     <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
 }
 
-export const proposalList = (proposals) => html`<ul class="list">${proposals.map((proposal) =>
-  html`<li><div><h3>${link(`proposals/${proposal.id}`, bdi(titleOf(proposal)))}</h3>
-    ${soft(effects(proposal)[0])}</div>${standing(proposal)}</li>`)}</ul>`;
+export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
+  html`<div><h3>${titled(proposal, '')}</h3>
+    ${soft(effects(proposal)[0])}</div>${standing(proposal)}`);
+
+function amounts(from, to, asset, all) {
+  // Another asset may take the number of one that is yet to be made.
+  if (all.some((each) => !each.account && each.asset === asset && each.oldAmount === '0')) {
+    return [0, `${grouped(to)} new units`];
+  }
+  const bare = (amount) => exact(amount, (asset ? units.get(asset) : chain)?.decimals ?? 0);
+  const by = BigInt(to) - BigInt(from);
+  return [bare(from), amountOf(to, asset), by < 0n ? `−${bare(-by)}` : `+${bare(by)}`];
+}
+
+function row({ type, account, asset, old, new: now, key, oldAmount, newAmount }, _, all) {
+  const name = type === 'balance' ? who(account) : key;
+  const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset, all) : [old, now];
+  return html`<div><dt>${name}</dt><dd>
+    <span class="old"><span class="hear">from </span>${before
+      || 'nothing'}</span><span class="arrow" aria-hidden="true">→</span>
+    <span class="new"><span class="hear">to </span>${after}</span>
+    <span class="by">${by}</span></dd></div>`;
+}
+
+/** Records that the chain keeps for itself are of no use to a reader. */
+export function changes(dryRun) {
+  const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
+  return [shown.length > 0 && html`<dl class="changes">${shown.map(row)}</dl>`,
+    dryRun?.changesOmitted > 0 && small(`And ${dryRun.changesOmitted} changes more.`)];
+}

@@ -14,7 +14,8 @@ export const topics = {
 };
 
 export const refund = 'It comes back if enough people vote and do not refuse this by far.';
-export const becomesFree = [['It becomes', 'free, to send or to stake']];
+export const becomesFree =
+  { terms: [['It becomes', 'free, to send or to stake']], done: 'It is yours' };
 
 const modules = {
   transfers: `Transfers of the chain’s own tokens`, staking: 'Everything about stake',
@@ -65,10 +66,7 @@ export const fill = (sentence, fields) => sentence.split(/[{}]/).map((part, inde
 const end = ({ kind, endMs, tranches }) => (kind === 'linear' ? endMs : tranches.at(-1).timeMs);
 
 /** What a parameter is about, as the node says it. */
-function labelOf(name) {
-  const text = chain.parameters.find((parameter) => parameter.name === name)?.description;
-  return text ? text.replace(/\.$|`/g, '') : name;
-}
+const labelOf = (name) => chain.entry(name)?.description?.replace(/\.$|`/g, '') || name;
 
 const costs = 'It pays {payments}, and up to {depositMax} for storage.';
 export const keeping = 'From then on {keeper} can change the code of {contract}';

@@ -1,9 +1,8 @@
 // What all pages share: the chain, the accounts of this browser, and what people call each address.
 
 import { addressText } from './address.js';
-import { fromHex } from './bytes.js';
+import { fromHex, hasCrypto } from './bytes.js';
 import { asTyped, has, inUnits, lacks } from './format.js';
-import { hasCrypto } from './hash.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
 import { get, getBytes, list } from './node.js';
@@ -18,25 +17,20 @@ let monikers = new Map();
 /** Names of the accounts that everybody may use on a development chain. */
 export const common = new Map();
 
-class Chain {
-  constructor(answer, treasury) {
-    Object.assign(this, answer);
-    this.treasury = treasury;
-    this.prefix = treasury.slice(0, treasury.lastIndexOf('1'));
-    this.symbol = answer.asset.symbol.toUpperCase();
-    this.decimals = answer.asset.decimals;
-  }
-
-  parameter(name) { return this.parameters.find((parameter) => parameter.name === name)?.value; }
-  has(amount) { return `${has(amount, this.decimals)} ${this.symbol}`; }
-  lacks(amount) { return `${lacks(amount, this.decimals)} ${this.symbol}`; }
-  exact(amount) { return inUnits(amount, this); }
-  typed(amount) { return asTyped(amount, this); }
-}
+const chainOf = (answer, treasury) => ({
+  ...answer, treasury, prefix: treasury.slice(0, treasury.lastIndexOf('1')),
+  symbol: answer.asset.symbol.toUpperCase(), decimals: answer.asset.decimals,
+  entry: (name) => chain.parameters.find((parameter) => parameter.name === name),
+  parameter: (name) => chain.entry(name)?.value,
+  has: (amount) => `${has(amount, chain.decimals)} ${chain.symbol}`,
+  lacks: (amount) => `${lacks(amount, chain.decimals)} ${chain.symbol}`,
+  exact: (amount) => inUnits(amount, chain),
+  typed: (amount) => asTyped(amount, chain),
+});
 
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
-  chain = new Chain(answer, address);
+  chain = chainOf(answer, address);
   await Promise.all([learnValidators(), openAccounts(), chain.kind === 'dev' && learnCommon()]);
 }
 

@@ -1,7 +1,7 @@
 // What the reader can do about a proposal, beside it.
 
-import { answered, answers, capital, chain, goTo, hasCrypto, html, link, me, refund, small, sure,
-  terminal, verdict, who, whoText } from './kit.js';
+import { answered, answers, asked, capital, chain, goTo, hasCrypto, html, link, listed, me, refund,
+  small, sure, terminal, verdict, who, whoText } from './kit.js';
 
 const remarks = {
   abstain: 'Counts as taking part, for neither side',
@@ -25,29 +25,27 @@ function bystander({ proposal, weight }) {
     open next.`, link('validators', 'Stake for the next votes', 'button plain'));
 }
 
-const lent = ({ lent: parts }) => (parts.length ? html`<ul class="lent">${parts.map(
-  ({ representative, power, votes }) => html`<li><span><b>${who(representative)}</b>
-    ${votes ? html`voted ${answered(votes)} with`
-    : 'has not voted with'}</span><span>${chain.has(power)} of it</span></li>`)}</ul>
-  ${small('Vote yourself, and all of it follows your answer.')}` : '');
+const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,
+  ({ representative, power, votes }) => html`<span><b>${who(representative)}</b>
+    ${votes ? html`voted ${answered(votes)}` : 'has not voted'} with</span>
+    <span>${chain.has(power)} of it</span>`),
+small('Vote yourself, and all of it follows your answer.')];
 
 function ballot(page) {
   const { data: { proposal, weight }, state, id } = page;
   const choose = ({ target }) => page.set({ answer: target.value });
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  const { passes } = verdict(proposal, weight, state.answer);
   return html`${weighs('Your vote weighs', sure(null, chain.has(weight.power)))}
-    ${weight.ballot ? html`<p class="small">You voted
-      ${answered(weight.ballot.weights)}. You
-      can change it until the end.</p>` : lent(weight)}
+    ${weight.ballot ? html`<p class="small">You voted ${answered(weight.ballot.weights)}. You can
+      change it until the end.</p>` : lent(weight)}
     <form class="stack" @submit="${go}"><fieldset class="answers"><legend class="hear">Your
       answer</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
         name="answer" value="${answer}" required .checked="${state.answer === answer}"
         @change="${choose}"><span>${capital(answer)}</span>
         ${remarks[answer] && html`<small>${remarks[answer]}</small>`}</label>`)}</fieldset>
       <p class="preview" aria-live="polite">${state.answer
-    ? `With your ${state.answer} it would ${passes ? '' : 'not '}pass. The bars show how, if the
-        vote ended now. Nothing is sent yet.`
+    ? `${verdict(proposal, weight, state.answer).fact} The bars show how, if the vote ended now.
+        Nothing is sent yet.`
     : 'Choose an answer to see what it would change.'}</p>
       <button class="button">Review my vote</button></form>
     ${terminal(`gov vote ${id} ${state.answer ?? 'yes'} --from ${me.name}`)}`;
@@ -56,20 +54,19 @@ function ballot(page) {
 /** What is possible in the other phases, each with a button that says what comes next. */
 function deeds({ proposal, ownDeposit }) {
   const { id, status, failure, petitions, proposer, deposit } = proposal;
-  const asked = ({ needed, power }) =>
-    `${chain.lacks(needed)} together do it; ${chain.has(power)} have asked.`;
+  const petition = (kind, text) => petitions[kind].open && [text, 'petition',
+    `${chain.lacks(petitions[kind].needed)} together do it; ${chain.has(petitions[kind].power)} have
+    asked.`, { kind }];
   return [
     status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit', refund],
     status === 'queued' && failure && ['Try it again', 'execute', 'You pay the fee for the work.'],
-    petitions.reopen.open && ['Ask to reopen the vote', 'petition?kind=reopen',
-      asked(petitions.reopen)],
-    petitions.cancel.open && ['Ask to stop it', 'petition?kind=cancel', asked(petitions.cancel)],
+    petition('reopen', 'Ask to reopen the vote'), petition('cancel', 'Ask to stop it'),
     ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Take my deposit back',
       'claim-deposit', `You deposited ${chain.has(ownDeposit)}.`],
     status === 'deposit' && proposer === me?.address && ['Withdraw my proposal', 'cancel',
       'Your own deposit goes to the treasury, unless the proposal only waits for a place.'],
-  ].filter(Boolean).map(([text, path, remark]) => html`<div>
-    ${link(`do/${path}${path.includes('?') ? '&' : '?'}id=${id}`, text, 'button plain')}
+  ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
+    ${link(asked(`do/${path}`, { ...query, id }), text, 'button plain')}
     ${small(remark)}</div>`);
 }
 

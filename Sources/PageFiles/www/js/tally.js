@@ -66,7 +66,6 @@ export function verdict(proposal, weight, given) {
   const votes = tallyWith(proposal, weight, given);
   const lines = linesOf(proposal, votes);
   const failing = lines.find(({ isMet }) => !isMet);
-  if (!failing) return { votes, lines, passes: true, fact: 'Yes, as it stands.', brief: 'Passing' };
   const hasVotes = answers.some((answer) => votes[answer]);
   const facts = {
     quorum: hasVotes ? 'Not yet: too few have voted.' : 'Not yet: nobody has voted.',
@@ -74,8 +73,10 @@ export function verdict(proposal, weight, given) {
     minYes: 'Not yet: too little stake says yes.',
     veto: 'No: too many say veto.',
   };
-  return { votes, lines, fact: facts[failing.id], brief: hasVotes ? 'Not passing yet'
-    : 'Nobody has voted', failing };
+  const fact = given ? `With your ${given} it would ${failing ? 'not ' : ''}pass.`
+    : facts[failing?.id] ?? 'Yes, as it stands.';
+  const brief = !failing ? 'Passing' : hasVotes ? 'Not passing yet' : 'Nobody has voted';
+  return { votes, lines, fact, brief, failing };
 }
 
 export const ballot = (answer) => byAnswer((each) => (each === answer ? everything : 0));

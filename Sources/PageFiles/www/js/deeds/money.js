@@ -1,7 +1,8 @@
-// What an account does with what it has.
+// What an account does with what it has: payments, calls of contracts, new tokens.
 
-import { addressBytes, amountOf, asTyped, bdi, becomesFree, caution, chain, get, html, inFull,
-  inUnits, pageProblem, quoted, unitOf, who } from '../kit.js';
+import { argumentBytes } from '../actions.js';
+import { addressBytes, amountOf, asTyped, bdi, becomesFree, caution, chain, draftOf, exact, fill,
+  get, holder, html, inFull, inUnits, pageProblem, quoted, unitOf, who } from '../kit.js';
 import { amountFrom } from './stake.js';
 
 export async function send({ to = '', amount: text = '', asset = 0, memo }) {
@@ -33,8 +34,38 @@ export async function claimStream({ id }) {
   return {
     back: [`streams/${id}`, 'Back to the stream'], title: 'You collect a payment',
     lead: html`${amountOf(claimable, asset)} of stream ${id} are due.`,
-    terms: becomesFree,
-    action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
-    done: 'It is yours',
+    ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
+  };
+}
+
+export async function call() {
+  const { given, ...action } = draftOf('call');
+  const { contract, method, payments, depositMax } = action;
+  const paid = await Promise.all(payments.map(async ({ asset, amount }) =>
+    `--pay=${asTyped(amount, await unitOf(asset))}`));
+  const back = [`contracts/${contract}`, 'Back to the contract'];
+  return {
+    back, next: back, title: `You call “${method}”`,
+    terms: [['Of', inFull(contract)], ...given.map(({ label, value }) => [`“${label}”`, value]),
+      ['You pay', fill('{payments}, and up to {depositMax} for storage', action)]],
+    after: [['You cannot undo it', 'What you get may differ from the trial below.']],
+    action: { ...action, type: 'callContract', arguments: argumentBytes(given) },
+    command: ['contract', 'call', contract, method, ...given.map(({ value }) => value),
+      ...paid, `--deposit-max=${chain.typed(depositMax)}`].map(quoted).join(' '),
+    done: 'The call is done',
+  };
+}
+
+export function token() {
+  const action = { ...draftOf('token'), type: 'createToken' };
+  const { name, symbol, decimals, minter, supply } = action;
+  return {
+    back: ['token', 'Back to the form'], title: `You make ${inUnits(supply, action)}`,
+    terms: [['Name', bdi(name)], ['Who can make more', holder(minter)],
+      ['You deposit', chain.exact(256 * chain.parameter('contracts.byteDeposit'))]],
+    // The second event has an amount of an asset that nobody knows yet.
+    eventsMax: 1, action, done: 'Your token is there',
+    command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
+      quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
   };
 }

@@ -1,10 +1,7 @@
 // The moment before a proposal is made: what the chain says to what was written in the form.
 
-import { changes } from '../difference.js';
-import { draftOf } from '../forms.js';
-import { bdi, chain, duration, effects, html, me, paragraphs, ratioPercent, refund, written }
-  from '../kit.js';
-import { plan } from '../transaction.js';
+import { bdi, bold, chain, changes, draftOf, duration, effects, html, me, paragraphs, plan,
+  ratioPercent, refund, written } from '../kit.js';
 
 const submission = (draft, deposit) => ({ ...draft, type: 'submitProposal', deposit });
 
@@ -34,7 +31,7 @@ export async function propose() {
         `${ratioPercent(rules.quorum)} of all stake must take part, and more
           than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
           “${track}”${/^by|own/.test(draft.rule) ? `: ${draft.rule}` : ''}.`],
-      ['You deposit', html`<b>${chain.exact(deposit.required)}</b>`,
+      ['You deposit', bold(chain.exact(deposit.required)),
         refund],
     ],
     after: [['You cannot change it',

@@ -23,8 +23,8 @@ async function risks(validator) {
   const cut = chain.parameter('staking.equivocationCut');
   return {
     free: time(staking.exit.free.atMs), counts: date(staking.nextElection.expected.atMs),
-    risk: `If ${whoText(validator)} cheats, or did and it is found out now, at least
-      ${ratioPercent(cut)} of it is taken.`,
+    risk: ['You can lose', `If ${whoText(validator)} cheats, or did and it is found out now, at
+      least ${ratioPercent(cut)} of it is taken.`],
   };
 }
 
@@ -37,7 +37,7 @@ export async function delegate({ validator, amount: text }) {
     terms: [['With', inFull(validator)], ['It earns', html`from the election at about
       <b>${counts}</b> on`, 'It votes in all votes that open from now on.']],
     after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
-      ['You can lose', risk]],
+      risk],
     action: { type: 'delegate', validator, amount },
     command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Your stake is there',
   };
@@ -49,7 +49,7 @@ export async function leave(query) {
     title: `You leave ${whoText(query.validator)}`,
     lead: `with ${amount === 'all' ? 'everything' : chain.exact(amount)}.`,
     terms: [['Yours again', html`on <b>${free}</b>`, 'It earns and votes no more until then.']],
-    after: [['You can put it back', 'until then, from the wallet'], ['You can lose', risk]],
+    after: [['You can put it back', 'until then, from the wallet'], risk],
     action: { type: 'undelegate', from: place(query), amount },
     command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
     done: 'Your stake is on its way',
@@ -75,8 +75,7 @@ export async function move(query) {
     lead: html`from ${who(validator)} to ${who(to)}.`,
     terms: [['To', inFull(to)], ['It goes on', 'earning and voting, without a pause']],
     after: [['You are bound', html`until ${free}`, `Before, it can only go back to
-      ${whoText(validator)}, or leave, and a fault of either costs you.`],
-    ['You can lose', risk]],
+      ${whoText(validator)}, or leave, and a fault of either costs you.`], risk],
     action: { type: 'redelegate', from: place(query), to, amount },
     command: `stake redelegate ${named(validator)} ${named(to)} ${sumOf(amount)}`,
     done: 'Your stake has moved',
@@ -87,7 +86,6 @@ export async function collect() {
   const { claimable } = await get(`accounts/${me.address}/stake`);
   return {
     title: `You collect ${chain.exact(claimable)}`, lead: 'that your stake has earned.',
-    terms: becomesFree,
-    action: { type: 'claimStake' }, command: 'stake claim', done: 'It is yours',
+    ...becomesFree, action: { type: 'claimStake' }, command: 'stake claim',
   };
 }

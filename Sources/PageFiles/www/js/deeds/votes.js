@@ -1,15 +1,15 @@
 // What a holder does about proposals.
 
-import { contentHash } from '../actions.js';
-import { answers, ballot, bdi, becomesFree, chain, effects, get, html, inFull, me, pageProblem,
-  paragraphs, series, time, toHex, topics, who, whoText } from '../kit.js';
-import { titleOf } from '../proposals.js';
+import { contentBytes } from '../actions.js';
+import { answers, ballot, bdi, becomesFree, bold, chain, digest, effects, get, html, inFull, me,
+  pageProblem, paragraphs, series, time, titleOf, toHex, topics, who, whoText } from '../kit.js';
 
 const aboutProposal = (proposal) => ({
   back: [`proposals/${proposal.id}`, 'Back to the proposal'],
   next: [`proposals/${proposal.id}`, 'See the proposal'],
   lead: html`on proposal ${proposal.id}, “${bdi(titleOf(proposal))}”.`,
 });
+const costRemark = 'Your stake stays where it is and goes on earning.';
 const sentences = (proposal) => paragraphs(effects(proposal));
 
 const followers = ({ lent }) => lent.length > 0 && html`The part of
@@ -22,7 +22,7 @@ export async function vote({ id, answer }) {
   if (!answers.includes(answer)) throw pageProblem('no_answer',
     'No answer was chosen.');
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
-  const hash = toHex(await contentHash(proposal));
+  const hash = toHex(await digest('alt.proposal.v1', contentBytes(proposal)));
   if (hash !== proposal.contentHash) {
     throw pageProblem('other_content',
       'This node shows another text than the one that is voted on.',
@@ -32,10 +32,10 @@ export async function vote({ id, answer }) {
     ...aboutProposal(proposal), title: html`You vote <span class="${answer}">${answer}</span>`,
     terms: [
       ['If it passes', sentences(proposal)],
-      ['Your vote weighs', html`<b>${chain.exact(weight.power)}</b>`,
+      ['Your vote weighs', bold(chain.exact(weight.power)),
         !weight.ballot && followers(weight)],
     ],
-    costRemark: 'Your stake stays where it is and goes on earning.',
+    costRemark,
     after: [
       ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
         'The latest answer counts.'],
@@ -64,8 +64,7 @@ export const deposit = simple('addDeposit', ({ id, deposit: { missing } }) => ({
 }));
 
 export const claimDeposit = simple('claimDeposit', ({ id }) => ({
-  title: 'You take your deposit back', terms: becomesFree,
-  command: `gov claim ${id}`, done: 'It is yours',
+  title: 'You take your deposit back', ...becomesFree, command: `gov claim ${id}`,
 }));
 
 export const cancel = simple('cancelProposal', ({ id }) => ({
@@ -98,7 +97,7 @@ export async function represent({ topic, account = '', weight = '' }) {
     title: chosen.length ? 'You choose who votes for you' : 'Nobody votes for you any more',
     lead: html`on: ${topics[topic]}.`,
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
-    costRemark: 'Your stake stays where it is and goes on earning.',
+    costRemark,
     after: [['You can change it',
       'any day. It counts in votes that open later, and your own vote always wins.']],
     action: { type: 'setRepresentatives', topic, representatives: chosen },

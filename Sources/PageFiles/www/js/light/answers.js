@@ -1,9 +1,9 @@
 // Compares the numbers of an answer with the records that prove them. What no record proves is for
 // the page to mark.
 
-import { writeContent } from '../actions.js';
+import { contentBytes, topicNames } from '../actions.js';
 import { addressBytes } from '../address.js';
-import { Reader, Writer, toHex } from '../bytes.js';
+import { Reader, toHex } from '../bytes.js';
 import { date, inUnits } from '../format.js';
 import { whoText } from '../parts.js';
 import { chain } from '../session.js';
@@ -64,9 +64,8 @@ export async function treasury({ address, balances }, state) {
 export async function account(answer, state) {
   await treasury(answer, state);
   // A node proves that there is nothing only where it looked.
-  const hasNative = answer.balances.some(({ asset }) => asset === 0);
-  const none = { ...chain.asset, asset: 0, amount: 0 };
-  if (!hasNative) await treasury({ ...answer, balances: [none] }, state);
+  if (answer.balances.some(({ asset }) => asset === 0)) return;
+  await treasury({ ...answer, balances: [{ ...chain.asset, asset: 0, amount: 0 }] }, state);
 }
 
 /** What a chain begins with, in 10⁻¹² of the supply a year. */
@@ -204,9 +203,8 @@ async function content(proposal, state) {
   reader.raw(8 + 32);
   const [title, body] = [reader.text(), reader.text()];
   same(`proposal ${proposal.id} is`, proposal.title, title, (text) => `“${text}”`);
-  const writer = new Writer();
-  writeContent(writer, { ...proposal, body: proposal.body ?? body });
-  same(`proposal ${proposal.id} is`, toHex(writer.bytes), toHex(bytes), (hex) =>
+  const said = contentBytes({ ...proposal, body: proposal.body ?? body });
+  same(`proposal ${proposal.id} is`, toHex(said), toHex(bytes), (hex) =>
     (hex === toHex(bytes) ? 'something else' : 'what stands here'));
 }
 
@@ -275,12 +273,10 @@ export const votes = (id) => async ({ items }, state) => {
   }
 };
 
-const topics = ['default', 'treasury', 'protocol', 'people'];
-
 /** The newest choice for a topic has the lowest key. */
 export async function representatives({ address, topics: all }, state) {
   for (const { topic, representatives: lent } of all) {
-    const [newest] = state.keys(`050011${digits(address)}0${topics.indexOf(topic)}`).sort();
+    const [newest] = state.keys(`050011${digits(address)}0${topicNames.indexOf(topic)}`).sort();
     refuseUnless(newest || !lent.length, 'The node does not prove who votes for an account.');
     const signed = newest ? await state.read(newest, (reader) =>
       reader.list(() => [addressOf(reader), reader.u16()])) : [];

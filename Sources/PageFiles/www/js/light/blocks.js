@@ -1,7 +1,6 @@
 // Blocks, and what validators sign of them, byte for byte: the page "Proofs" of the manual.
 
-import { Reader, concat, fromHex, integer, toHex, utf8 } from '../bytes.js';
-import { digest } from '../hash.js';
+import { Reader, concat, digest, fromHex, integer, toHex, utf8 } from '../bytes.js';
 
 /** Why the page does not take something for true that a node shows. */
 export class Refusal extends Error {}

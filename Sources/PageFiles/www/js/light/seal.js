@@ -3,7 +3,7 @@
 
 import { html } from '../dom.js';
 import { date } from '../format.js';
-import { hasCrypto } from '../hash.js';
+import { hasCrypto } from '../bytes.js';
 import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { caution, icon } from '../parts.js';
 import { chain } from '../session.js';
@@ -89,6 +89,9 @@ function blockOf(proof) {
 
 // MARK: Asking
 
+const mark = (answer, verdict) =>
+  [answer, ...(answer.items ?? [])].forEach((each) => verdicts.set(each, verdict));
+
 async function judge(answer, compare, page) {
   try {
     refuseUnless(answer.proof, 'The node proves nothing.');
@@ -99,7 +102,7 @@ async function judge(answer, compare, page) {
     if (error instanceof Lie) lie ??= { ...error, ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
       : 'The proof has a form that this page does not know.';
-    for (const each of [answer, ...(answer.items ?? [])]) verdicts.set(each, false);
+    mark(answer, false);
   }
 }
 
@@ -114,7 +117,7 @@ const patience = 800;
 export async function proven(path, query, compare) {
   if (!hasCrypto) return get(path, query);
   const answer = await get(path, { ...query, proof: 1 });
-  for (const each of [answer, ...(answer.items ?? [])]) verdicts.set(each, true);
+  mark(answer, true);
   let isLate = false;
   const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
   await Promise.race([verdict, sleep(patience)]);

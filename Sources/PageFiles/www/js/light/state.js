@@ -1,7 +1,6 @@
 // What records of the state say after a final block, each by its proof in the state's tree.
 
-import { fromHex, isEqual, toHex } from '../bytes.js';
-import { digest } from '../hash.js';
+import { digest, fromHex, isEqual, toHex } from '../bytes.js';
 import { decode, refuseUnless } from './blocks.js';
 
 const bit = (hash, at) => (hash[at >> 3] >> (7 - (at & 7))) & 1;

@@ -1,9 +1,9 @@
 // What an account has, who votes with its stake, and what happened to it.
 
 import { answered, bdi, callIt, chain, check, copy, date, figures, folded, gather, get, happened,
-  heading, html, icon, inUnits, instant, isMine, link, mono, nameOf, nativeOf, paragraphs, proven,
-  quiet, section, series, short, small, soft, sure, table, terminal, topics, who } from '../kit.js';
-import { titled } from '../proposals.js';
+  heading, html, icon, inUnits, instant, isMine, link, listed, mono, more, nameOf, nativeOf,
+  paragraph, paragraphs, proven, quiet, section, series, short, small, soft, sure, table, terminal,
+  titled, topics, who } from '../kit.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 
@@ -26,9 +26,9 @@ export const act = (text, path, about) =>
 
 function possessions({ account, stake }, mine) {
   const free = nativeOf(account);
-  const leaving = stake.items.filter(({ free: release }) => release && !release.isFree);
   const others = account.balances.filter(({ asset }) => asset !== 0);
-  const dates = leaving.map(({ free: release }) => release.atMs);
+  const dates = stake.items.filter((item) => item.free && !item.free.isFree)
+    .map((item) => item.free.atMs);
   return html`${figures([
     ['Free', sure(account, chain.has(free)), mine
       ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or to stake'],
@@ -53,8 +53,8 @@ function deedsOf({ type, validator, moniker, origin, exitEpoch }) {
 function stakes({ stake, staking }, mine) {
   const items = stake.items.filter((item) => !item.void);
   if (!items.length) {
-    return section('stake', 'Stake', mine
-      ? html`<p>${link('validators', 'Choose a validator', 'button plain')}</p>` : '',
+    return section('stake', 'Stake',
+      mine && paragraph(link('validators', 'Choose a validator', 'button plain')),
       soft('There is none yet. Stake earns, and only stake votes.'));
   }
   const release = ({ free }) => (free ? free.isFree ? 'Now' : `On ${date(free.atMs)}`
@@ -98,26 +98,23 @@ const kinds = { all: 'All', transfers: 'Transfers', stake: 'Stake', votes: 'Vote
   rewards: 'Rewards' };
 
 function past({ history, kind }, address) {
-  const { items, next, completeFrom } = history;
-  const page = (id) => `accounts/${address}?kind=${id}`;
-  return section('history', 'History', html`
-    ${items.length ? html`<ul class="voices">${items.map((item) =>
-      html`<li><span class="small">${instant(item.timeMs)}</span><div>${happened(item)}</div>
+  const { items, completeFrom } = history;
+  const path = `accounts/${address}`;
+  return section('history', 'History', [items.length ? listed('voices', items, (item) =>
+    html`<span class="small">${instant(item.timeMs)}</span><div>${happened(item)}</div>
       <span class="small">${item.tx ? link(`txs/${item.tx}`, 'Details')
-        : link(`blocks/${item.height}`, 'Block')}</span></li>`)}</ul>`
-      : soft('Nothing yet.')}
-    ${next ? html`<p>${link(`${page(kind)}&cursor=${next}`, 'Older')}</p>` : ''}`,
+        : link(`blocks/${item.height}`, 'Block')}</span>`) : soft('Nothing yet.'),
+  more(path, history, 'Older', { kind })],
   html`<p class="meta">${Object.entries(kinds).map(([id, name]) =>
-    html`<a aria-current="${id === kind ? 'true' : null}"
-      href="#/${page(id)}">${name}</a>`)}</p>
+    html`<a aria-current="${id === kind}" href="#/${path}?kind=${id}">${name}</a>`)}</p>
     ${small(`By the word of this node, since block ${completeFrom}. The validators sign
       no lists.`)}`);
 }
 
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
-  html`<ul class="voices">${items.map((vote) => html`<li>${answered(vote.weights)}
+  listed('voices', items, (vote) => html`${answered(vote.weights)}
     <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(bdi(vote.reason))}</div>
-    <span>${chain.has(vote.power)}</span></li>`)}</ul>`);
+    <span>${chain.has(vote.power)}</span>`));
 
 export const nameForm = (name, text, save) => html`<form class="row"
   @submit="${(typed) => save(typed.get('name').trim())}"><label for="name">Name</label>

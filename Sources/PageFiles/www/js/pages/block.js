@@ -1,7 +1,7 @@
 // One block: when, by whom, who signed it, and what is in it.
 
-import { bdi, eventText, get, heading, html, instant, learnValidators, link, list, mono, percent,
-  quiet, section, table, terminal, terms } from '../kit.js';
+import { bdi, eventText, get, heading, html, instant, learnValidators, link, list, listed, mono,
+  percent, quiet, section, table, terminal, terms } from '../kit.js';
 
 export async function load({ id, data }) {
   // Nothing changes a final block.
@@ -37,7 +37,7 @@ export function view({ data: { block, validators, events } }) {
   ])}
     ${txs.length ? section('in', 'Transactions', table([['Hash', (hash) =>
     quiet(`txs/${hash}`, mono(hash))]], txs)) : ''}
-    ${own.length ? section('own', 'What the chain did by itself', html`<ul class="stack">${own.map(
-    (event) => html`<li>${eventText(event)}</li>`)}</ul>`) : ''}
+    ${own.length > 0 && section('own', 'What the chain did by itself',
+    listed('stack', own, eventText))}
     ${terminal(`block show ${height}`)}`;
 }

@@ -1,9 +1,8 @@
 // One contract, with a form for each method that it describes.
 
-import { handOver, inputs, read, reading } from '../forms.js';
-import { Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, heading, holder,
-  html, inFull, inUnits, link, list, me, mono, part, plain, post, proven, section, select, small,
-  sure, terms, trouble, unitOf, who } from '../kit.js';
+import { Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, handOver,
+  heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, part, plain, post, proven,
+  read, reading, section, select, small, sure, terms, trouble, unitOf, who } from '../kit.js';
 
 const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');
 

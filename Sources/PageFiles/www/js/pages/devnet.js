@@ -1,8 +1,7 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
 import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, keyFrom, link,
-  me, mono, nativeOf, section, table, trouble, who } from '../kit.js';
-import { plan, send, signed } from '../transaction.js';
+  me, mono, nativeOf, plan, section, send, shell, signed, table, trouble, who } from '../kit.js';
 
 /** The faucet of `althing devnet up`, whose key is public; nothing if it cannot pay. */
 export async function load() {
@@ -26,8 +25,7 @@ async function give({ data: faucet, set }) {
   }
 }
 
-const commands = (...lines) => html`<div class="terminal">${lines.map((line) =>
-  html`<code>althing devnet ${line}</code>`)}</div>`;
+const commands = (...lines) => shell(...lines.map((line) => `althing devnet ${line}`));
 
 export function view(page) {
   if (chain.kind !== 'dev') {

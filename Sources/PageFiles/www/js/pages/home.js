@@ -1,8 +1,7 @@
 // Is the chain alive, and what can be decided now?
 
 import { bar, chain, check, draw, duration, figures, gather, get, html, learnValidators, link, list,
-  nativeOf, percent, proven, quiet, section, sure } from '../kit.js';
-import { proposalList } from '../proposals.js';
+  nativeOf, percent, proposalList, proven, quiet, section, sure } from '../kit.js';
 import { load as newest } from './proposals.js';
 
 export function load({ recall, query, state }) {

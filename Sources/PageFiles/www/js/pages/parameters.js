@@ -7,7 +7,7 @@ import { act } from './account.js';
 export const load = ({ recall }) => recall('parameters', () =>
   proven('gov/params', {}, check.parameters), 'gov');
 
-const units = { ms: duration, baseUnits: (amount) => chain.exact(amount),
+const units = { ms: duration, baseUnits: chain.exact,
   ratio: ({ numerator, denominator }) => `${numerator}/${denominator}` };
 const bound = (value, unit) => (units[unit] ?? grouped)(value);
 

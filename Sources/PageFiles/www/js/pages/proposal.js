@@ -1,25 +1,25 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
-import { changes } from '../difference.js';
-import { answered, bdi, caution, chain, check, effects, get, heading, html, icon, instant, left,
-  list, me, numbered, proven, section, soft, sure, times, who, written } from '../kit.js';
+import { answered, bdi, caution, chain, changes, check, effects, gather, get, heading, html, icon,
+  instant, left, list, listed, me, numbered, paragraph, phases, proven, section, soft, sure, times,
+  titleOf, who, written } from '../kit.js';
 import { outcome } from '../outcome.js';
-import { phases, titleOf } from '../proposals.js';
 import { stand } from '../standpoint.js';
 
-export async function load({ id, recall }) {
+export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
-  const [proposal, weight, votes] = await Promise.all([
-    recall('proposal', () => proven(path, {}, check.proposal), 'gov'),
-    me && recall('weight', () => get(`${path}/votes/${me.address}`), 'gov'),
-    recall('votes', () => list(`${path}/votes`, {}, 200, (question, query) =>
-      proven(question, query, check.votes(id))), 'gov'),
-  ]);
-  votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
-  const deposits = me && proposal.status !== 'voting'
-    && await recall('deposits', () => get(`${path}/deposits`, { limit: 100 }), 'gov');
-  return { proposal, weight, votes, ownDeposit: deposits?.items?.find(({ account }) =>
-    account === me.address)?.amount };
+  return recall('proposal', async () => {
+    const data = await gather({
+      proposal: proven(path, {}, check.proposal), weight: me && get(`${path}/votes/${me.address}`),
+      votes: list(`${path}/votes`, {}, 200, (question, query) =>
+        proven(question, query, check.votes(id))),
+    });
+    data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
+    const deposits = me && data.proposal.status !== 'voting'
+      && await get(`${path}/deposits`, { limit: 100 });
+    data.ownDeposit = deposits?.items?.find(({ account }) => account === me.address)?.amount;
+    return data;
+  }, 'gov');
 }
 
 // MARK: What it does
@@ -46,12 +46,10 @@ function effect({ proposal }) {
   const { status, dryRun } = proposal;
   const head = status === 'executed' ? 'It passed' : isOpen(proposal) ? 'If this passes'
     : 'If it had passed';
-  return html`<section aria-labelledby="effect">
-    <div class="head"><h2 id="effect" class="asks">${head}</h2>
-      ${effects(proposal).map((line) => html`<p class="fact">${line}</p>`)}</div>
-    ${changes(dryRun)}<p class="meta"><span>${tried(proposal)}</span></p>
-    ${dryRun?.unknownRecipients.length ? caution('care', html`Nobody has used the account
-      ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?') : ''}</section>`;
+  return section('effect', head, [changes(dryRun), paragraph(html`<span>${tried(proposal)}</span>`,
+    'meta'), dryRun?.unknownRecipients.length > 0 && caution('care', html`Nobody has used the
+    account ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?')],
+  effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
 }
 
 // MARK: When
@@ -93,10 +91,9 @@ const why = ({ proposal: { proposer, body } }) => (body ? section('why', 'Why', 
 
 function voice(vote) {
   const { voter, weights, reason, power } = vote;
-  return html`<li><span>${who(voter)}
-      ${answered(weights)}</span>
+  return html`<span>${who(voter)} ${answered(weights)}</span>
     ${reason ? html`<p dir="auto">${reason}</p>` : soft('No reason given')}
-    <span>${sure(vote, chain.has(power))}</span></li>`;
+    <span>${sure(vote, chain.has(power))}</span>`;
 }
 
 export function view(page) {
@@ -108,6 +105,6 @@ export function view(page) {
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.has(weight.power)}</a></p>`}</div>
     <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>
-    <div class="main">${when(data)}${why(data)}${votes.length ? section('voices', 'Who has voted',
-    html`<ul class="voices">${votes.map(voice)}</ul>`) : ''}</div></div>`;
+    <div class="main">${when(data)}${why(data)}${votes.length > 0
+      && section('voices', 'Who has voted', listed('voices', votes, voice))}</div></div>`;
 }

@@ -1,7 +1,6 @@
 // All proposals.
 
-import { check, heading, html, link, me, more, proven } from '../kit.js';
-import { proposalList } from '../proposals.js';
+import { check, heading, html, link, me, more, proposalList, proven } from '../kit.js';
 
 export const load = ({ query, recall }) => recall('proposals', () => proven('gov/proposals',
   { limit: 20, cursor: query.get('cursor'), voter: me?.address }, check.proposals), 'gov');

@@ -1,7 +1,7 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { handOver, inputs, read, reading } from '../forms.js';
-import { chain, field, get, heading, html, link, list, select, small } from '../kit.js';
+import { chain, field, get, handOver, heading, html, inputs, link, list, listed, read, reading,
+  select, small } from '../kit.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
   fields: [] };
@@ -20,8 +20,8 @@ export async function load(page) {
 
 const choose = ({ all }) => html`${heading('What should happen?',
   'If enough holders say yes it happens by itself, exactly as you write it.')}
-  <section aria-label="Kinds"><ul class="list">${all.map(({ kind, summary }) =>
-    html`<li><h3>${link(`propose/${kind}`, summary)}</h3></li>`)}</ul></section>`;
+  <section aria-label="Kinds">${listed('list', all, ({ kind, summary }) =>
+    html`<h3>${link(`propose/${kind}`, summary)}</h3>`)}</section>`;
 
 function conditionsFrom(typed, { kinds, assets }) {
   const name = typed.get('c.kind');

@@ -4,8 +4,7 @@
 import * as deeds from '../deeds.js';
 import { Problem, accounts, actAs, caution, chain, contact, duration, eventText, field, folded,
   hasCrypto, heading, html, icon, inFull, lie, link, me, note, numbered, pageProblem, paragraphs,
-  quoted, select, small, terminal, terms, trouble } from '../kit.js';
-import { plan, send, signed } from '../transaction.js';
+  plan, quoted, select, send, signed, small, terminal, terms, trouble } from '../kit.js';
 
 const planOf = ({ action, memo }, reason) => plan(me, [{ ...action, reason }], memo);
 

@@ -1,6 +1,6 @@
 // One payment over time.
 
-import { amountOf, get, heading, html, isMine, link, numbered, terminal, terms, time, who }
+import { amountOf, bold, get, heading, html, isMine, link, numbered, terminal, terms, time, who }
   from '../kit.js';
 
 export const load = ({ id }) => get(`streams/${id}`);
@@ -18,7 +18,7 @@ export const view = ({ id, data }) =>
   ${terms([
     ['All of it', amountOf(data.total, data.asset)], ['When', plan(data)],
       ['Collected', amountOf(data.claimed, data.asset)],
-        ['Due now', html`<b>${amountOf(data.claimable, data.asset)}</b>`],
+        ['Due now', bold(amountOf(data.claimable, data.asset))],
     ['Decided by', numbered('proposal', data.proposal)],
   ])}
   ${isMine(data.recipient) && data.claimable !== '0'

@@ -1,7 +1,6 @@
 // A form for a new token.
 
-import { handOver, inputs, read, reading } from '../forms.js';
-import { asking } from '../kit.js';
+import { asking, handOver, inputs, read, reading } from '../kit.js';
 
 const fields = [
   { name: 'name', type: 'text', bytesMax: 64 }, { name: 'symbol', type: 'symbol' },

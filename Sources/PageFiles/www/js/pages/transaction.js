@@ -1,7 +1,7 @@
 // One transaction: what was asked for, and what became of it.
 
-import { bdi, chain, eventText, folded, get, heading, html, icon, link, mono, paragraphs, terminal,
-  terms, trouble, who } from '../kit.js';
+import { bdi, chain, eventText, folded, get, heading, html, icon, link, listed, mono, paragraphs,
+  terminal, terms, trouble, who } from '../kit.js';
 
 export const title = () => 'Transaction';
 export const load = ({ id, data }) => (data?.height ? data : get(`txs/${id}`));
@@ -12,8 +12,7 @@ const verdicts = {
 };
 
 /** An action as it was sent, field by field. */
-const plain = ({ type, ...fields }) => html`<li><b>${type}</b>
-  ${mono(JSON.stringify(fields))}</li>`;
+const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify(fields))}`;
 
 export function view({ data: transaction }) {
   const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,
@@ -30,6 +29,6 @@ export function view({ data: transaction }) {
     memoText && ['Note', bdi(memoText)],
     ['Hash', mono(hash)],
   ])}
-    ${folded('What exactly was signed', html`<ul class="stack">${actions.map(plain)}</ul>`)}
+    ${folded('What exactly was signed', listed('stack', actions, plain))}
     ${terminal(`tx show ${hash}`)}`;
 }

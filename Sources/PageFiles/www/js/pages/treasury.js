@@ -1,8 +1,7 @@
 // What holders own together, and where it goes.
 
-import { check, gather, heading, html, inUnits, instant, link, list, proven, section, sure, table,
-  terminal, terms } from '../kit.js';
-import { titled } from '../proposals.js';
+import { bold, check, gather, heading, html, inUnits, instant, link, list, proven, section, sure,
+  table, terminal, terms, titled } from '../kit.js';
 import { streamTable } from './streams.js';
 
 export const load = ({ recall }) => gather({
@@ -14,7 +13,7 @@ export const load = ({ recall }) => gather({
 export const view = ({ data: { treasury, streams, paid } }) => html`
   ${heading('Treasury', 'It belongs to all holders. Only a vote can spend it.')}
   ${terms(treasury.balances.map((each) =>
-    [each.symbol.toUpperCase(), html`<b>${sure(treasury, inUnits(each.amount, each))}</b>`]))}
+    [each.symbol.toUpperCase(), bold(sure(treasury, inUnits(each.amount, each)))]))}
   <p>${link('propose/spend', 'Propose a payment', 'button plain')}</p>
   ${streams.length ? section('streams', 'Paid over time', streamTable(streams)) : ''}
   ${paid.length ? section('paid', 'Decided', table([

@@ -1,7 +1,7 @@
 // The accounts of this browser: a first one in three steps, or what one has.
 
 import { accounts, actAs, bdi, button, canKeepKeys, caution, forgetKey, hasCrypto, heading, html,
-  link, me, openAccounts, renameKey, section, short } from '../kit.js';
+  link, listed, me, openAccounts, renameKey, section, shell, short } from '../kit.js';
 import { newWallet } from '../wallet/making.js';
 import * as account from './account.js';
 
@@ -22,7 +22,7 @@ const cannot = () => html`${heading('This page cannot hold a wallet', hasCrypto
   ${section('instead', 'What you can do', html`<p>Open it by an address that begins with
     <b>https</b>. If the node is yours, a tunnel to its machine does it as well; then the page is at
     localhost:7070.</p>
-    <p class="terminal"><code>ssh -L 7070:localhost:7070 ${location.hostname}</code></p>
+    ${shell(`ssh -L 7070:localhost:7070 ${location.hostname}`)}
     <p>Everything can be read here all the same.</p>`)}`;
 
 function settings(page) {
@@ -32,11 +32,11 @@ function settings(page) {
     page.state.isForgetting = false;
     await page.reload();
   };
-  return section('own', 'Wallets in this browser', html`<ul class="voices">${accounts.map(
-    ({ id, name, address }) => html`<li><b>${bdi(name)}</b>
+  return section('own', 'Wallets in this browser', html`${listed('voices', accounts,
+    ({ id, name, address }) => html`<b>${bdi(name)}</b>
       <p class="code">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">In use</span>`
-        : button('Use it', () => change(actAs(id)), 'plain slim')}</li>`)}</ul>
+        : button('Use it', () => change(actAs(id)), 'plain slim')}`)}
     ${account.nameForm(me.name, 'Rename', (name) => change(renameKey(me, name || me.name)))}
     <p class="row">${link('wallet?new', 'Add another', 'button plain slim')}
       ${button('Remove this one', () => page.set({ isForgetting: true }), 'plain slim')}</p>

@@ -2,7 +2,7 @@
 // there. Words and seed live in the visit alone and are gone when one leaves the page.
 
 import { accounts, actAs, button, caution, copy, field, folded, form, fromHex, heading, html, icon,
-  keepKey, me, sealed, small, soft, unsealed } from '../kit.js';
+  keepKey, me, sealed, shell, small, soft, unsealed } from '../kit.js';
 import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
@@ -38,7 +38,7 @@ function trust(page) {
       words.`,
       `No page protects from the node that serves it. If you do not know these people, keep your
       key in a program of your own:`,
-      html`<p class="terminal"><code>althing keys new wallet</code></p>`)}
+      shell('althing keys new wallet'))}
     <p class="row">${button('Make a new wallet', start, '')}
       ${button('I have 24 words already', () => go(page, 'open'))}</p>`;
 }
@@ -71,11 +71,10 @@ function compare(page) {
   };
   return html`${head('Compare three of them with your paper',
     'A wrong letter is found now, not in a year.')}
-    <form class="stack" @submit="${check}"><div class="thirds">${places.map((place) =>
-      field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>
-      ${naming(accounts.length ? `wallet${accounts.length + 1}` : 'wallet')}
-      <p class="row"><button class="button">Compare</button>
-        ${button('Show the words again', () => go(page, 'write'))}</p></form>`;
+    ${form(check, 'Compare', [html`<div class="thirds">${places.map((place) =>
+      field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>`,
+    naming(`wallet${accounts.length ? accounts.length + 1 : ''}`)],
+    '', button('Show the words again', () => go(page, 'write')))}`;
 }
 
 /** A file kept apart from its password is a second paper. */
@@ -133,7 +132,7 @@ function reopen(page) {
     if (seed) await keep(page, typed.get('name').trim() || name || 'wallet', seed);
     else page.set({ wrong: mistakes });
   };
-  return html`${head('Open your wallet')}<form class="stack" @submit="${open}">
+  return [head('Open your wallet'), form(open, 'Open it', html`
       <div class="field"><label for="phrase">Its 24 words</label><textarea id="phrase" name="phrase"
         rows="4" autocomplete="off" autocapitalize="none" spellcheck="false"
         aria-invalid="${Boolean(wrong.phrase)}" aria-describedby="phrase-more"></textarea>
@@ -142,9 +141,7 @@ function reopen(page) {
       ${folded('I have a backup file', html`<div class="thirds halves">
         ${field({ label: 'The file', name: 'file', type: 'file', wrong: wrong.file })}
         ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div>`)}
-      ${naming()}
-      <p class="row"><button class="button">Open it</button>
-        ${button('Back', () => go(page, null))}</p></form>`;
+      ${naming()}`, '', button('Back', () => go(page, null)))];
 }
 
 const advice = [
