@@ -32,9 +32,6 @@ static const struct PageFile files[] = {
     {"js/deeds/money.js", (const unsigned char[]){
 #embed "www/js/deeds/money.js" suffix(, 0)
     }},
-    {"js/deeds/propose.js", (const unsigned char[]){
-#embed "www/js/deeds/propose.js" suffix(, 0)
-    }},
     {"js/deeds/stake.js", (const unsigned char[]){
 #embed "www/js/deeds/stake.js" suffix(, 0)
     }},
@@ -43,9 +40,6 @@ static const struct PageFile files[] = {
     }},
     {"js/dom.js", (const unsigned char[]){
 #embed "www/js/dom.js" suffix(, 0)
-    }},
-    {"js/events.js", (const unsigned char[]){
-#embed "www/js/events.js" suffix(, 0)
     }},
     {"js/format.js", (const unsigned char[]){
 #embed "www/js/format.js" suffix(, 0)
@@ -89,20 +83,11 @@ static const struct PageFile files[] = {
     {"js/pages/account.js", (const unsigned char[]){
 #embed "www/js/pages/account.js" suffix(, 0)
     }},
-    {"js/pages/asset.js", (const unsigned char[]){
-#embed "www/js/pages/asset.js" suffix(, 0)
-    }},
     {"js/pages/assets.js", (const unsigned char[]){
 #embed "www/js/pages/assets.js" suffix(, 0)
     }},
-    {"js/pages/block.js", (const unsigned char[]){
-#embed "www/js/pages/block.js" suffix(, 0)
-    }},
     {"js/pages/blocks.js", (const unsigned char[]){
 #embed "www/js/pages/blocks.js" suffix(, 0)
-    }},
-    {"js/pages/contract.js", (const unsigned char[]){
-#embed "www/js/pages/contract.js" suffix(, 0)
     }},
     {"js/pages/contracts.js", (const unsigned char[]){
 #embed "www/js/pages/contracts.js" suffix(, 0)
@@ -149,9 +134,6 @@ static const struct PageFile files[] = {
     {"js/pages/send.js", (const unsigned char[]){
 #embed "www/js/pages/send.js" suffix(, 0)
     }},
-    {"js/pages/stream.js", (const unsigned char[]){
-#embed "www/js/pages/stream.js" suffix(, 0)
-    }},
     {"js/pages/streams.js", (const unsigned char[]){
 #embed "www/js/pages/streams.js" suffix(, 0)
     }},
@@ -163,9 +145,6 @@ static const struct PageFile files[] = {
     }},
     {"js/pages/treasury.js", (const unsigned char[]){
 #embed "www/js/pages/treasury.js" suffix(, 0)
-    }},
-    {"js/pages/validator.js", (const unsigned char[]){
-#embed "www/js/pages/validator.js" suffix(, 0)
     }},
     {"js/pages/validators.js", (const unsigned char[]){
 #embed "www/js/pages/validators.js" suffix(, 0)
@@ -184,9 +163,6 @@ static const struct PageFile files[] = {
     }},
     {"js/session.js", (const unsigned char[]){
 #embed "www/js/session.js" suffix(, 0)
-    }},
-    {"js/standpoint.js", (const unsigned char[]){
-#embed "www/js/standpoint.js" suffix(, 0)
     }},
     {"js/tally.js", (const unsigned char[]){
 #embed "www/js/tally.js" suffix(, 0)

@@ -4,16 +4,17 @@
 import { Problem, bdi, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
   heading, html, lie, paragraphs, seal, sleep, trouble, warning } from './kit.js';
 
-/** The first part of the path behind `#/`, with the modules of its page and of the page of one. */
+/**
+ * The first part of the path behind `#/`, with the modules of its page and of the page of one.
+ * Where one module has both, the second is its `loadOne` and `viewOne`.
+ */
 const pages = {
-  '': ['home'], propose: ['propose', 'propose'], do: ['review', 'review'], move: ['leave'],
+  '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
 };
-for (const one of ['proposal', 'validator', 'block', 'stream', 'asset', 'contract']) {
-  pages[`${one}s`] = [`${one}s`, one];
-}
-for (const name of ['leave', 'wallet', 'send', 'represent', 'parameters', 'treasury', 'token',
-  'network', 'devnet', 'search']) pages[name] = [name];
+for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
+  'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
+  'search']) pages[name] = [name, name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse'].map((id) =>
   [id, document.getElementById(id)]));
@@ -76,7 +77,8 @@ async function open() {
   }, 500);
   try {
     if (!chain) await begin();
-    own.module = await import(`./pages/${name}.js`);
+    const module = await import(`./pages/${name}.js`);
+    own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
     own.data = await own.module.load?.(own) ?? null;
   } catch (error) {
     own.problem = error;

@@ -2,7 +2,6 @@
 // A link opens the review and signs nothing.
 
 export { call, claimStream as 'claim-stream', send, token } from './deeds/money.js';
-export { propose } from './deeds/propose.js';
 export { collect, delegate, leave, move, putBack as return } from './deeds/stake.js';
-export { cancel, claimDeposit as 'claim-deposit', deposit, execute, petition, represent, vote }
-  from './deeds/votes.js';
+export { cancel, claimDeposit as 'claim-deposit', deposit, execute, petition, propose, represent,
+  vote } from './deeds/votes.js';

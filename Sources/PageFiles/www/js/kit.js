@@ -3,7 +3,6 @@
 export * from './address.js';
 export * from './bytes.js';
 export * from './dom.js';
-export * from './events.js';
 export * from './format.js';
 export * from './forms.js';
 export * from './keys.js';

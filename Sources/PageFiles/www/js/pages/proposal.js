@@ -3,8 +3,7 @@
 import { answered, bdi, caution, chain, changes, check, effects, gather, get, heading, html, icon,
   instant, left, list, listed, me, numbered, paragraph, phases, proven, section, soft, sure, times,
   titleOf, who, written } from '../kit.js';
-import { outcome } from '../outcome.js';
-import { stand } from '../standpoint.js';
+import { outcome, stand } from '../outcome.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;

@@ -1,6 +1,7 @@
-// Payments over time.
+// Payments over time: all of them, and one.
 
-import { amountOf, heading, html, link, list, percent, table, terminal, who } from '../kit.js';
+import { amountOf, bold, get, heading, html, isMine, link, list, numbered, percent, table, terminal,
+  terms, time, who } from '../kit.js';
 
 export const load = ({ query }) => list('streams', { recipient: query.get('recipient') });
 
@@ -14,3 +15,24 @@ export const view = ({ data }) =>
   html`${heading('Streams',
     'The treasury has set these tokens aside; each account gets its own little by little.')}
   ${data.length ? streamTable(data) : html`<p>There are none.</p>`}${terminal('stream list')}`;
+
+export const loadOne = ({ id }) => get(`streams/${id}`);
+
+const plan = ({ schedule, asset }) => (schedule.kind === 'linear'
+  ? html`Bit by bit from ${time(schedule.startMs)} to
+    ${time(schedule.endMs)}${schedule.cliffMs > schedule.startMs
+      ? html`, nothing before ${time(schedule.cliffMs)}` : ''}`
+  : schedule.tranches.map(({ timeMs, amount }) =>
+    html`<p>${amountOf(amount, asset)} on ${time(timeMs)}</p>`));
+
+export const viewOne = ({ id, data }) =>
+  html`${heading(`Stream ${id}`, html`The treasury pays ${who(data.recipient)} over time.`,
+    link('streams', 'All streams'))}
+  ${terms([
+    ['All of it', amountOf(data.total, data.asset)], ['When', plan(data)],
+      ['Collected', amountOf(data.claimed, data.asset)],
+        ['Due now', bold(amountOf(data.claimable, data.asset))],
+    ['Decided by', numbered('proposal', data.proposal)],
+  ])}
+  ${isMine(data.recipient) && data.claimable !== '0'
+    && link(`do/claim-stream?id=${id}`, 'Collect it', 'button')}${terminal(`stream show ${id}`)}`;

@@ -1,8 +1,11 @@
-// Who makes the blocks: compared with each other, and a form to stake with one of them.
+// Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
+// it, what it did, and whether stake is safe there.
 
-import { answerText, bdi, button, chain, check, duration, field, form, gather, get, goTo, heading,
-  html, learnValidators, mainAnswer, me, nativeOf, note, part, percent, proven, quiet, section,
-  select, small, soft, sure, svg, table, terminal, times } from '../kit.js';
+import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get, goTo,
+  heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono, nativeOf, note,
+  numbered, paragraphs, part, percent, proven, quiet, section, select, small, soft, sure, svg,
+  table, terminal, terms, time, times } from '../kit.js';
+import { ballots } from './account.js';
 
 const epochsShown = 30;
 /** Of more than these the page shows this epoch and the last one: each takes two questions. */
@@ -10,7 +13,7 @@ const knownMax = 40;
 
 const power = ({ seat }) => (seat ? part(seat.power, seat.totalPower) : 0);
 
-export const pastOf = (operator) => gather({
+const pastOf = (operator) => gather({
   past: get(`validators/${operator}/uptime`, { limit: epochsShown }),
   votes: get(`accounts/${operator}/votes`, { limit: 20 }),
 });
@@ -47,7 +50,7 @@ function presence({ past, uptime, lastUptime }) {
     value: part(sum('done'), sum('expected')) };
 }
 
-export function strip(validator) {
+function strip(validator) {
   const { series, done, expected, value } = presence(validator);
   if (!expected) return html`<span class="soft">Not yet</span>`;
   const from = epochsShown - series.length;
@@ -145,4 +148,45 @@ export function view(page) {
         earnings that goes to its operator. Presence and votes are by the word of this
         node.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
+}
+
+export async function loadOne({ id }) {
+  const validator = await proven(`validators/${id}`, {}, (answer, state) =>
+    check.validators({ items: [answer] }, state));
+  return Object.assign(validator, await pastOf(validator.operator));
+}
+
+/** Its own site, where that is one that a browser may open. */
+function site(text) {
+  if (!URL.canParse(text) || new URL(text).protocol !== 'https:') return bdi(text);
+  return html`<a href="${text}" rel="noopener noreferrer nofollow">${bdi(text)}</a>`;
+}
+
+const warnings = ({ absence, jail, offences }) => [
+  absence && caution('care', absence.message, absence.advice),
+  jail && caution('care', html`It is barred until ${time(jail.untilMs)} at least.`),
+  offences.length > 0 && caution('bad', 'It has signed two ways.', '', offences.map(
+    ({ height, timeMs }) => small(html`Proven in ${numbered('block', height)},
+      ${instant(timeMs)}`))),
+];
+
+export function viewOne({ data: validator }) {
+  const { moniker, operator, seat, nextSeat, bonded, selfBond, commission, rise, website, contact,
+    publicKey, votes } = validator;
+  return html`${heading(bdi(moniker), '', link('validators', 'All validators'), html`
+      <p class="row">${link('validators', 'Stake', 'button')}
+        ${link(`accounts/${operator}`, 'Its account', 'button plain')}</p>`)}
+    ${warnings(validator)}
+    ${terms([
+    ['Power', seat ? html`${sure(validator, percent(seat.power, seat.totalPower))} of all`
+      : nextSeat ? 'From the next epoch on' : 'None now'],
+    ['Stake behind it', sure(validator, chain.has(bonded)), `${chain.has(selfBond)} are its own.`],
+    ['Keeps of earnings', `${commission / 100}%`,
+      rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)} on`],
+    ['Was there', strip(validator)],
+    ['Run by', [inFull(operator), paragraphs([website && site(website), contact && bdi(contact)])]],
+    ['Signs with', mono(publicKey)],
+  ])}
+    ${ballots('How it voted', votes)}
+    ${terminal(`validator status ${operator}`)}`;
 }
