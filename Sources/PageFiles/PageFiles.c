@@ -29,15 +29,6 @@ static const struct PageFile files[] = {
     {"js/deeds.js", (const unsigned char[]){
 #embed "www/js/deeds.js" suffix(, 0)
     }},
-    {"js/deeds/money.js", (const unsigned char[]){
-#embed "www/js/deeds/money.js" suffix(, 0)
-    }},
-    {"js/deeds/stake.js", (const unsigned char[]){
-#embed "www/js/deeds/stake.js" suffix(, 0)
-    }},
-    {"js/deeds/votes.js", (const unsigned char[]){
-#embed "www/js/deeds/votes.js" suffix(, 0)
-    }},
     {"js/dom.js", (const unsigned char[]){
 #embed "www/js/dom.js" suffix(, 0)
     }},
@@ -76,9 +67,6 @@ static const struct PageFile files[] = {
     }},
     {"js/node.js", (const unsigned char[]){
 #embed "www/js/node.js" suffix(, 0)
-    }},
-    {"js/outcome.js", (const unsigned char[]){
-#embed "www/js/outcome.js" suffix(, 0)
     }},
     {"js/pages/account.js", (const unsigned char[]){
 #embed "www/js/pages/account.js" suffix(, 0)
@@ -169,9 +157,6 @@ static const struct PageFile files[] = {
     }},
     {"js/transaction.js", (const unsigned char[]){
 #embed "www/js/transaction.js" suffix(, 0)
-    }},
-    {"js/wallet/making.js", (const unsigned char[]){
-#embed "www/js/wallet/making.js" suffix(, 0)
     }},
     {"js/wordlist.js", (const unsigned char[]){
 #embed "www/js/wordlist.js" suffix(, 0)

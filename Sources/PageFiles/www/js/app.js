@@ -24,8 +24,6 @@ let status;
 /** Topics of which something happened since the page last asked. */
 let news = new Set();
 
-// MARK: Pages
-
 function parse(hash) {
   const [path, query] = hash.replace(/^#\/?/, '').split('?');
   const [section = '', id] = path.split('/').map(decodeURIComponent);
@@ -57,18 +55,14 @@ function visitOf(place) {
   });
 }
 
-function markPlace(section) {
-  for (const link of document.querySelectorAll('.top nav a')) {
-    link.ariaCurrent = parse(link.hash).section === section ? 'page' : null;
-  }
-}
-
 async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
   visit = own;
   beginSeal(() => show(visit));
-  markPlace(own.section);
+  for (const link of document.querySelectorAll('nav a')) {
+    link.ariaCurrent = parse(link.hash).section === own.section ? 'page' : null;
+  }
   const name = pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
   // Nothing for half a second: an answer is there before, as a rule.
   const waiting = setTimeout(() => {
@@ -122,8 +116,6 @@ async function refresh(own) {
   }
   own.isAsking = false;
 }
-
-// MARK: The frame
 
 function showFrame() {
   const age = Date.now() - contact.at;

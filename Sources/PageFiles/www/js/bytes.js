@@ -10,15 +10,7 @@ export function fromHex(text) {
   return Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 }
 
-export function concat(...parts) {
-  const all = new Uint8Array(parts.reduce((count, part) => count + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
-}
+export const concat = (...parts) => Uint8Array.from(parts.flatMap((part) => [...part]));
 
 export const isEqual = (one, other) => toHex(one) === toHex(other);
 
@@ -32,6 +24,10 @@ export function integer(value, count) {
 
 /** Browsers give WebCrypto only to pages from https or from this very machine. */
 export const hasCrypto = Boolean(globalThis.crypto?.subtle);
+
+export const random = (count) => crypto.getRandomValues(new Uint8Array(count));
+export const keyFor = (use, algorithm, bytes) =>
+  crypto.subtle.importKey('raw', bytes, algorithm, false, [use]);
 
 export const sha256 = async (...parts) =>
   new Uint8Array(await crypto.subtle.digest('SHA-256', concat(...parts)));
@@ -101,7 +97,7 @@ export class Reader {
   blob() { return this.raw(this.count()); }
   text() { return new TextDecoder('utf-8', { fatal: true }).decode(this.blob()); }
   list(read) { return Array.from({ length: this.count() }, () => read(this)); }
-  
+
   optional(read) {
     const tag = this.u8();
     if (tag > 1) throw new RangeError('A value is neither there nor missing.');

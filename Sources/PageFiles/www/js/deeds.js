@@ -1,7 +1,303 @@
 // Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
 // A link opens the review and signs nothing.
 
-export { call, claimStream as 'claim-stream', send, token } from './deeds/money.js';
-export { collect, delegate, leave, move, putBack as return } from './deeds/stake.js';
-export { cancel, claimDeposit as 'claim-deposit', deposit, execute, petition, propose, represent,
-  vote } from './deeds/votes.js';
+import { argumentBytes, contentBytes } from './actions.js';
+import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, caution, chain,
+  changes, date, digest, draftOf, duration, effects, exact, fill, get, getMine, holder, html,
+  inFull, inUnits, lentFor, me, monikers, pageProblem, paragraphs, parseAmount, plan, quoted,
+  ratioPercent, refund, series, time, titleOf, toHex, topics, unitOf, who, whoText, written }
+  from './kit.js';
+
+export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
+
+// MARK: Payments and contracts
+
+export async function send({ to = '', amount: text = '', asset = 0, memo }) {
+  if (!addressBytes(to, chain.prefix)) {
+    throw pageProblem('address', `“${to}” is no address of this chain.`,
+      'One letter may be wrong. Copy it again.');
+  }
+  const unit = await unitOf(Number(asset));
+  const amount = amountFrom({ amount: text }, unit);
+  const { exists, authority } = await get(`accounts/${to}`);
+  return {
+    back: ['send', 'Back to the form'], title: `You send ${inUnits(amount, unit)}`,
+    lead: html`to ${who(to)}.`,
+    terms: [['To', html`${inFull(to)}${exists ? ''
+      : html`<p class="small care">Nobody has used this account yet. Is the address right?</p>`}`],
+    authority.module === 'contract' && ['It is a contract',
+      caution('care', 'What it gets without a call may be lost for good.')],
+    memo && ['Everybody reads', bdi(memo)]],
+    costRemark: unit !== chain && 'And a small deposit, if they have none of this asset yet.',
+    after: [['You cannot undo it', 'Only the recipient can send it back.']],
+    action: { type: 'transfer', to, asset, amount }, memo,
+    command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
+    done: 'It has arrived',
+  };
+}
+
+async function claimStream({ id }) {
+  const { claimable, asset } = await get(`streams/${id}`);
+  return {
+    back: [`streams/${id}`, 'Back to the stream'], title: 'You collect a payment',
+    lead: html`${amountOf(claimable, asset)} of stream ${id} are due.`,
+    ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
+  };
+}
+
+export async function call() {
+  const { given, ...action } = draftOf('call');
+  const { contract, method, payments, depositMax } = action;
+  const paid = await Promise.all(payments.map(async ({ asset, amount }) =>
+    `--pay=${asTyped(amount, await unitOf(asset))}`));
+  const back = [`contracts/${contract}`, 'Back to the contract'];
+  return {
+    back, next: back, title: `You call “${method}”`,
+    terms: [['Of', inFull(contract)], ...given.map(({ label, value }) => [`“${label}”`, value]),
+      ['You pay', fill('{payments}, and up to {depositMax} for storage', action)]],
+    after: [['You cannot undo it', 'What you get may differ from the trial below.']],
+    action: { ...action, type: 'callContract', arguments: argumentBytes(given) },
+    command: ['contract', 'call', contract, method, ...given.map(({ value }) => value),
+      ...paid, `--deposit-max=${chain.typed(depositMax)}`].map(quoted).join(' '),
+    done: 'The call is done',
+  };
+}
+
+export function token() {
+  const action = { ...draftOf('token'), type: 'createToken' };
+  const { name, symbol, decimals, minter, supply } = action;
+  return {
+    back: ['token', 'Back to the form'], title: `You make ${inUnits(supply, action)}`,
+    terms: [['Name', bdi(name)], ['Who can make more', holder(minter)],
+      ['You deposit', chain.exact(256 * chain.parameter('contracts.byteDeposit'))]],
+    // The second event has an amount of an asset that nobody knows yet.
+    eventsMax: 1, action, done: 'Your token is there',
+    command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
+      quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
+  };
+}
+
+// MARK: Stake
+
+const place = ({ validator, origin, originEpoch }) =>
+  ({ validator, ...(origin && { origin: { validator: origin, exitEpoch: originEpoch } }) });
+/** As the command line names a validator. */
+const named = (validator) => quoted(monikers.get(validator) ?? validator);
+const sumOf = (amount) => (amount === 'all' ? amount : chain.typed(amount));
+
+function amountFrom({ amount }, { decimals } = chain) {
+  if (amount === 'all' || amount == null) return 'all';
+  const units = parseAmount(amount, decimals);
+  if (!units) throw pageProblem('amount', `“${amount}” is no amount.`, 'Write it like 12.5.');
+  return units;
+}
+
+/** What a fault costs, and when stake that leaves now is free. */
+async function risks(validator) {
+  const staking = await get('staking');
+  const cut = chain.parameter('staking.equivocationCut');
+  return {
+    free: time(staking.exit.free.atMs), counts: date(staking.nextElection.expected.atMs),
+    risk: ['You can lose', `If ${whoText(validator)} cheats, or did and it is found out now, at
+      least ${ratioPercent(cut)} of it is taken.`],
+  };
+}
+
+export async function delegate({ validator, amount: text }) {
+  const amount = amountFrom({ amount: text ?? '' });
+  const { free, counts, risk } = await risks(validator);
+  return {
+    back: ['validators', 'Back to the validators'],
+    title: `You stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
+    terms: [['With', inFull(validator)], ['It earns', html`from the election at about
+      <b>${counts}</b> on`, 'It votes in all votes that open from now on.']],
+    after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
+      risk],
+    action: { type: 'delegate', validator, amount },
+    command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Your stake is there',
+  };
+}
+
+export async function leave(query) {
+  const [amount, { free, risk }] = [amountFrom(query), await risks(query.validator)];
+  return {
+    title: `You leave ${whoText(query.validator)}`,
+    lead: `with ${amount === 'all' ? 'everything' : chain.exact(amount)}.`,
+    terms: [['Yours again', html`on <b>${free}</b>`, 'It earns and votes no more until then.']],
+    after: [['You can put it back', 'until then, from the wallet'], risk],
+    action: { type: 'undelegate', from: place(query), amount },
+    command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
+    done: 'Your stake is on its way',
+  };
+}
+
+async function putBack(query) {
+  const { validator, epoch } = query;
+  return {
+    title: 'You put stake back', lead: html`to ${who(validator)}.`,
+    terms: [['It earns and votes', 'again from now on']],
+    action: { type: 'cancelUnbonding', validator, exitEpoch: epoch,
+      origin: place(query).origin, amount: amountFrom(query) },
+    command: `stake cancel ${named(validator)} all`, done: 'Your stake is back',
+  };
+}
+
+export async function move(query) {
+  const { validator, to } = query;
+  const [amount, { risk, free }] = [amountFrom(query), await risks(to)];
+  return {
+    title: `You move ${amount === 'all' ? 'all stake' : chain.exact(amount)}`,
+    lead: html`from ${who(validator)} to ${who(to)}.`,
+    terms: [['To', inFull(to)], ['It goes on', 'earning and voting, without a pause']],
+    after: [['You are bound', html`until ${free}`, `Before, it can only go back to
+      ${whoText(validator)}, or leave, and a fault of either costs you.`], risk],
+    action: { type: 'redelegate', from: place(query), to, amount },
+    command: `stake redelegate ${named(validator)} ${named(to)} ${sumOf(amount)}`,
+    done: 'Your stake has moved',
+  };
+}
+
+export async function collect() {
+  const { claimable } = await getMine('/stake');
+  return {
+    title: `You collect ${chain.exact(claimable)}`, lead: 'that your stake has earned.',
+    ...becomesFree, action: { type: 'claimStake' }, command: 'stake claim',
+  };
+}
+
+// MARK: Proposals
+
+/** A deed about the proposal `id`: what `make` gives, and the `fields` of the action. */
+const about = (type, make) => async (query) => {
+  const path = `proposals/${query.id}`;
+  const proposal = await get(`gov/${path}`);
+  const { fields, ...deed } = await make(proposal, query);
+  return { back: [path, 'Back to the proposal'], next: [path, 'See the proposal'],
+    lead: html`on proposal ${proposal.id}, “${bdi(titleOf(proposal))}”.`, ...deed,
+    action: { type, proposal: query.id, ...fields } };
+};
+
+const costRemark = 'Your stake stays where it is and goes on earning.';
+const sentences = (proposal) => paragraphs(effects(proposal));
+
+const followers = ({ lent }) => lent.length > 0 && html`The part of
+  ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
+  proposal only: ${series(lent.map((part) => chain.exact(part.power)))}.`;
+
+export const vote = about('castBallot', async (proposal, { id, answer }) => {
+  const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
+  if (!answers.includes(answer)) throw pageProblem('no_answer', 'No answer was chosen.');
+  // The ballot names what was read: if the node shows another text than the chain has, it ends.
+  const hash = toHex(await digest('alt.proposal.v1', contentBytes(proposal)));
+  if (hash !== proposal.contentHash) {
+    throw pageProblem('other_content',
+      'This node shows another text than the one that is voted on.',
+      'Open the page of another node.');
+  }
+  return {
+    title: html`You vote <span class="${answer}">${answer}</span>`,
+    terms: [
+      ['If it passes', sentences(proposal)],
+      ['Your vote weighs', bold(chain.exact(weight.power)), !weight.ballot && followers(weight)],
+    ],
+    costRemark,
+    after: [
+      ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
+        'The latest answer counts.'],
+      ['You cannot hide it', `Everybody can see how ${whoText(me.address)} voted, for good.`],
+    ],
+    reason: 280,
+    fields: { contentHash: hash, weights: ballot(answer) },
+    command: `gov vote ${id} ${answer}`, done: 'Your vote counts',
+  };
+});
+
+export const deposit = about('addDeposit', ({ id, deposit: { missing } }) => ({
+  title: `You deposit ${chain.exact(missing)}`, fields: { amount: missing },
+  terms: [['It opens the vote', 'as soon as there is a free place']],
+  after: [['It comes back', `if enough people vote and do not refuse the proposal by far, or if it
+    never comes to a vote`]],
+  command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Your deposit is there',
+}));
+
+const claimDeposit = about('claimDeposit', ({ id }) => ({
+  title: 'You take your deposit back', ...becomesFree, command: `gov claim ${id}`,
+}));
+
+export const cancel = about('cancelProposal', ({ id }) => ({
+  title: 'You withdraw your proposal', terms: [['Nobody can vote', 'on it any more']],
+  after: [['You lose', `your own deposit to the treasury, unless the proposal only waits for a
+    place`]],
+  command: `gov cancel ${id}`, done: 'It is withdrawn',
+}));
+
+export const execute = about('executeProposal', (proposal) => ({
+  title: 'You try it again', terms: [['If it works now', sentences(proposal)]],
+  command: `gov execute ${proposal.id}`, done: 'It was tried',
+}));
+
+export const petition = about('signPetition', ({ id, petitions }, { kind }) => ({
+  title: kind === 'cancel' ? 'You ask to stop it' : 'You ask to reopen the vote', fields: { kind },
+  terms: [['It needs', chain.exact(petitions[kind].needed),
+    `${chain.exact(petitions[kind].power)} have asked so far. Only your own stake counts.`]],
+  after: [['You cannot take it back', 'Everybody can see that you asked, for good.']],
+  command: `gov petition ${kind} ${id}`, done: 'You have asked',
+}));
+
+export async function represent({ topic, account = '', weight = '' }) {
+  const hasSome = lentFor(await getMine('/representatives'), topic).length;
+  const chosen = account.split(',').filter(Boolean).map((each, index) =>
+    ({ account: each, weight: Number(weight.split(',')[index]) }));
+  const names = chosen.map((each) => `${each.account}=${each.weight / 100}%`).join(' ');
+  return {
+    title: chosen.length ? 'You choose who votes for you' : 'Nobody votes for you any more',
+    lead: html`on: ${topics[topic]}.`,
+    terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
+    costRemark,
+    after: [['You can change it',
+      'any day. It counts in votes that open later, and your own vote always wins.']],
+    action: { type: 'setRepresentatives', topic, representatives: chosen },
+    command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
+      ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],
+    done: 'It is settled',
+  };
+}
+
+const submission = (draft, deposit) => ({ ...draft, type: 'submitProposal', deposit });
+
+/** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
+async function tried(draft) {
+  const trial = (deposit) => plan(me, [submission(draft, deposit)]);
+  const { simulation } = await trial('1').catch((problem) => {
+    if (problem.code !== 'gov.deposit_too_low') throw problem;
+    return trial(problem.facts.minimum.value);
+  });
+  return simulation.proposals[0];
+}
+
+export async function propose() {
+  const draft = draftOf('propose');
+  const proposal = await tried(draft);
+  const { rules, deposit, track, dryRun } = proposal;
+  const { title, body, actions, conditions } = draft;
+  return {
+    back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
+    title: 'You propose', lead: html`“${bdi(title)}”.`,
+    terms: [
+      ['If it passes', [paragraphs(effects(proposal)), changes(dryRun)]],
+      body && ['You say', written(body)],
+      ['The vote', html`lasts <b>${duration(rules.period)}</b>, then holders can object for
+        ${duration(rules.delay)}.`,
+        `${ratioPercent(rules.quorum)} of all stake must take part, and more
+          than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
+          “${track}”${/^by|own/.test(draft.rule) ? `: ${draft.rule}` : ''}.`],
+      ['You deposit', bold(chain.exact(deposit.required)), refund],
+    ],
+    after: [['You cannot change it',
+      'Everybody votes on exactly this text. You can withdraw it, and lose the deposit.']],
+    action: submission(draft, deposit.required),
+    // Files can say all that a form can.
+    command: 'gov propose custom --file proposal.json',
+    file: JSON.stringify({ title, body, actions, conditions }), done: 'Your proposal is there',
+  };
+}

@@ -10,8 +10,6 @@ const prepared = new WeakMap();
 const drawn = new WeakMap();
 
 export const html = (strings, ...values) => ({ strings, values });
-/** The same for what stands within an `svg`. */
-export const svg = (strings, ...values) => ({ strings, values, isSVG: true });
 
 /** Shows a template in an element, or brings up to date what it shows. */
 export function draw(element, template) {
@@ -26,13 +24,15 @@ export function draw(element, template) {
  * Marks the places of the values: a pair of comments between tags, `{{number}}` within one. There
  * the attribute waits under another name, or the browser would read what is no value yet.
  */
-function prepare({ strings, isSVG }) {
+function prepare(strings) {
   let markup = strings[0];
   for (let index = 1; index < strings.length; index += 1) {
     const isInTag = markup.lastIndexOf('<') > markup.lastIndexOf('>');
     if (isInTag) markup = markup.replace(/ ([^\s:="]+="[^"]*)$/, ' :$1');
     markup += (isInTag ? `{{${index - 1}}}` : `<!--${index - 1}--><!---->`) + strings[index];
   }
+  // The parser knows shapes only within an `svg`.
+  const isSVG = markup.startsWith('<rect');
   if (isSVG) markup = `<svg>${markup}</svg>`;
   const template = document.createElement('template');
   template.innerHTML = policy ? policy.createHTML(markup) : markup;
@@ -40,65 +40,49 @@ function prepare({ strings, isSVG }) {
   return template.content;
 }
 
-function nodes(root) {
-  const walker = document.createTreeWalker(root, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_COMMENT);
-  const all = [];
-  while (walker.nextNode()) all.push(walker.currentNode);
-  return all;
-}
+const nodes = (root) => [...root.childNodes].flatMap((node) =>
+  (node instanceof Text ? [] : [node, ...nodes(node)]));
 
 /** A template that is shown: its nodes, and where its values stand in them. */
-class Shown {
-  constructor(template) {
-    this.strings = template.strings;
-    if (!prepared.has(template.strings)) prepared.set(template.strings, prepare(template));
-    this.content = document.importNode(prepared.get(template.strings), true);
-    this.places = nodes(this.content).flatMap((node) => {
-      if (node instanceof Comment) {
-        return node.data ? [{ index: Number(node.data), slot: new Slot(node, node.nextSibling) }]
-          : [];
-      }
-      return [...node.attributes].filter(({ name }) => name[0] === ':').map(({ name, value }) => {
-        node.removeAttribute(name);
-        return new Attribute(node, name.slice(1), value.split(/\{\{(\d+)\}\}/));
-      });
-    });
-  }
-
-  update(values) {
-    for (const place of this.places) {
-      if (place.slot) place.slot.show(values[place.index]); else place.show(values);
+function instantiate(strings) {
+  if (!prepared.has(strings)) prepared.set(strings, prepare(strings));
+  const content = document.importNode(prepared.get(strings), true);
+  const places = nodes(content).flatMap((node) => {
+    if (node instanceof Comment) {
+      const slot = new Slot(node, node.nextSibling);
+      return node.data ? (values) => slot.show(values[node.data]) : [];
     }
-  }
+    return [...node.attributes].filter(({ name }) => name[0] === ':').map(({ name, value }) => {
+      node.removeAttribute(name);
+      return attribute(node, name.slice(1), value.split(/\{\{(\d+)\}\}/));
+    });
+  });
+  return { strings, content, update: (values) => places.forEach((show) => show(values)) };
 }
 
 /** `name="a ${b} c"`, `?name` for those that are there or not, `.name` for properties, `@event`. */
-class Attribute {
-  constructor(element, name, parts) {
-    Object.assign(this, { element, name, parts });
-    if (name[0] !== '@') return;
-    element.addEventListener(name.slice(1), (event) => {
-      if (name !== '@submit') return this.value?.(event);
+function attribute(element, name, parts) {
+  const [kind, bare] = [name[0], name.slice(1)];
+  const isAlone = parts.length === 3 && !parts[0] && !parts[2];
+  let value;
+  if (kind === '@') {
+    element.addEventListener(bare, (event) => {
+      if (bare !== 'submit') return value?.(event);
       // No form leaves the page: its handler gets what was typed.
       event.preventDefault();
-      return this.value(new FormData(element, event.submitter), element);
+      return value(new FormData(element, event.submitter), element);
     });
   }
-
-  show(values) {
-    const { element, name, parts } = this;
-    const isAlone = parts.length === 3 && !parts[0] && !parts[2];
-    const value = isAlone
-      ? values[parts[1]]
+  return (values) => {
+    const before = value;
+    value = isAlone ? values[parts[1]]
       : parts.map((part, index) => (index % 2 ? values[part] ?? '' : part)).join('');
-    if (value === this.value) return;
-    this.value = value;
-    if (name[0] === '@') return;
-    if (name[0] === '.') element[name.slice(1)] = value;
-    else if (name[0] === '?') element.toggleAttribute(name.slice(1), Boolean(value));
+    if (value === before || kind === '@') return;
+    if (kind === '.') element[bare] = value;
+    else if (kind === '?') element.toggleAttribute(bare, Boolean(value));
     else if (value == null || value === false) element.removeAttribute(name);
     else element.setAttribute(name, value);
-  }
+  };
 }
 
 class Slot {
@@ -114,24 +98,15 @@ class Slot {
   }
 
   showText(text) {
-    if (this.text) {
-      if (this.text.data !== text) this.text.data = text;
-    } else {
-      const node = new Text(text);
-      this.replace(node);
-      this.text = node;
-    }
+    if (!(this.node instanceof Text)) this.replace(new Text(text));
+    else if (this.node.data !== text) this.node.data = text;
   }
 
-  showTemplate(template) {
-    if (this.shown?.strings !== template.strings) {
-      const shown = new Shown(template);
-      shown.update(template.values);
-      this.replace(shown.content);
-      this.shown = shown;
-    } else {
-      this.shown.update(template.values);
-    }
+  showTemplate({ strings, values }) {
+    const shown = this.shown?.strings === strings ? this.shown : instantiate(strings);
+    shown.update(values);
+    this.replace(shown.content);
+    this.shown = shown;
   }
 
   showList(values) {
@@ -162,6 +137,6 @@ class Slot {
 
   clear() {
     while (this.start.nextSibling !== this.end) this.start.nextSibling.remove();
-    Object.assign(this, { text: null, shown: null, node: null, isList: false, slots: [] });
+    Object.assign(this, { shown: null, node: null, isList: false, slots: [] });
   }
 }

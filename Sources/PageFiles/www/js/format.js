@@ -17,7 +17,7 @@ export const inUnits = (amount, { symbol, decimals }) =>
 export const asTyped = (amount, unit) => inUnits(amount, unit).replace(/[, ]/g, '').toLowerCase();
 
 /** With the digits that matter: none behind the point from 100 on, else at least two. */
-function rounded(amount, decimals, isUp) {
+export function rounded(amount, decimals, isUp) {
   const value = BigInt(amount);
   const whole = value / 10n ** BigInt(decimals);
   const kept = whole >= 100n ? 0 : Math.max(2, decimals - String(value).length + 2);
@@ -25,31 +25,22 @@ function rounded(amount, decimals, isUp) {
   return exact(((value + (isUp ? step - 1n : 0n)) / step) * step, decimals);
 }
 
-export const has = (amount, decimals) => rounded(amount, decimals, false);
-export const lacks = (amount, decimals) => rounded(amount, decimals, true);
-
 /** @returns base units as a text of digits; null if somebody wrote no amount. */
 export function parseAmount(text, decimals) {
-  const match = /^(\d[\d, ]*)?(?:\.(\d*))?$/.exec(text.trim());
-  if (!match || (!match[1] && !match[2])) return null;
-  const [whole, rest] = [(match[1] ?? '').replace(/[, ]/g, ''), match[2] ?? ''];
+  const [, digits = '', rest = ''] = /^(\d[\d, ]*)?(?:\.(\d*))?$/.exec(text.trim()) ?? [];
   if (rest.length > decimals) return null;
-  const units = BigInt(whole + rest.padEnd(decimals, '0'));
+  const units = BigInt(digits.replace(/[, ]/g, '') + rest.padEnd(decimals, '0'));
   return units > 0n && units < 1n << 64n ? String(units) : null;
 }
 
 /** A part of a whole, both of them whole numbers of any size, with one place behind the point. */
-export function percent(part, whole) {
-  if (!BigInt(whole)) return '0%';
-  return `${exact((BigInt(part) * 1000n) / BigInt(whole), 1)}%`;
-}
+export const percent = (part, whole) =>
+  `${BigInt(whole) && exact((BigInt(part) * 1000n) / BigInt(whole), 1)}%`;
 
 export const ratioPercent = ({ numerator, denominator }) =>
   `${Math.round((1000 * numerator) / denominator) / 10}%`;
 
 export const part = (value, whole) => (Number(whole) ? Number(value) / Number(whole) : 0);
-
-// MARK: Time
 
 function writer(more) {
   const { format } = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long',
@@ -79,7 +70,4 @@ export function duration(milliseconds) {
   return count(number, name) + (rest ? ` ${count(rest, small)}` : '');
 }
 
-export const left = (milliseconds) => {
-  const rest = milliseconds - Date.now();
-  return rest > 0 ? `${duration(rest)} left` : 'ends now';
-};
+export const left = (time) => (time > Date.now() ? `${duration(away(time))} left` : 'ends now');

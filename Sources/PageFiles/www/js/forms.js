@@ -21,12 +21,10 @@ function parseDuration(text) {
 }
 
 function parseRatio(text) {
-  const fraction = /^(\d+) *\/ *([1-9]\d*)$/.exec(text);
-  if (fraction) return { numerator: Number(fraction[1]), denominator: Number(fraction[2]) };
-  const percent = /^(\d+)(?:\.(\d{1,4}))? *%$/.exec(text);
-  if (!percent) return null;
-  const rest = percent[2] ?? '';
-  return { numerator: Number(percent[1] + rest), denominator: 100 * 10 ** rest.length };
+  const [, above, below] = /^(\d+) *\/ *([1-9]\d*)$/.exec(text) ?? [];
+  if (above) return { numerator: Number(above), denominator: Number(below) };
+  const [, whole, rest = ''] = /^(\d+)(?:\.(\d{1,4}))? *%$/.exec(text) ?? [];
+  return whole && { numerator: Number(whole + rest), denominator: 100 * 10 ** rest.length };
 }
 
 const matching = (pattern) => (text) => pattern.exec(text.toLowerCase())?.[0];
@@ -50,8 +48,6 @@ const types = {
     : parseAmount(text.replace(/ *[a-z]+$/i, ''), decimals)), 'Write an amount like 12.5.'],
   time: [(text) => new Date(text).getTime() || null, 'Choose a day and a time.'],
 };
-
-// MARK: Reading
 
 function readScalar(field, typed, path) {
   const text = (typed.get(path) ?? '').trim();
@@ -129,8 +125,6 @@ export function draftOf(deed) {
   return draft;
 }
 
-// MARK: Showing
-
 const label = ({ name, description = name }) => capital(description);
 
 /** What can be chosen, with its texts; nothing where people write. */
@@ -145,15 +139,14 @@ function choices({ type, choices: names, min = 0 }, { assets }) {
   }
 }
 
-function input(field, path, form) {
-  const value = form.typed[path] ?? '';
+function input(field, name, form) {
+  const { type, required } = field;
+  const value = form.typed[name] ?? '';
   const options = choices(field, form);
-  if (!options) {
-    return line({ name: path, label: label(field), value, required: field.required,
-      type: field.type === 'time' ? 'datetime-local' : 'text', isProse: field.type === 'text',
-      mode: { amount: 'decimal', integer: 'numeric' }[field.type] });
-  }
-  return select(path, label(field), options, value);
+  return options ? select(name, label(field), options, value)
+    : line({ name, label: label(field), value, required, isProse: type === 'text',
+      type: type === 'time' ? 'datetime-local' : 'text',
+      mode: { amount: 'decimal', integer: 'numeric' }[type] });
 }
 
 /** The parts of a schedule that belong to its other kind stay away. */

@@ -2,7 +2,7 @@
 // page's own: it can only ask for signatures.
 
 import { addressOfKey } from './address.js';
-import { concat, fromHex, toHex, utf8 } from './bytes.js';
+import { concat, fromHex, keyFor, random, toHex, utf8 } from './bytes.js';
 
 /** What stands before the 32 bytes of a seed in PKCS #8 (RFC 8410). */
 const envelope = fromHex('302e020100300506032b657004220420');
@@ -27,8 +27,6 @@ export async function canKeepKeys() {
     return false;
   }
 }
-
-// MARK: The store
 
 const done = (request) => new Promise((resolve, reject) => {
   request.onsuccess = () => resolve(request.result);
@@ -65,11 +63,8 @@ export const forgetKey = (id) => store('readwrite', (keys) => keys.delete(id));
 export const sign = async (key, bytes) =>
   new Uint8Array(await crypto.subtle.sign('Ed25519', key.privateKey, bytes));
 
-// MARK: The backup file
-
 async function lock(password, salt) {
-  const secret = await crypto.subtle.importKey('raw', utf8(password), 'PBKDF2', false,
-    ['deriveKey']);
+  const secret = await keyFor('deriveKey', 'PBKDF2', utf8(password));
   return crypto.subtle.deriveKey(
     { name: 'PBKDF2', hash: 'SHA-512', salt, iterations: rounds }, secret,
     { name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt']);
@@ -77,8 +72,8 @@ async function lock(password, salt) {
 
 /** @returns the text of a file that opens with the password alone. */
 export async function sealed(name, seed, password) {
-  const salt = crypto.getRandomValues(new Uint8Array(16));
-  const nonce = crypto.getRandomValues(new Uint8Array(12));
+  const salt = random(16);
+  const nonce = random(12);
   const box = await crypto.subtle.encrypt({ name: 'AES-GCM', iv: nonce },
     await lock(password, salt), seed);
   return JSON.stringify({

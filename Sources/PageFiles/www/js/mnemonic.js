@@ -2,13 +2,13 @@
 // give the same account in `althing keys import`.
 
 import { regroup } from './address.js';
-import { concat, sha256, utf8 } from './bytes.js';
+import { concat, integer, keyFor, random, sha256, utf8 } from './bytes.js';
 import { wordList } from './wordlist.js';
 
 /** `m/44'/coin'/account'/0'/0'`, where the coin is "ALTH" in ASCII. */
 const path = (account) => [44, 0x414c5448, account, 0, 0];
 
-export const newWords = () => wordsFor(crypto.getRandomValues(new Uint8Array(32)));
+export const newWords = () => wordsFor(random(32));
 
 /** One word for 11 bits of the secret and, behind it, the first bits of its hash. */
 async function wordsFor(secret) {
@@ -36,21 +36,18 @@ export async function complaint(words) {
 
 /** @returns the 32 bytes from which Ed25519 makes the key of an account. */
 export async function seedOf(words, account = 0) {
-  const phrase = await crypto.subtle.importKey('raw', utf8(words.join(' ')), 'PBKDF2', false,
-    ['deriveBits']);
+  const phrase = await keyFor('deriveBits', 'PBKDF2', utf8(words.join(' ')));
   const seed = await crypto.subtle.deriveBits(
     { name: 'PBKDF2', hash: 'SHA-512', salt: utf8('mnemonic'), iterations: 2048 }, phrase, 512);
   let node = await hmac(utf8('ed25519 seed'), new Uint8Array(seed));
   for (const index of path(account)) {
-    const child = new Uint8Array(4);
-    new DataView(child.buffer).setUint32(0, index + 2 ** 31);
+    const child = integer(index + 2 ** 31, 4).reverse();
     node = await hmac(node.slice(32), concat([0], node.slice(0, 32), child));
   }
   return node.slice(0, 32);
 }
 
 async function hmac(key, message) {
-  const secret = await crypto.subtle.importKey('raw', key, { name: 'HMAC', hash: 'SHA-512' }, false,
-    ['sign']);
+  const secret = await keyFor('sign', { name: 'HMAC', hash: 'SHA-512' }, key);
   return new Uint8Array(await crypto.subtle.sign('HMAC', secret, message));
 }

@@ -21,8 +21,7 @@ export const contact = { at: Date.now(), isLost: false };
 
 async function ask(path, query = {}, options, patience = 15_000, read = 'json') {
   const url = new URL(path, base);
-  for (const [name, value] of Object.entries(query)) if (value != null) url.searchParams.set(name,
-    value);
+  url.search = new URLSearchParams(Object.entries(query).filter(([, value]) => value != null));
   let response;
   let answer;
   try {

@@ -1,6 +1,6 @@
 // Parts that pages have in common.
 
-import { html, svg } from './dom.js';
+import { html } from './dom.js';
 import { date, moment } from './format.js';
 import { sleep } from './node.js';
 import { isMine, nameOf } from './session.js';
@@ -20,16 +20,13 @@ export const time = (milliseconds, write = date) =>
 export const instant = (milliseconds) => time(milliseconds, moment);
 
 /** A link to another page, by what stands behind `#/`. */
-export const link = (path, text, tone) =>
-  html`<a class="${tone}" href="#/${path}">${text}</a>`;
+export const link = (path, text, tone) => html`<a class="${tone}" href="#/${path}">${text}</a>`;
 export const quiet = (path, text) => link(path, text, 'quiet');
 export const numbered = (kind, id) => link(`${kind}s/${id}`, `${kind} ${id}`);
 export const more = (path, { next }, text = 'More', query = {}) =>
   next && paragraph(link(asked(path, { ...query, cursor: next }), text));
 export const asked = (path, query) => `${path}?${new URLSearchParams(query)}`;
 export const goTo = (path, query) => { location.hash = `#/${asked(path, query)}`; };
-
-// MARK: Accounts
 
 export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
 
@@ -41,9 +38,7 @@ export const whoText = (address) => nameOf(address) ?? short(address);
 
 /** An account in the moment of signing: all of its address. */
 export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(address)}
-  ${isMine(address) ? html`<span class="soft">(yours)</span>` : ''}`;
-
-// MARK: Texts
+  ${isMine(address) && html`<span class="soft">(yours)</span>`}`;
 
 export const bdi = (text) => html`<bdi>${text}</bdi>`;
 export const mono = (text) => html`<span class="code">${text}</span>`;
@@ -78,22 +73,20 @@ export const trouble = ({ message, hint, code }, consequence = '') =>
   caution('bad', message, `${consequence} ${hint ?? ''}`.trim(), small(code));
 
 /** What people write: as text, in its own direction, never as markup. */
-export const written = (text) => text.split(/\n{2,}/).map((paragraph) =>
-  html`<p dir="auto">${paragraph}</p>`);
+export const written = (text) =>
+  text.split(/\n{2,}/).map((lines) => html`<p dir="auto">${lines}</p>`);
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
 
 export const copy = (address) => button(
-  html`<span>Copy address</span><span role="status" hidden>Copied</span>`,
-  async ({ currentTarget: { children: [usual, done] } }) => {
+  html`<span role="status">Copy address</span>`,
+  async ({ currentTarget: { firstElementChild: label } }) => {
     await navigator.clipboard.writeText(address);
-    [usual.hidden, done.hidden] = [true, false];
+    label.textContent = 'Copied';
     await sleep(2_000);
-    [usual.hidden, done.hidden] = [false, true];
+    label.textContent = 'Copy address';
   }, 'plain slim');
-
-// MARK: Chapters
 
 export const heading = (title, lead, above, below) =>
   html`<section class="head">${paragraph(above, 'meta')}
@@ -158,10 +151,8 @@ export const asking = (title, lead, review, content) => html`<div class="narrow 
   ${heading(title, lead, link('wallet', 'Back to the wallet'))}
   ${form(review, 'Review it', content)}</div>`;
 
-// MARK: The line
-
 /** What is needed lies at 60 % of every bar, so that nobody has to read a scale. */
-export const place = (value, needed) => (value <= needed ? (60 * value) / (needed || 1)
+const place = (value, needed) => (value <= needed ? (60 * value) / (needed || 1)
   : 60 + (40 * (value - needed)) / (1 - needed || 1));
 
 /** Parts of a whole beside each other: `[tone, value]`, where 1 is all. */
@@ -170,7 +161,7 @@ export function bar(parts, needed) {
   const rects = parts.map(([tone, value]) => {
     const [x, end] = [place(from, needed), place(Math.min(1, from + value), needed)];
     from += value;
-    return svg`<rect class="${tone}" x="${x}%" width="${Math.max(0, end - x)}%"/>`;
+    return html`<rect class="${tone}" x="${x}%" width="${Math.max(0, end - x)}%"/>`;
   });
   return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${rects}<rect
     class="gap"/><rect class="mark"/></svg>`;

@@ -1,7 +1,7 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
-import { amountOf, answerText, bdi, chain, effects, exact, grouped, html, icon, left, link, listed,
-  me, place, small, soft, svg, units, verdict, who, whoText } from './kit.js';
+import { amountOf, answerText, bar, bdi, chain, effects, exact, grouped, html, icon, left, link,
+  listed, me, small, soft, units, verdict, who, whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -23,13 +23,8 @@ export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
 export const titled = (proposal, tone = 'quiet') =>
   link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
 
-const glyph = (lines) => html`<svg class="glyph" aria-hidden="true">${lines.map(
-  ({ parts, needed, isMet }, index) => {
-    const sum = parts.reduce((total, [, value]) => total + value, 0);
-    return svg`<rect class="bed" y="${1 + 9 * index}" height="6"/>
-      <rect class="${isMet ? '' : 'short'}" y="${1 + 9 * index}" height="6"
-        width="${place(Math.min(1, sum), needed)}%"/>`;
-  })}<rect class="gap"/><rect class="mark"/></svg>`;
+const glyph = (lines) => html`<div class="glyph">${lines.map(({ parts, needed, isMet }) =>
+  bar([[isMet && 'soft', parts.reduce((sum, [, value]) => sum + value, 0)]], needed))}</div>`;
 
 /** What the reader's own stake does in a vote. */
 function mine({ mine: weight }) {

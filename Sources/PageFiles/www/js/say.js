@@ -1,12 +1,8 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { addressBytes } from './address.js';
-import { html } from './dom.js';
-import { date, duration, grouped, inUnits } from './format.js';
-import { learnUnit, units } from './light/seal.js';
-import { bdi, inFull, mono, numbered, paragraphs, quiet, small, soft, who } from './parts.js';
-import { chain } from './session.js';
+import { addressBytes, bdi, chain, date, duration, grouped, html, inFull, inUnits, learnUnit, mono,
+  numbered, paragraphs, quiet, small, soft, units, who } from './kit.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',
@@ -110,8 +106,6 @@ export function effects({ actions, isReceipt }) {
     return typeof words === 'string' ? fill(words, action) : words(action);
   });
 }
-
-// MARK: Events
 
 /** A name in braces is a field of the event. */
 const sentences = {

@@ -2,7 +2,7 @@
 
 import { addressText } from './address.js';
 import { fromHex, hasCrypto } from './bytes.js';
-import { asTyped, has, inUnits, lacks } from './format.js';
+import { asTyped, inUnits, rounded } from './format.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
 import { get, getBytes, list } from './node.js';
@@ -13,7 +13,7 @@ export let accounts = [];
 export let me = null;
 
 let given = new Map();
-let monikers = new Map();
+export let monikers = new Map();
 /** Names of the accounts that everybody may use on a development chain. */
 export const common = new Map();
 
@@ -22,8 +22,8 @@ const chainOf = (answer, treasury) => ({
   symbol: answer.asset.symbol.toUpperCase(), decimals: answer.asset.decimals,
   entry: (name) => chain.parameters.find((parameter) => parameter.name === name),
   parameter: (name) => chain.entry(name)?.value,
-  has: (amount) => `${has(amount, chain.decimals)} ${chain.symbol}`,
-  lacks: (amount) => `${lacks(amount, chain.decimals)} ${chain.symbol}`,
+  has: (amount) => `${rounded(amount, chain.decimals)} ${chain.symbol}`,
+  lacks: (amount) => `${rounded(amount, chain.decimals, true)} ${chain.symbol}`,
   exact: (amount) => inUnits(amount, chain),
   typed: (amount) => asTyped(amount, chain),
 });
@@ -62,8 +62,6 @@ export function actAs(id) {
   return openAccounts();
 }
 
-// MARK: Names
-
 const book = () => JSON.parse(localStorage.getItem('names') ?? '{}');
 
 /** Remembers what the person at this browser calls an account. */
@@ -80,14 +78,17 @@ export function nameOf(address) {
   return given.get(address) ?? monikers.get(address) ?? common.get(address);
 }
 
-export const monikerOf = (operator) => monikers.get(operator);
-
 /** The address that somebody typed, or the one of a name that this page knows. */
 export function addressNamed(text) {
   const wanted = text.trim();
   const known = [...given, ...monikers, ...common].find(([, name]) => name === wanted);
   return known ? known[0] : wanted;
 }
+
+export const getMine = (path = '') => me && get(`accounts/${me.address}${path}`);
+
+export const lentFor = ({ topics }, topic) =>
+  topics.find((part) => part.topic === topic)?.representatives ?? [];
 
 export const nativeOf = (owner) => owner?.balances.find(({ asset }) => asset === 0)?.amount ?? '0';
 

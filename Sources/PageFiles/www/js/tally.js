@@ -6,7 +6,6 @@ import { part, percent, ratioPercent } from './format.js';
 import { chain } from './session.js';
 
 export const answers = ['yes', 'no', 'abstain', 'veto'];
-const everything = 10_000;
 
 export const byAnswer = (value) => Object.fromEntries(answers.map((each) => [each, value(each)]));
 const amounts = (source) => byAnswer((answer) => BigInt(source[answer]));
@@ -79,7 +78,7 @@ export function verdict(proposal, weight, given) {
   return { votes, lines, fact, brief, failing };
 }
 
-export const ballot = (answer) => byAnswer((each) => (each === answer ? everything : 0));
+export const ballot = (answer) => byAnswer((each) => (each === answer ? 10_000 : 0));
 
 /** `yes`, or `60% yes, 40% no` of a ballot that is split. */
 export const answerText = (weights) => {

@@ -1,6 +1,6 @@
 // Blocks, and what validators sign of them, byte for byte: the page "Proofs" of the manual.
 
-import { Reader, concat, digest, fromHex, integer, toHex, utf8 } from '../bytes.js';
+import { Reader, concat, digest, fromHex, integer, keyFor, toHex, utf8 } from '../bytes.js';
 
 /** Why the page does not take something for true that a node shows. */
 export class Refusal extends Error {}
@@ -19,14 +19,11 @@ export function decode(bytes, read) {
 
 export const hashOf = (tag, ...parts) => digest(tag, ...parts).then(toHex);
 
-// MARK: Headers
-
 export function readHeader(reader) {
   const fixed = reader.raw(348);
   const rest = reader.blob();
   refuseUnless(rest.length <= 64, 'A header is too long.');
-  const view = new DataView(fixed.buffer, fixed.byteOffset);
-  const number = (at) => Number(view.getBigUint64(at, true));
+  const number = (at) => Number(new Reader(fixed.subarray(at)).u64());
   const hash = (at) => toHex(fixed.subarray(at, at + 32));
   return {
     bytes: concat(fixed, [rest.length], rest), genesisHash: hash(2), epoch: number(34),
@@ -37,16 +34,12 @@ export function readHeader(reader) {
 
 export const hashOfHeader = ({ bytes }) => hashOf('alt.block.v1', bytes);
 
-// MARK: Validators
-
 /** The validators of an epoch, by their seats. */
 export const readSet = (reader) => reader.list(() =>
   ({ key: reader.raw(32), power: reader.u64() }));
 
-const plainSet = (validators) => concat(integer(validators.length, 2),
+export const hashOfSet = (validators) => hashOf('alt.set.v1', integer(validators.length, 2),
   ...validators.flatMap(({ key, power }) => [key, integer(power, 8)]));
-
-export const hashOfSet = (validators) => hashOf('alt.set.v1', plainSet(validators));
 
 /** What every signature of an epoch covers, so that none counts on another chain. */
 export function instanceOf(chainID, { epoch, base, setHash }) {
@@ -54,8 +47,6 @@ export function instanceOf(chainID, { epoch, base, setHash }) {
   return hashOf('alt.instance.v1', [name.length], name, integer(epoch, 8), fromHex(base),
     fromHex(setHash));
 }
-
-// MARK: Finalizations
 
 export function readFinalization(reader) {
   refuseUnless(reader.u8() === 0x13, 'These are no signatures that make a block final.');
@@ -69,10 +60,8 @@ export function readFinalization(reader) {
     votes: signers.map((seat) => ({ seat, signature: reader.raw(64) })) };
 }
 
-async function isSigned(key, signature, bytes) {
-  const opened = await crypto.subtle.importKey('raw', key, 'Ed25519', false, ['verify']);
-  return crypto.subtle.verify('Ed25519', opened, signature, bytes);
-}
+const isSigned = async (key, signature, bytes) =>
+  crypto.subtle.verify('Ed25519', await keyFor('verify', 'Ed25519', key), signature, bytes);
 
 const sum = (validators) => validators.reduce((total, { power }) => total + power, 0n);
 

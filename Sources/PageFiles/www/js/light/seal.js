@@ -29,8 +29,6 @@ export function beginSeal(change) {
   tell = change;
 }
 
-// MARK: The chain
-
 /** Validators are asked for again: of what is kept, the hash of their set suffices. */
 function keep(state) {
   known = state;
@@ -86,8 +84,6 @@ function blockOf(proof) {
   }
   return blocks.get(name);
 }
-
-// MARK: Asking
 
 const mark = (answer, verdict) =>
   [answer, ...(answer.items ?? [])].forEach((each) => verdicts.set(each, verdict));
@@ -145,8 +141,6 @@ export async function unitOf(id) {
   return units.get(id) ?? chain;
 }
 
-// MARK: What is shown
-
 /** A number, with a mark if the page could not check the answer that it comes from. */
 export function sure(answer, number) {
   if (verdicts.get(answer)) return number;
@@ -163,15 +157,14 @@ export function seal() {
       numbers nor sign.`;
   }
   if (lie) return html`${icon('alert', 'bad')} This node does not tell the truth.`;
-  const marks = hasMarks ? ' A dashed line marks what it could not check.' : '';
   if (block) {
     return html`${icon('seal', 'good')} This page checked its numbers: enough
-      validators signed block ${block.height}.${marks}
-      ${known?.isForgeable && chain.kind !== 'dev' ? html`What it began with is too old to be
-        certain. <a href="#/network">Compare a checkpoint</a>.` : ''}`;
+      validators signed block ${block.height}.
+      ${hasMarks && 'A dashed line marks what it could not check.'}
+      ${known?.isForgeable && chain.kind !== 'dev' && html`What it began with is too old to be
+        certain. <a href="#/network">Compare a checkpoint</a>.`}`;
   }
-  return reason ? html`${icon('ring', 'care')} This page could not check its numbers. ${reason}`
-    : '';
+  return reason && html`${icon('ring', 'care')} This page could not check its numbers. ${reason}`;
 }
 
 export const warning = () => caution('bad', 'This node does not tell the truth.',

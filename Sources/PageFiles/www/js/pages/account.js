@@ -1,9 +1,9 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { answered, bdi, callIt, chain, check, copy, date, figures, folded, gather, get, happened,
-  heading, html, icon, inUnits, instant, isMine, link, listed, mono, more, nameOf, nativeOf,
-  paragraph, paragraphs, proven, quiet, section, series, short, small, soft, sure, table, terminal,
-  titled, topics, who } from '../kit.js';
+import { answered, bdi, callIt, chain, check, copy, date, field, figures, folded, form, gather, get,
+  happened, heading, html, icon, inUnits, instant, isMine, lentFor, link, listed, mono, more,
+  nameOf, nativeOf, paragraph, paragraphs, proven, quiet, section, series, short, small, soft, sure,
+  table, terminal, titled, topics, who } from '../kit.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 
@@ -21,8 +21,6 @@ export function load({ id, query }) {
 
 export const act = (text, path, about) =>
   link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
-
-// MARK: What it has
 
 function possessions({ account, stake }, mine) {
   const free = nativeOf(account);
@@ -72,27 +70,21 @@ function stakes({ stake, staking }, mine) {
     stake is taken. The wait is there to find out.`)}`);
 }
 
-// MARK: Who votes
-
 function representatives({ representation }, mine) {
-  const lentFor = (topic) => representation.topics.find((part) =>
-    part.topic === topic)?.representatives ?? [];
-  const names = (topic) => (lentFor(topic).length ? html`<span>${series(lentFor(topic).map(
-    ({ account, weight }) =>
-      html`${who(account)} with ${sure(representation, `${weight / 100}%`)} of it`))}
-    </span>` : html`<span class="soft">Nobody: this stake is silent unless its owner votes</span>`);
+  const names = (lent) => (lent.length ? html`<span>${series(lent.map(({ account, weight }) =>
+    html`${who(account)} with ${sure(representation, `${weight / 100}%`)} of it`))}</span>`
+    : html`<span class="soft">Nobody: this stake is silent unless its owner votes</span>`);
   return section('reps', mine ? 'Who votes for you when you do not'
     : 'Who votes for it when it does not',
     table([
-      ['On', ([, name]) => name], ['Who', ([topic]) => names(topic)],
-      ...(mine ? [['', ([topic, name]) => act(lentFor(topic).length ? 'Change' : 'Choose',
-        `represent?topic=${topic}`, `who votes on: ${name}`)]] : []),
+      ['On', ([, name]) => name],
+      ['Who', ([topic]) => names(lentFor(representation, topic))],
+      ...(mine ? [['', ([topic, name]) => act(lentFor(representation, topic)[0] ? 'Change'
+        : 'Choose', `represent?topic=${topic}`, `who votes on: ${name}`)]] : []),
     ], Object.entries(topics)),
     soft(`They use the weight and cannot pass it on. The stake stays where it is, and
       one’s own vote always wins.`));
 }
-
-// MARK: What happened
 
 const kinds = { all: 'All', transfers: 'Transfers', stake: 'Stake', votes: 'Votes',
   rewards: 'Rewards' };
@@ -116,10 +108,8 @@ export const ballots = (title, { items }) => items.length > 0 && section('votes'
     <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(bdi(vote.reason))}</div>
     <span>${chain.has(vote.power)}</span>`));
 
-export const nameForm = (name, text, save) => html`<form class="row"
-  @submit="${(typed) => save(typed.get('name').trim())}"><label for="name">Name</label>
-  <span class="field"><input id="name" name="name" maxlength="32" autocomplete="off"
-    value="${name}"></span><button class="button plain slim">${text}</button></form>`;
+export const nameForm = (value, text, save) => form((typed) => save(typed.get('name').trim()), text,
+  field({ name: 'name', label: 'Name', value, max: 32 }), 'plain slim');
 
 const naming = (address, page) => folded('Give it a name',
   nameForm(nameOf(address), 'Save', (name) => callIt(address, name).then(page.redraw)),
@@ -135,9 +125,9 @@ export function view(page) {
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
       ${keys && folded(sure(null, `Keys of weight ${threshold} together sign for it`),
         paragraphs(keys.map(({ publicKey, weight }) => mono(`${weight}: ${publicKey}`))))}
-      ${data.account.exists ? '' : html`<p>${icon('ring')} Nobody has used it yet.</p>`}`)}
+      ${!data.account.exists && html`<p>${icon('ring')} Nobody has used it yet.</p>`}`)}
     ${possessions(data, mine)}${stakes(data, mine)}${representatives(data, mine)}
     ${ballots('Votes', data.votes)}${past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}
-    ${mine ? '' : naming(address, page)}`;
+    ${!mine && naming(address, page)}`;
 }

@@ -1,15 +1,12 @@
 // The newest blocks, with the way to all else that an explorer shows; and one block.
 
-import { bdi, chain, eventText, get, goTo, grouped, heading, html, instant, learnValidators, link,
-  list, listed, mono, more, percent, quiet, section, table, terminal, terms } from '../kit.js';
+import { bdi, capital, chain, eventText, get, goTo, grouped, heading, html, instant,
+  learnValidators, link, list, listed, mono, more, percent, quiet, section, table, terminal, terms }
+  from '../kit.js';
 
 export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get('cursor') });
 
-const places = [
-  ['epochs/latest', 'Epoch'], ['parameters', 'Parameters'], ['treasury', 'Treasury'],
-    ['streams', 'Streams'], ['assets', 'Assets'], ['contracts', 'Contracts'],
-  ['network', 'Network'],
-];
+const places = ['parameters', 'treasury', 'streams', 'assets', 'contracts', 'network'];
 
 export function view({ data }) {
   return html`${heading('Blocks', 'Each one is final. It can never be undone.')}
@@ -18,8 +15,8 @@ export function view({ data }) {
       <span class="field wide"><input id="q" name="q" type="search" required
         placeholder="Height, hash, address, name, title" autocomplete="off"></span><button
           class="button plain">Search</button></form>
-    <p class="row">${[...places, ...(chain.kind === 'dev' ? [['devnet', 'Development']]
-      : [])].map(([path, name]) => link(path, name))}</p>
+    <p class="row">${link('epochs/latest', 'Epoch')}${places.map((path) =>
+    link(path, capital(path)))}${chain.kind === 'dev' && link('devnet', 'Development')}</p>
     <section aria-label="Newest blocks">${table([
     ['Height', ({ height }) => quiet(`blocks/${height}`, height)],
     ['Time', ({ timeMs }) => instant(timeMs)],
@@ -43,13 +40,12 @@ export function viewOne({ data: { block, validators, events } }) {
   const seated = validators.filter(({ seat }) => seat?.epoch === epoch);
   const seat = (index) => {
     const found = seated.find((each) => each.seat.index === index);
-    return found ? quiet(`validators/${found.operator}`, bdi(found.moniker))
-      : `seat ${index}`;
+    return found ? quiet(`validators/${found.operator}`, bdi(found.moniker)) : `seat ${index}`;
   };
   const total = seated[0]?.seat.totalPower;
   const own = events.filter(({ tx }) => !tx);
   return html`${heading(`Block ${height}`, html`Final since ${instant(timeMs)}.`,
-    html`${height > 1 ? link(`blocks/${height - 1}`, 'Before') : ''}
+    html`${height > 1 && link(`blocks/${height - 1}`, 'Before')}
       ${link(`blocks/${height + 1}`, 'After')}${link('blocks', 'All')}`)}
     ${terms([
     ['Made by', seat(proposer)],

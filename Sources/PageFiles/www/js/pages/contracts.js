@@ -20,6 +20,8 @@ const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}
 const resultOf = async (id, method, ...given) => Object.fromEntries(
   (await ask(id, { method, arguments: given })).values.map(({ label, value }) => [label, value]));
 
+const unitsOf = (assets) => Promise.all(assets.map(Number).map(unitOf));
+
 async function offers(id) {
   const rows = (await list(`contracts/${id}/tables/1`, {}, 100)).map(({ key, value }) => {
     const reader = new Reader(fromHex(key + value));
@@ -36,7 +38,7 @@ async function offers(id) {
 async function position(id) {
   const { collateral, debt } = await resultOf(id, 'position', me.address);
   const { collateral: pledge, coin, loan = coin } = await resultOf(id, 'terms');
-  const [x, y] = await Promise.all([pledge, loan].map(Number).map(unitOf));
+  const [x, y] = await unitsOf([pledge, loan]);
   const limit = part(13 * debt * 10 ** x.decimals, 10 * collateral);
   return () => section('position', 'Your position', terms([['Collateral', inUnits(collateral, x)],
     ['Debt', inUnits(debt, y)], limit && ['Liquidated below',
@@ -53,8 +55,7 @@ async function chart(id) {
       return [timeMs, 1 / part(reader.u64(), reader.u64())];
     }));
   if (points.length < 2) return null;
-  const { values } = await ask(id, { method: 'terms' });
-  const [x, y] = await Promise.all(values.map(({ value }) => unitOf(Number(value))));
+  const [x, y] = await unitsOf(Object.values(await resultOf(id, 'terms')));
   const text = (price) => (price * 10 ** (x.decimals - y.decimals)).toPrecision(4);
   const prices = points.map(([, price]) => price);
   const [low, high, [start]] = [Math.min(...prices), Math.max(...prices), points[0]];

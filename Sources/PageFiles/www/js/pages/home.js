@@ -22,8 +22,6 @@ function pace(blocks) {
   return gaps[Math.floor(gaps.length / 2)];
 }
 
-// MARK: The heartbeat
-
 /** At this need a bar is true to scale; the style sheet moves its line to two thirds. */
 const toScale = 0.6;
 
@@ -57,7 +55,7 @@ function drawBeat({ state, data }, view) {
   if (!beat) return;
   const { finalityMs } = data.status;
   draw(state.beat, html`<figure class="beat"><p class="legend"><span>${beat.text}</span>
-    ${finalityMs == null ? '' : html`<span>Final after ${duration(finalityMs)}</span>`}</p>
+    ${finalityMs != null && html`<span>Final after ${duration(finalityMs)}</span>`}</p>
     ${bar(beat.parts, toScale)}
     <figcaption class="legend"><span>Past the line, two thirds of the power, a block can never be
       undone. It waits for no more signatures.</span></figcaption></figure>`);
@@ -79,8 +77,6 @@ function alive(page) {
           : ''}</p>
     </div>${page.state.beat}</section>`;
 }
-
-// MARK: What holders do
 
 function common({ staking, treasury, validators }) {
   const { bonded, supply, inflationRate } = staking;

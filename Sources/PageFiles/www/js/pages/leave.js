@@ -3,29 +3,28 @@
 import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, select, time, times,
   whoText } from '../kit.js';
 
-const isMove = ({ section }) => section === 'move';
-
 export const load = ({ data }) => data ?? gather(
   { validators: learnValidators(), free: get('staking').then(({ exit }) => exit.free.atMs) });
 
-const steps = (page, name) => times(isMove(page) ? [
+const steps = (isMove, free, name) => times(isMove ? [
   ['now', 'Now', 'It goes on', 'Earning and voting, without a pause.'],
-  ['', time(page.data.free), `${name} is behind you`, `Until then a fault of ${name}, too, costs you
+  ['', time(free), `${name} is behind you`, `Until then a fault of ${name}, too, costs you
     a part, and the stake can only go back there or leave.`],
 ] : [
   ['now', 'Now', 'It rests', `It earns and votes no more. You can put it back to ${name}.`],
-  ['', time(page.data.free), 'It is yours', `Until then a fault of ${name} costs you a part.`],
+  ['', time(free), 'It is yours', `Until then a fault of ${name} costs you a part.`],
 ]);
 
 export function view(page) {
-  const { section, query, data: { validators } } = page;
+  const { section, query, data: { validators, free } } = page;
+  const isMove = section === 'move';
   const from = query.get('validator');
   const name = whoText(from);
   const review = (typed) => goTo(`do/${section}`, [...query, ...typed].filter(([, text]) => text));
   const others = validators.filter(({ operator, status }) =>
     operator !== from && status === 'active');
-  return asking(isMove(page) ? 'Move stake' : 'Take stake back', html`from ${bdi(name)}.`, review, [
-    isMove(page) && select('to', 'To', others.map(({ operator, moniker }) => [operator, moniker])),
+  return asking(isMove ? 'Move stake' : 'Take stake back', html`from ${bdi(name)}.`, review, [
+    isMove && select('to', 'To', others.map(({ operator, moniker }) => [operator, moniker])),
     field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
-      hint: 'Empty for all of it' }), steps(page, name)]);
+      hint: 'Empty for all of it' }), steps(isMove, free, name)]);
 }

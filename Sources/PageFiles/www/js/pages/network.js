@@ -13,8 +13,6 @@ function rules({ number, scheduled }) {
     ${numbered('proposal', scheduled.proposal)}.`;
 }
 
-// MARK: What the page checks
-
 function begin(page, typed) {
   trust(typed.get('checkpoint').trim()).then(() => page.set({ wrong: null }), (error) => {
     if (!(error instanceof Refusal || error instanceof Problem)) throw error;

@@ -15,8 +15,7 @@ export const view = ({ data }) =>
   html`${heading('Parameters',
     'The numbers that the chain follows. Holders can change each of them, within its bounds.')}
   ${table([
-    ['Name', ({ name, description }) =>
-      html`<div>${name}${small(description)}</div>`],
+    ['Name', ({ name, description }) => html`<div>${name}${small(description)}</div>`],
     ['Now', (parameter) => sure(parameter, parameter.text), 'n'],
     ['Bounds', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
       ${Number(max) > 1e18 ? 'any' : bound(max, unit)}</span>`, 'n'],

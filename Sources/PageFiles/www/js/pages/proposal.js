@@ -1,9 +1,9 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
-import { answered, bdi, caution, chain, changes, check, effects, gather, get, heading, html, icon,
-  instant, left, list, listed, me, numbered, paragraph, phases, proven, section, soft, sure, times,
-  titleOf, who, written } from '../kit.js';
-import { outcome, stand } from '../outcome.js';
+import { answered, answers, asked, bar, bdi, capital, caution, chain, changes, check, date,
+  duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link, list,
+  listed, me, numbered, paragraph, phases, proven, refund, section, small, soft, sure, terminal,
+  times, titleOf, verdict, who, whoText, written } from '../kit.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
@@ -21,14 +21,10 @@ export function load({ id, recall }) {
   }, 'gov');
 }
 
-// MARK: What it does
-
-const isOpen = ({ status }) => ['deposit', 'voting', 'queued'].includes(status);
-
 const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
   html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
       <span>${phases[proposal.status].name}</span>
-      ${proposal.status === 'voting' ? html`<span>${left(proposal.endsAtMs)}</span>` : ''}`);
+      ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}`);
 
 function tried({ dryRun, status }) {
   if (!dryRun) return '';
@@ -43,15 +39,13 @@ function tried({ dryRun, status }) {
 
 function effect({ proposal }) {
   const { status, dryRun } = proposal;
-  const head = status === 'executed' ? 'It passed' : isOpen(proposal) ? 'If this passes'
-    : 'If it had passed';
+  const head = status === 'executed' ? 'It passed'
+    : ['deposit', 'voting', 'queued'].includes(status) ? 'If this passes' : 'If it had passed';
   return section('effect', head, [changes(dryRun), paragraph(html`<span>${tried(proposal)}</span>`,
     'meta'), dryRun?.unknownRecipients.length > 0 && caution('care', html`Nobody has used the
     account ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?')],
   effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
 }
-
-// MARK: When
 
 const objection = 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.';
 
@@ -82,8 +76,6 @@ function when({ proposal }) {
   return section('when', 'When', times([...past, ...next(proposal)]));
 }
 
-// MARK: What people say
-
 const why = ({ proposal: { proposer, body } }) => (body ? section('why', 'Why', html`
   <figure class="said"><figcaption>${who(proposer)} writes. Nobody has checked it.</figcaption>
     <blockquote>${written(body)}</blockquote></figure>`) : '');
@@ -93,6 +85,129 @@ function voice(vote) {
   return html`<span>${who(voter)} ${answered(weights)}</span>
     ${reason ? html`<p dir="auto">${reason}</p>` : soft('No reason given')}
     <span>${sure(vote, chain.has(power))}</span>`;
+}
+
+// MARK: Whether it will pass
+
+const gauges = (proposal, lines, votes) => html`<ol class="gauges">
+    <li class="needed" aria-hidden="true"><span>needed</span></li>
+    ${lines.map(({ name, text, parts, needed, isMet, metState = 'Reached', state }) =>
+    html`<li data-met="${isMet ? 'yes' : 'no'}"><div><h3>${name}</h3><p>${text}</p></div>
+      ${bar(parts, needed)}<p class="state">${icon(isMet ? 'check' : 'ring')}
+      <span>${isMet ? metState : state}</span></p></li>`)}</ol>
+  <dl class="shares">${answers.map((answer) => html`<div class="${answer}">
+    <dt>${capital(answer)}</dt>
+    <dd>${sure(proposal, chain.has(votes[answer]))}</dd></div>`)}</dl>`;
+
+function waits({ deposit, depositUntilMs }) {
+  if (deposit.missing === '0') return ['It waits for a free place',
+    'Only so many votes of its kind are open at once. The greatest deposit goes first.'];
+  return [`${chain.lacks(deposit.missing)} more open the vote`, `${chain.has(deposit.sum)} of
+    ${chain.exact(deposit.required)} are there. ${refund}
+    Without it the proposal ends on ${date(depositUntilMs)}.`];
+}
+
+function story(proposal) {
+  const { status, etaMs, failure, petitions, result, deposit } = proposal;
+  switch (status) {
+    case 'deposit': return waits(proposal);
+    case 'queued': return failure ? [failure.error.message, `Nothing happened, not even a part. It
+      is tried again until ${date(failure.untilMs)}; then it is given up.`]
+      : [`It happens in ${duration(Math.max(0, etaMs - Date.now()))}.`, `The wait is there so that
+        holders can object. ${chain.lacks(petitions.reopen.needed)} together reopen the vote,
+        ${chain.lacks(petitions.cancel.needed)} stop it.`];
+    case 'executed': return ['It happened, exactly as it was voted on.'];
+    case 'rejected': return ['Nothing changed.', deposit.refund === 'none'
+      ? 'Refused by so many, its deposit was destroyed.' : ''];
+    default: return [result?.reason.replace(`${result.code}: `, '') || 'Nothing changed.'];
+  }
+}
+
+function outcome({ data: { proposal, weight }, state }) {
+  const { status, endsAtMs, totalPower } = proposal;
+  const { votes, lines, fact } = verdict(proposal, weight, state.answer);
+  const isVoting = status === 'voting';
+  const [head, text] = !isVoting ? story(proposal) : [fact,
+    `Every bar must cross the line by ${date(endsAtMs)}.`];
+  return section('passing', isVoting ? 'Will it pass?' : phases[status].name,
+    status !== 'deposit' && totalPower && gauges(proposal, lines, votes),
+    [paragraph(head, 'fact'), paragraph(text)], 'asks');
+}
+
+const remarks = {
+  abstain: 'Counts as taking part, for neither side',
+  veto: `For something harmful. If more than a third say so, it fails and its deposit may be
+    destroyed`,
+};
+
+const weighs = (name, weight, remark, action) => html`<div><h2 class="small soft">${name}</h2>
+  <p class="weight">${weight}</p></div>${small(remark)}${action}`;
+
+/** Why somebody without a key, or without stake, cannot vote. */
+function bystander({ proposal, weight }) {
+  if (!me) {
+    return weighs('Your vote', 'You need a wallet', hasCrypto
+      ? 'It takes three minutes, paper and a pen.' : 'This page cannot hold one; it says why.',
+    link('wallet', 'Open the wallet', 'button'));
+  }
+  if (weight.power !== '0') return null;
+  return weighs('Your vote weighs', 'Nothing', html`${whoText(me.address)} had no stake before block
+    ${proposal.snapshot + 1}, and only that counts here. What you stake now counts in the votes that
+    open next.`, link('validators', 'Stake for the next votes', 'button plain'));
+}
+
+const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,
+  ({ representative, power, votes }) => html`<span><b>${who(representative)}</b>
+    ${votes ? html`voted ${answered(votes)}` : 'has not voted'} with</span>
+    <span>${chain.has(power)} of it</span>`),
+small('Vote yourself, and all of it follows your answer.')];
+
+function ballotForm(page) {
+  const { data: { proposal, weight }, state, id } = page;
+  const choose = ({ target }) => page.set({ answer: target.value });
+  const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
+  return html`${weighs('Your vote weighs', sure(null, chain.has(weight.power)))}
+    ${weight.ballot ? html`<p class="small">You voted ${answered(weight.ballot.weights)}. You can
+      change it until the end.</p>` : lent(weight)}
+    <form class="stack" @submit="${go}"><fieldset class="answers"><legend class="hear">Your
+      answer</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
+        name="answer" value="${answer}" required .checked="${state.answer === answer}"
+        @change="${choose}"><span>${capital(answer)}</span>
+        ${remarks[answer] && html`<small>${remarks[answer]}</small>`}</label>`)}</fieldset>
+      <p class="preview" aria-live="polite">${state.answer
+    ? `${verdict(proposal, weight, state.answer).fact} The bars show how, if the vote ended now.
+        Nothing is sent yet.`
+    : 'Choose an answer to see what it would change.'}</p>
+      <button class="button">Review my vote</button></form>
+    ${terminal(`gov vote ${id} ${state.answer ?? 'yes'} --from ${me.name}`)}`;
+}
+
+/** What is possible in the other phases, each with a button that says what comes next. */
+function deeds({ proposal, ownDeposit }) {
+  const { id, status, failure, petitions, proposer, deposit } = proposal;
+  const petition = (kind, text) => petitions[kind].open && [text, 'petition',
+    `${chain.lacks(petitions[kind].needed)} together do it; ${chain.has(petitions[kind].power)} have
+    asked.`, { kind }];
+  return [
+    status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit', refund],
+    status === 'queued' && failure && ['Try it again', 'execute', 'You pay the fee for the work.'],
+    petition('reopen', 'Ask to reopen the vote'), petition('cancel', 'Ask to stop it'),
+    ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Take my deposit back',
+      'claim-deposit', `You deposited ${chain.has(ownDeposit)}.`],
+    status === 'deposit' && proposer === me?.address && ['Withdraw my proposal', 'cancel',
+      'Your own deposit goes to the treasury, unless the proposal only waits for a place.'],
+  ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
+    ${link(asked(`do/${path}`, { ...query, id }), text, 'button plain')}
+    ${small(remark)}</div>`);
+}
+
+function stand(page) {
+  const { data, id } = page;
+  if (data.proposal.status === 'voting') return bystander(data) ?? ballotForm(page);
+  const all = deeds(data);
+  return html`<h2 class="small soft">What you can do</h2>${all.length ? all
+    : html`<p>Nothing more: this is decided.</p>${link('proposals', 'See what is open',
+      'button plain')}`}${terminal(`gov show ${id}`)}`;
 }
 
 export function view(page) {

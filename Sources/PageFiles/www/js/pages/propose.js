@@ -42,7 +42,7 @@ function conditions({ data: { kinds } }, form) {
   return html`<details class="terminal" ?open="${chosen}"><summary>Only if something else
     is true then</summary><div class="stack">${select('c.kind', 'Condition', [['', 'None'],
       ...kinds.conditions.map(({ action, summary }) => [action, summary])], chosen?.action)}
-    ${chosen ? inputs(chosen.fields, `c.${chosen.action}`, form) : ''}</div></details>`;
+    ${chosen && inputs(chosen.fields, `c.${chosen.action}`, form)}</div></details>`;
 }
 
 export function view(page) {
@@ -66,6 +66,6 @@ export function view(page) {
         <span class="hint">Everybody reads it before they vote.</span></div>
       ${conditions(page, form)}
       <button class="button">Review my proposal</button></form>
-    ${chain.kind === 'main' ? '' : small(`This is a
+    ${chain.kind !== 'main' && small(`This is a
       ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.`)}</div>`;
 }

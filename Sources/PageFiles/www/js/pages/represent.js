@@ -1,15 +1,16 @@
 // A form to choose who votes with one's stake on a topic.
 
-import { addressNamed, asking, field, get, goTo, html, me, nameOf, small, topics } from '../kit.js';
+import { addressNamed, asking, field, getMine, goTo, html, lentFor, nameOf, small, topics }
+  from '../kit.js';
 
-export const load = () => me && get(`accounts/${me.address}/representatives`);
+export const load = () => getMine('/representatives');
 
 /** An account may name so many. */
 const places = [0, 1, 2, 3];
 
 export function view({ data, query }) {
   const topic = query.get('topic') in topics ? query.get('topic') : 'treasury';
-  const named = data?.topics.find((part) => part.topic === topic)?.representatives ?? [];
+  const named = data ? lentFor(data, topic) : [];
   const review = (typed) => {
     const chosen = places.map((place) =>
       [typed.get(`who${place}`).trim(), Number(typed.get(`part${place}`))])

@@ -12,8 +12,7 @@ const planOf = ({ action, memo }, reason) => plan(me, [{ ...action, reason }], m
 export async function load(page) {
   if (page.data) return page.data;
   const make = deeds[page.id];
-  if (!make) throw pageProblem('unknown',
-    'This page knows no such thing to sign.');
+  if (!make) throw pageProblem('unknown', 'This page knows no such thing to sign.');
   if (!me) return {};
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
     ...await make(Object.fromEntries(page.query)) };
@@ -45,8 +44,6 @@ async function act(page, typed) {
   }
   document.getElementById('result')?.focus();
 }
-
-// MARK: What is shown
 
 const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
   ? 'A wallet holds the key that signs.'
@@ -80,12 +77,12 @@ function form(page) {
   }
   const isBusy = state.step === 'sending';
   return html`<form class="stack" @submit="${(typed) => act(page, typed)}">
-    ${deed.reason ? field({ name: 'reason', label: 'Your reason', max: deed.reason, isProse: true,
-    disabled: isBusy, hint: 'Everybody sees it. You may leave it empty.' }) : ''}
-    ${state.problem ? html`<div id="result" tabindex="-1">${trouble(state.problem,
-    'Nothing was sent.')}</div>` : ''}
+    ${deed.reason && field({ name: 'reason', label: 'Your reason', max: deed.reason, isProse: true,
+    disabled: isBusy, hint: 'Everybody sees it. You may leave it empty.' })}
+    ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
+    'Nothing was sent.')}</div>`}
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
-    ? 'Sent, waiting until it is final …' : 'Sign and send'}</button>${isBusy ? '' : back}</p>
+    ? 'Sent, waiting until it is final …' : 'Sign and send'}</button>${!isBusy && back}</p>
     ${state.isSilent && caution('care', 'Nobody knows yet whether it arrived.', `The node does not
       answer. This page sends the same again and again; it happens once, however often it
       arrives.`)}

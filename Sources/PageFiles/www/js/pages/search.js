@@ -8,8 +8,7 @@ const place = ({ type, id }) => (type === 'parameter' ? 'parameters'
   : `${type === 'transaction' ? 'tx' : type}s/${encodeURIComponent(id)}`);
 
 export const view = ({ data, query }) =>
-  html`${heading('Search', html`for “${bdi(query.get('q'))}”`,
-    link('blocks', 'Search again'))}
+  html`${heading('Search', html`for “${bdi(query.get('q'))}”`, link('blocks', 'Search again'))}
   ${data.length ? html`<ul class="list">${data.map((found) =>
     html`<li><div><h3>${link(place(found), bdi(found.title))}</h3>
       ${soft(found.type)}</div></li>`)}</ul>`

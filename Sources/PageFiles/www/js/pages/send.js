@@ -1,8 +1,8 @@
 // A form to send tokens.
 
-import { addressNamed, asking, field, get, goTo, inUnits, me, select } from '../kit.js';
+import { addressNamed, asking, field, getMine, goTo, inUnits, select } from '../kit.js';
 
-export const load = () => me && get(`accounts/${me.address}`);
+export const load = () => getMine();
 
 export function view({ data: account, query }) {
   const assets = account?.balances.map((each) =>

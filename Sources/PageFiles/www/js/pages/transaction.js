@@ -6,10 +6,8 @@ import { bdi, chain, eventText, folded, get, heading, html, icon, link, listed, 
 export const title = () => 'Transaction';
 export const load = ({ id, data }) => (data?.height ? data : get(`txs/${id}`));
 
-const verdicts = {
-  ok: ['check', 'good', 'Done'], failed: ['cross', 'bad', 'It failed'],
-    pending: ['clock', '', 'It waits for a block'],
-};
+const verdicts = { ok: ['check', 'good', 'Done'], failed: ['cross', 'bad', 'It failed'],
+  pending: ['clock', '', 'It waits for a block'] };
 
 /** An action as it was sent, field by field. */
 const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify(fields))}`;

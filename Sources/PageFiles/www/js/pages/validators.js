@@ -1,10 +1,10 @@
 // Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
 // it, what it did, and whether stake is safe there.
 
-import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get, goTo,
-  heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono, nativeOf, note,
-  numbered, paragraphs, part, percent, proven, quiet, section, select, small, soft, sure, svg,
-  table, terminal, terms, time, times } from '../kit.js';
+import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get,
+  getMine, goTo, heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono,
+  nativeOf, note, numbered, paragraphs, part, percent, proven, quiet, section, select, small, soft,
+  sure, table, terminal, terms, time, times } from '../kit.js';
 import { ballots } from './account.js';
 
 const epochsShown = 30;
@@ -33,7 +33,7 @@ export async function load({ state, recall }) {
     recall('validators', () => learnValidators((path, query) =>
       proven(path, query, check.validators))),
     get('staking'), recall('proposals', () => get('gov/proposals', { limit: 20 }), 'gov'),
-    me && get(`accounts/${me.address}`),
+    getMine(),
   ]);
   const decided = proposals.items.filter(({ tally }) => tally.ballots).slice(0, 5);
   state.past ??= await learnPast(validators, decided);
@@ -58,7 +58,7 @@ function strip(validator) {
     aria-hidden="true">${series.map((epoch, index) => {
     const share = part(epoch.done, epoch.expected);
     const height = epoch.expected ? Math.max(3, 20 * share) : 0;
-    return svg`<rect x="${5 * (from + index)}" width="4" y="${20 - height}" height="${height}"
+    return html`<rect x="${5 * (from + index)}" width="4" y="${20 - height}" height="${height}"
       class="${share < 0.5 ? 'down' : share < 0.95 ? 'part' : ''}"/>`;
   })}</svg><span class="${value < 0.95 ? 'care' : ''}">${percent(done, expected)}</span></span>`;
 }
@@ -71,8 +71,6 @@ const record = (answers) => html`<ul class="record">${answers.map((weights) => {
 })}</ul>`;
 
 const standings = { candidate: 'not elected', jailed: 'barred for now', leaving: 'leaving' };
-
-// MARK: The table
 
 /** What the table can be sorted by. */
 const measures = {
@@ -101,8 +99,6 @@ function columns({ state, set }, most) {
     measures[name] && html`<button type="button" @click="${() => sort(name)}">${name}</button>`,
     state.column === name && (state.isDown ? 'descending' : 'ascending')]);
 }
-
-// MARK: The form
 
 function consequences({ exit, nextElection }, { moniker, commission }) {
   const until = ({ atMs }) => Math.max(0, atMs - Date.now());

@@ -1,8 +1,11 @@
-// The accounts of this browser: a first one in three steps, or what one has.
+// The accounts of this browser: what one has, or the first visit with who could cheat, the words,
+// and the comparison with the paper. Words and seed live in the visit alone and are gone when one
+// leaves the page.
 
-import { accounts, actAs, bdi, button, canKeepKeys, caution, forgetKey, hasCrypto, heading, html,
-  link, listed, me, openAccounts, renameKey, section, shell, short } from '../kit.js';
-import { newWallet } from '../wallet/making.js';
+import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded, forgetKey, form,
+  fromHex, hasCrypto, heading, html, icon, keepKey, link, listed, me, openAccounts, renameKey,
+  sealed, section, shell, short, small, soft, unsealed } from '../kit.js';
+import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
 import * as account from './account.js';
 
 export const title = () => 'Wallet';
@@ -10,11 +13,9 @@ export const title = () => 'Wallet';
 export async function load(page) {
   const canKeep = hasCrypto && await canKeepKeys();
   const isMaking = !me || page.query.has('new') || page.state.step;
-  const own = isMaking ? null : await account.load({ ...page, id: me.address });
-  return { canKeep, isMaking, own };
+  return { canKeep, own: !isMaking && await account.load({ ...page, id: me.address }) };
 }
 
-/** Browsers give WebCrypto to https and to this very machine alone. */
 const cannot = () => html`${heading('This page cannot hold a wallet', hasCrypto
   ? 'This browser keeps no keys: it is too old, or this is a private window.'
   : `It came to you without encryption, so that anybody on the way could have changed it. Browsers
@@ -46,8 +47,169 @@ function settings(page) {
 }
 
 export function view(page) {
-  const { canKeep, isMaking, own } = page.data;
+  const { canKeep, own } = page.data;
   if (!canKeep) return cannot();
-  if (isMaking) return newWallet(page);
+  if (!own) return newWallet(page);
   return [account.view({ ...page, id: me.address, data: own }), settings(page)];
+}
+
+const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
+const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
+
+function go(page, step, change) {
+  page.set({ step, wrong: {}, ...change });
+  document.getElementById('step')?.focus();
+}
+
+/** Three places of the 24, each from another part. */
+const asked = () => [0, 8, 16].map((from) => from + Math.floor(Math.random() * 8));
+
+async function keep(page, name, seed) {
+  await actAs(await keepKey(name, seed));
+  go(page, 'ready', { seed, words: null });
+}
+
+const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
+  ${soft(text)}</div>`;
+
+const naming = (value) =>
+  field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.', value });
+
+// MARK: Steps
+
+/** No page protects from the node that serves it, and nobody should find that out too late. */
+function trust(page) {
+  const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
+  return html`${isOwnMachine
+    ? html`<p>${icon('check')} This page comes from a program on this very machine.</p>`
+    : caution('care', `The operator of ${location.host} could change this page and take your
+      words.`,
+      `No page protects from the node that serves it. If you do not know these people, keep your
+      key in a program of your own:`,
+      shell('althing keys new wallet'))}
+    <p class="row">${button('Make a new wallet', start, '')}
+      ${button('I have 24 words already', () => go(page, 'open'))}</p>`;
+}
+
+function write(page) {
+  const { words, isHidden } = page.state;
+  const hide = () => page.set({ isHidden: !isHidden });
+  return html`${head('Write down these 24 words, in this order', `They are your wallet. With them
+    you can open it on any device, with this page or without it.`)}
+    <ol class="${isHidden ? 'words veil' : 'words'}">${words.map((word) =>
+      html`<li>${word}</li>`)}</ol>
+    <p class="row">${button('I wrote them down',
+    () => go(page, 'compare', { isHidden: false }), '')}
+      ${button(isHidden ? 'Show the words' : 'Hide the words', hide)}</p>`;
+}
+
+function compare(page) {
+  const { words, asked: places, wrong } = page.state;
+  const check = async (typed) => {
+    const mistakes = places.map((place) => [place, typed.get(`word${place}`).trim().toLowerCase()])
+      .filter(([place, word]) => word !== words[place])
+      .map(([place, word]) =>
+        [place, word ? 'Not this one. Look at your paper' : 'Type this word']);
+    if (!mistakes.length) {
+      await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
+      return;
+    }
+    page.set({ wrong: Object.fromEntries(mistakes) });
+    document.querySelector('[aria-invalid="true"]').focus();
+  };
+  return html`${head('Compare three of them with your paper',
+    'A wrong letter is found now, not in a year.')}
+    ${form(check, 'Compare', [html`<div class="thirds">${places.map((place) =>
+      field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>`,
+    naming(`wallet${accounts.length ? accounts.length + 1 : ''}`)],
+    '', button('Show the words again', () => go(page, 'write')))}`;
+}
+
+/** A file kept apart from its password is a second paper. */
+function backup(page) {
+  const { seed, wrong } = page.state;
+  const save = async (typed) => {
+    const password = typed.get('password');
+    page.set({ wrong: password.length < 10
+      ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {} });
+    if (page.state.wrong.password) return;
+    const file = new Blob([await sealed(me.name, seed, password)], { type: 'application/json' });
+    const link = Object.assign(document.createElement('a'),
+      { href: URL.createObjectURL(file), download: `${me.name}.althing-wallet` });
+    link.click();
+    URL.revokeObjectURL(link.href);
+  };
+  return folded('Save an encrypted copy besides', form(save, 'Save the file', field({
+    label: 'A password for the file', name: 'password', type: 'password', wrong: wrong.password,
+    hint: 'The file opens with it alone, on this page.' }), 'plain'));
+}
+
+function ready(page) {
+  const open = () => {
+    page.state.step = null;
+    location.hash = '#/wallet';
+    page.reload();
+  };
+  return html`${head('Your wallet is ready', 'Put the paper where you keep your passport.')}
+    <div><p class="soft small">Your address: with it people can send you tokens, and nothing
+      else</p><p class="code">${me.address}</p></div>
+    <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
+    ${backup(page)}`;
+}
+
+// MARK: Somebody comes back
+
+/** The words or the seed that somebody typed, or the file with its password. */
+async function secretFrom(typed) {
+  const file = typed.get('file');
+  if (file?.size) {
+    const found = await unsealed(await file.text(), typed.get('filePassword')).catch(() => null);
+    return found ?? { wrong: { file: 'This password does not open it, or it is another file.' } };
+  }
+  const text = typed.get('phrase').trim().toLowerCase();
+  if (/^[0-9a-f]{64}$/.test(text)) return { seed: fromHex(text) };
+  const words = wordsIn(text);
+  const phrase = await complaint(words);
+  return phrase ? { wrong: { phrase } } : { seed: await seedOf(words) };
+}
+
+function reopen(page) {
+  const { wrong } = page.state;
+  const open = async (typed) => {
+    const { seed, name, wrong: mistakes } = await secretFrom(typed);
+    if (seed) await keep(page, typed.get('name').trim() || name || 'wallet', seed);
+    else page.set({ wrong: mistakes });
+  };
+  return [head('Open your wallet'), form(open, 'Open it', html`
+      <div class="field"><label for="phrase">Its 24 words</label><textarea id="phrase" name="phrase"
+        rows="4" autocomplete="off" autocapitalize="none" spellcheck="false"
+        aria-invalid="${Boolean(wrong.phrase)}" aria-describedby="phrase-more"></textarea>
+        <span id="phrase-more" class="${wrong.phrase ? 'wrong' : 'hint'}">${wrong.phrase
+          ?? 'With spaces between them'}</span></div>
+      ${folded('I have a backup file', html`<div class="thirds halves">
+        ${field({ label: 'The file', name: 'file', type: 'file', wrong: wrong.file })}
+        ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div>`)}
+      ${naming()}`, '', button('Back', () => go(page, null)))];
+}
+
+const advice = [
+  ['If this device breaks', 'Type the 24 words on another one. Everything is there.'],
+  ['If the paper is lost',
+    'This browser still works. Make a new wallet and send everything to it.'],
+  ['If both are lost',
+    'Nobody can bring it back, no validator and no vote. Two papers in two places help.'],
+  ['If somebody asks for the words', 'They want to steal it. Nobody who helps you needs them.'],
+];
+
+function newWallet(page) {
+  const { step } = page.state;
+  const show = { write, compare, ready, open: reopen }[step] ?? trust;
+  return html`<div class="two"><div class="main">${heading('Make a wallet',
+      `You need three minutes, paper and a pen. The wallet is empty at first, so
+        nothing can go wrong yet.`, '', html`
+      <ol class="steps">${Object.entries(steps).map(([id, name]) =>
+        html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol>`)}
+    <section>${show(page)}</section></div>
+    <aside class="stack"><h2 class="small soft">Good to know</h2>${advice.map(([title, text]) =>
+      html`<div><h3>${title}</h3>${small(text)}</div>`)}</aside></div>`;
 }
