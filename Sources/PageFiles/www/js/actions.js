@@ -1,8 +1,8 @@
 // The bytes of what people ask for on this page, and of all that a proposal may decide. An action
 // has the form that the node's API shows it in; the page never takes these bytes from a node.
 
-import { addressBytes } from './address.js';
-import { Writer, fromHex, toHex, utf8 } from './bytes.js';
+import { addressBytes, addressText } from './address.js';
+import { Reader, Writer, fromHex, toHex, utf8 } from './bytes.js';
 
 const [u8, u16, u64, text] = ['u8', 'u16', 'u64', 'text'].map((type) => (writer, value) =>
   writer[type](value));
@@ -135,6 +135,24 @@ export function argumentBytes(fields) {
   const writer = new Writer();
   for (const { type, value } of fields) argument[type](writer, value);
   return toHex(writer.bytes);
+}
+
+const readers = {
+  address: (reader, prefix) => addressText(reader.raw(32), prefix),
+  u8: (reader) => reader.u8(), u64: (reader) => reader.u64(), asset: (reader) => reader.u64(),
+  bool: (reader) => reader.u8() > 0, bytes: (reader) => toHex(reader.raw(reader.rest)),
+  text: (reader) => String.fromCharCode(...reader.raw(64)).match(/^[ -~]*/)[0],
+};
+
+/** The fields with their values; nothing unless these give the same bytes, so that none hides. */
+export function argumentsIn(hex, fields, prefix) {
+  try {
+    const reader = new Reader(fromHex(hex));
+    const all = fields.map((each) => ({ ...each, value: `${readers[each.type](reader, prefix)}` }));
+    return argumentBytes(all) === hex ? all : null;
+  } catch {
+    return null;
+  }
 }
 
 export const writeActions = list(action);

@@ -2,11 +2,11 @@
 // A link opens the review and signs nothing.
 
 import { argumentBytes, contentBytes } from './actions.js';
-import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, caution, chain,
-  changes, date, digest, draftOf, duration, effects, exact, fill, get, getMine, holder, html,
-  inFull, inUnits, lentFor, me, monikers, pageProblem, paragraphs, parseAmount, plan, quoted,
-  ratioPercent, refund, series, time, titleOf, toHex, topics, unitOf, who, whoText, written }
-  from './kit.js';
+import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
+  caution, chain, changes, date, digest, draftOf, duration, effects, exact, fill, get, getMine,
+  holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
+  parseAmount, plan, quoted, ratioPercent, refund, series, time, titleOf, toHex, topics, unitOf,
+  who, whoText, written } from './kit.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
 
@@ -53,7 +53,8 @@ export async function call() {
   const back = [`contracts/${contract}`, 'Back to the contract'];
   return {
     back, next: back, title: `You call “${method}”`,
-    terms: [['Of', inFull(contract)], ...given.map(({ label, value }) => [`“${label}”`, value]),
+    terms: [['Of', inFull(contract)], ...given.map(({ label, value, text = value }) =>
+      [`“${label}”`, value, text !== value && `You typed “${text}”.`]),
       ['You pay', fill('{payments}, and up to {depositMax} for storage', action)]],
     after: [['You cannot undo it', 'What you get may differ from the trial below.']],
     action: { ...action, type: 'callContract', arguments: argumentBytes(given) },
@@ -171,6 +172,7 @@ export async function collect() {
 const about = (type, make) => async (query) => {
   const path = `proposals/${query.id}`;
   const proposal = await get(`gov/${path}`);
+  await Promise.all(proposal.actions.map(learnCode));
   const { fields, ...deed } = await make(proposal, query);
   return { back: [path, 'Back to the proposal'], next: [path, 'See the proposal'],
     lead: html`on proposal ${proposal.id}, “${bdi(titleOf(proposal))}”.`, ...deed,
@@ -178,7 +180,7 @@ const about = (type, make) => async (query) => {
 };
 
 const costRemark = 'Your stake stays where it is and goes on earning.';
-const sentences = (proposal) => paragraphs(effects(proposal));
+const sentences = (proposal) => [paragraphs(effects(proposal)), bytesGiven(proposal)];
 
 const followers = ({ lent }) => lent.length > 0 && html`The part of
   ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
@@ -278,13 +280,14 @@ async function tried(draft) {
 export async function propose() {
   const draft = draftOf('propose');
   const proposal = await tried(draft);
+  await Promise.all(proposal.actions.map(learnCode));
   const { rules, deposit, track, dryRun } = proposal;
   const { title, body, actions, conditions } = draft;
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
     title: 'You propose', lead: html`“${bdi(title)}”.`,
     terms: [
-      ['If it passes', [paragraphs(effects(proposal)), changes(dryRun)]],
+      ['If it passes', [sentences(proposal), changes(dryRun)]],
       body && ['You say', written(body)],
       ['The vote', html`lasts <b>${duration(rules.period)}</b>, then holders can object for
         ${duration(rules.delay)}.`,

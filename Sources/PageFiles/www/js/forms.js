@@ -4,20 +4,20 @@
 import { addressBytes, addressNamed, button, capital, chain, field as line, html, pageProblem,
   parseAmount, select, utf8 } from './kit.js';
 
-class Mistake extends Error {
+export class Mistake extends Error {
   constructor(name, message) {
     super(message);
     this.name = name;
   }
 }
 
-const lengths = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1_000, ms: 1 };
+const lengths = [86_400_000, 3_600_000, 60_000, 1_000, 1];
 
-function parseDuration(text) {
-  const parts = [...text.matchAll(/(\d+) *(d|h|ms|m|s)\b/g)];
-  if (!parts.length || text.replace(/ /g, '') !== parts.map(([part]) =>
-    part.replace(/ /g, '')).join('')) return null;
-  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * lengths[unit], 0);
+/** Each unit once, the greatest first: `1h2h` is a slip. */
+export function parseDuration(text) {
+  const sum = /^(?=.)(\d+ *d *)?(\d+ *h *)?(\d+ *m *)?(\d+ *s *)?(\d+ *ms)?$/.exec(text)?.slice(1)
+    .reduce((total, part = '0', index) => total + parseInt(part) * lengths[index], 0);
+  return Number.isSafeInteger(sum) ? sum : null;
 }
 
 function parseRatio(text) {
@@ -140,11 +140,11 @@ function choices({ type, choices: names, min = 0 }, { assets }) {
 }
 
 function input(field, name, form) {
-  const { type, required } = field;
+  const { type, required, hint } = field;
   const value = form.typed[name] ?? '';
   const options = choices(field, form);
   return options ? select(name, label(field), options, value)
-    : line({ name, label: label(field), value, required, isProse: type === 'text',
+    : line({ name, label: label(field), value, required, hint, isProse: type === 'text',
       type: type === 'time' ? 'datetime-local' : 'text',
       mode: { amount: 'decimal', integer: 'numeric' }[type] });
 }

@@ -19,7 +19,7 @@ export const sleep = (milliseconds) => new Promise((done) => { setTimeout(done, 
 /** When the node last answered; the page tells how old it is from that. */
 export const contact = { at: Date.now(), isLost: false };
 
-async function ask(path, query = {}, options, patience = 15_000, read = 'json') {
+export async function get(path, query = {}, options, patience = 15_000, read = 'json') {
   const url = new URL(path, base);
   url.search = new URLSearchParams(Object.entries(query).filter(([, value]) => value != null));
   let response;
@@ -38,10 +38,8 @@ async function ask(path, query = {}, options, patience = 15_000, read = 'json') 
   return answer;
 }
 
-export const get = (path, query) => ask(path, query);
-
 export const getBytes = async (path, query) =>
-  new Uint8Array(await ask(path, query, {}, 60_000, 'arrayBuffer'));
+  new Uint8Array(await get(path, query, {}, 60_000, 'arrayBuffer'));
 
 /** Waits for several answers, and keeps their names. */
 export const gather = async (asked) => Object.fromEntries(await Promise.all(
@@ -60,7 +58,7 @@ export async function list(path, query, limit = 500, question = get) {
   return items;
 }
 
-export const post = (path, body, query, type = 'octet-stream') => ask(path, query, {
+export const post = (path, body, query, type = 'octet-stream') => get(path, query, {
   method: 'POST', headers: { 'Content-Type': `application/${type}` }, body,
 }, 75_000);
 

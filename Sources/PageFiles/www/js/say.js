@@ -1,8 +1,10 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { addressBytes, bdi, chain, date, duration, grouped, html, inFull, inUnits, learnUnit, mono,
-  numbered, paragraphs, quiet, small, soft, units, who } from './kit.js';
+import { argumentsIn } from './actions.js';
+import { addressBytes, bdi, chain, date, descriptions, duration, folded, grouped, html, inFull,
+  inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
+  sure, units, who } from './kit.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',
@@ -34,25 +36,52 @@ export function series(items) {
     [index > 0 && (index === shown.length - 1 ? ' and ' : ', '), item]);
 }
 
-export const plain = (value) => (typeof value === 'object' && value ? JSON.stringify(value)
+const plain = (value) => (typeof value === 'object' && value ? JSON.stringify(value)
   : addressBytes(String(value), chain.prefix) ? who(value) : String(value));
 
 /** In full, since a validator may call itself “nobody”. */
 export const holder = (address) => (address ? inFull(address) : 'nobody');
 
+function symbolOf(id) {
+  if (!units.has(Number(id))) learnUnit(id);
+  const unit = units.get(Number(id));
+  return unit ? quiet(`assets/${id}`, unit.symbol.toUpperCase()) : numbered('asset', id);
+}
+
+/** An argument or an answer of a contract. */
+export const valueText = ({ type, value }) =>
+  ({ asset: symbolOf, address: who, text: JSON.stringify, bytes: mono }[type] ?? String)(value);
+
+function argumentsText(bytes, { type, code, method }) {
+  if (!bytes) return '';
+  learnCode({ code });
+  const name = method ?? (type === 'createContract' ? 'init' : 'migrate');
+  const described = descriptions[code]?.find((each) => each.name === name);
+  const all = argumentsIn(bytes, described?.arguments, chain.prefix);
+  return all ? [' with what its author calls ', sure(null, html`${name}(${all.map((each, index) =>
+    [index > 0 && ', ', bdi(each.label), ': ', valueText(each)])})`)]
+    : [' with the bytes ', mono(bytes)];
+}
+
+/** What holders decide on, whatever a description makes of it. */
+export const bytesGiven = ({ actions }) => actions.map((action) => action.arguments
+  && folded('The bytes of the arguments', shell(action.arguments),
+    paragraph('Only these count. What a code says about them is not checked, and may be false.')));
+
+const native = (amount) => chain.exact(amount);
+
 /** How fields of events and actions are written, by their names. */
 const writers = {
   amount: (amount, { asset }) => amountOf(amount, asset),
-  taken: (amount) => amountOf(amount),
+  taken: native, depositMax: native,
   proposal: (id) => numbered('proposal', id),
   stream: (id) => numbered('stream', id),
   kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'stop'),
   module: (name) => modules[name] ?? name,
   symbol: (symbol) => symbol.toUpperCase(),
   asset: (id) => numbered('asset', id),
-  depositMax: (amount) => amountOf(amount),
   payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
-  arguments: (bytes) => bytes && [' with the bytes ', mono(bytes)],
+  arguments: argumentsText,
   keeper: holder, minter: holder, name: bdi, code: mono, untilMs: date, duration,
 };
 
@@ -87,8 +116,8 @@ const decisions = {
   pause: '{module} stop for {duration}.',
   resume: '{module} go on again.',
   cancelQueued: 'The chain drops {proposal}.',
-  createContract: `The treasury makes a contract of the code {code}{arguments}, which {keeper} can
-    change. ${costs}`,
+  createContract: `The treasury makes a contract of the code {code}{arguments}, and {keeper} can
+    change it. ${costs}`,
   callContract: `The treasury calls “{method}” of {contract}{arguments}. ${costs}`,
   migrateContract: `The treasury gives {contract} the code {code}{arguments}, and up to {depositMax}
     for storage.`,

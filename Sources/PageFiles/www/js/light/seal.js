@@ -134,6 +134,17 @@ export function learnUnit(id) {
   return found[id];
 }
 
+/** What each code says about its methods, which nothing proves. */
+export const descriptions = {};
+
+export function learnCode({ code }) {
+  found[code] ??= code && (descriptions[code] ?? get(`codes/${code}`).then(({ methods }) => {
+    descriptions[code] = methods;
+    tell();
+  }, () => {}));
+  return found[code];
+}
+
 /** Nobody signs an amount of an asset that is not checked. */
 export async function unitOf(id) {
   if (id) await learnUnit(id);

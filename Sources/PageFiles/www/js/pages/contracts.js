@@ -1,19 +1,21 @@
 // All contracts; and one, with a form for each method that it describes.
 
-import { Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, get, handOver,
-  heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, more, part, plain, post,
-  proven, read, reading, section, select, small, sure, table, terms, trouble, unitOf, who, whoText }
-  from '../kit.js';
+import { Mistake, Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, get,
+  handOver, heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, more, parseAmount,
+  parseDuration, part, post, proven, read, reading, section, select, small, sure, table, terms,
+  trouble, unitOf, valueText, who, whoText } from '../kit.js';
 
-export const load = ({ query }) => get('contracts', { cursor: query.get('cursor') });
+export const load = ({ query }) => get('contracts', Object.fromEntries(query));
 
-export const view = ({ data }) => [
-  heading('Contracts', 'Programs that hold tokens. Anybody can put one here.'),
+export const view = ({ data, query }) => [
+  heading('Contracts', query.has('code') ? ['Those with the code ', mono(query.get('code'))]
+    : 'Programs that hold tokens. Anybody can put one here.'),
   data.items.length ? table([
     ['Contract', ({ address }) => link(`contracts/${address}`, whoText(address))],
     ['Made by', ({ creator }) => who(creator)],
     ['Code', ({ keeper }) => (keeper ? 'Can change' : 'Fixed')],
-  ], data.items) : small('There are none yet.'), more('contracts', data)];
+  ], data.items) : small('There are none yet.'),
+  more('contracts', data, 'More', Object.fromEntries(query))];
 
 const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');
 
@@ -78,9 +80,33 @@ export async function loadOne({ id, recall }) {
     assets: me ? list(`accounts/${me.address}/balances`) : [] });
 }
 
-const whole = { type: 'integer', min: 0, max: 2n ** 64n - 1n };
+/** The node finds the number; that it has this symbol is checked. */
+async function assetFrom(text) {
+  const symbol = text.toLowerCase();
+  if (symbol === 'native') return 0;
+  const { asset } = await get(`assets/${encodeURIComponent(symbol)}`);
+  return (await unitOf(asset)).symbol.toLowerCase() === symbol ? asset : null;
+}
+
+/** As the command line reads it: a time, a span, or an amount with its unit. */
+async function numberFrom(text) {
+  const span = text === 'now' ? 0 : parseDuration(text.replace(/^\+/, ''));
+  if (span != null) return /^\d/.test(text) ? span : span + (await get('status')).timeMs;
+  const [, day] = /^(\d{4}-\d\d-\d\d)(T[\d:.]+Z)?$/.exec(text) ?? [];
+  // Browsers take 31 February for a day in March.
+  if (day) return new Date(text).toJSON()?.startsWith(day) ? Date.parse(text) : null;
+  const [, amount, symbol] = /^([\d.]+) *([a-z][\w-]*)$/i.exec(text) ?? [];
+  const asset = symbol && await assetFrom(symbol);
+  if (asset == null) return null;
+  return Number(amount) === 0 ? 0 : parseAmount(amount, (await unitOf(asset)).decimals);
+}
+
 const types = {
-  u8: { ...whole, max: 255 }, u64: whole, asset: whole, address: { type: 'account' },
+  u8: { type: 'integer', min: 0, max: 255 }, address: { type: 'account' },
+  u64: { parse: numberFrom,
+    hint: 'Base units, an amount like 5gold-17, a span like 2h, a time like +30d or 2027-01-31.' },
+  asset: { type: 'text', parse: assetFrom,
+    hint: 'A symbol like gold-17, native, or the number of an asset.' },
   bool: { type: 'choice', choices: ['false', 'true'] }, text: { bytesMax: 64, required: false },
   bytes: { required: false },
 };
@@ -90,27 +116,42 @@ const costs = [
   { name: 'depositMax', type: 'amount', required: true, description: 'the most for storage' },
 ];
 
+/** An argument with the value that is signed. */
+async function settled(field, index) {
+  const { parse, hint } = types[field.type];
+  const text = field.value;
+  const refuse = ({ message }) => { throw new Mistake(`0.${index}`, `${message} ${hint}`); };
+  if (!parse) return field;
+  const value = /^\d+$/.test(text) ? BigInt(text) : await parse(text).catch(refuse);
+  if (value == null || value < 0 || value >= 2n ** 64n) refuse({ message: 'This does not fit.' });
+  return { ...field, text, value: String(value) };
+}
+
+const answerTerms = ({ failure, result, values = [{ type: 'bytes', value: result }] }) => (failure
+  ? trouble(failure) : terms([['It works', 'Nothing was sent.'],
+    ...values.map((each) => [each.label || 'Answer', sure(null, valueText(each))])]));
+
 function methodForm({ data: { contract: { address, code }, assets }, state, redraw }, method) {
   const fields = [...method.arguments.map(({ label, type }, name) =>
     ({ name, type, description: `${label} (${type})`, required: true, ...types[type] })), ...costs];
   const act = reading(async (typed) => {
     const values = read(fields, typed, '0', assets);
-    const given = method.arguments.map((each, index) => ({ ...each, value: values[index] ?? '' }));
+    const given = await Promise.all(method.arguments.map((each, index) =>
+      settled({ ...each, value: values[index] ?? '' }, index)));
     const call = { method: method.name, payments: values.payments };
     if (!typed.has('ask')) {
       return handOver('call', { ...values, ...call, contract: address, code, given });
     }
     state.answer = await ask(address,
-      { ...call, caller: me?.address, arguments: given.map(({ value }) => value) }).then(
-      ({ failure, result, values: all = [{ value: result }] }) => (failure ? trouble(failure)
-        : terms([['It works', 'Nothing was sent.'], ...all.map(({ label, value }) =>
-          [label || 'Answer', sure(null, plain(value))])])), trouble);
+      { ...call, caller: me?.address, arguments: given.map(({ value }) => value) })
+      .catch((failure) => ({ failure }));
     return redraw();
   });
   const typed = { '0.depositMax': chain.exact(1000 * chain.parameter('contracts.byteDeposit')) };
   return [form(act, 'Review the call', html`${inputs(fields, '0',
     { typed, assets, redraw, counts: state })}<button class="button plain" name="ask">Only
-    ask</button> `), html`<div class="narrow" role="status">${state.answer}</div>`];
+    ask</button> `),
+  html`<div class="narrow" role="status">${state.answer && answerTerms(state.answer)}</div>`];
 }
 
 export function viewOne(page) {
@@ -130,5 +171,5 @@ export function viewOne(page) {
     open.length > 0 && section('use', 'Use it', [html`<div class="narrow">${select('method',
       'Method', open.map(({ name }, index) => [index, name]), chosen, choose)}</div>`,
     methodForm(page, open[chosen])], small(`Nobody has checked what its author calls
-      things. Arguments and answers have amounts in base units, and assets by number.`))];
+      things. Answers have amounts in base units.`))];
 }

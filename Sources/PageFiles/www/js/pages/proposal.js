@@ -1,9 +1,9 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
-import { answered, answers, asked, bar, bdi, capital, caution, chain, changes, check, date,
-  duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link, list,
-  listed, me, numbered, paragraph, phases, proven, refund, section, small, soft, sure, terminal,
-  times, titleOf, verdict, who, whoText, written } from '../kit.js';
+import { answered, answers, asked, bar, bdi, bytesGiven, capital, caution, chain, changes, check,
+  date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
+  list, listed, me, numbered, paragraph, phases, proven, refund, section, small, soft, sure,
+  terminal, times, titleOf, verdict, who, whoText, written } from '../kit.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
@@ -41,9 +41,9 @@ function effect({ proposal }) {
   const { status, dryRun } = proposal;
   const head = status === 'executed' ? 'It passed'
     : ['deposit', 'voting', 'queued'].includes(status) ? 'If this passes' : 'If it had passed';
-  return section('effect', head, [changes(dryRun), paragraph(html`<span>${tried(proposal)}</span>`,
-    'meta'), dryRun?.unknownRecipients.length > 0 && caution('care', html`Nobody has used the
-    account ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?')],
+  return section('effect', head, [bytesGiven(proposal), changes(dryRun), small(tried(proposal)),
+    dryRun?.unknownRecipients.length > 0 && caution('care', html`Nobody has used the account
+    ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?')],
   effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
 }
 

@@ -1,16 +1,19 @@
 // What a search found.
 
-import { bdi, get, heading, html, link, soft } from '../kit.js';
+import { bdi, get, heading, html, link, listed, paragraph, soft } from '../kit.js';
 
 export const load = async ({ query }) => (await get('search', { q: query.get('q') })).items;
 
-const place = ({ type, id }) => (type === 'parameter' ? 'parameters'
-  : `${type === 'transaction' ? 'tx' : type}s/${encodeURIComponent(id)}`);
+const places = { parameter: 'parameters?name=', transaction: 'txs/', code: 'contracts?code=' };
+for (const type of ['account', 'validator', 'block', 'epoch', 'proposal', 'asset', 'contract']) {
+  places[type] = `${type}s/`;
+}
 
-export const view = ({ data, query }) =>
-  html`${heading('Search', html`for “${bdi(query.get('q'))}”`, link('blocks', 'Search again'))}
-  ${data.length ? html`<ul class="list">${data.map((found) =>
-    html`<li><div><h3>${link(place(found), bdi(found.title))}</h3>
-      ${soft(found.type)}</div></li>`)}</ul>`
-    : html`<p>Nothing was found. Try a height, a hash, an address, or the beginning of a
-      name.</p>`}`;
+/** A newer node may find what this page has no place for. */
+const item = ({ type, id, title }) => html`<div><h3>${places[type]
+  ? link(places[type] + encodeURIComponent(id), bdi(title)) : bdi(title)}</h3>${soft(type)}</div>`;
+
+export const view = ({ data, query }) => [
+  heading('Search', html`for “${bdi(query.get('q'))}”`, link('blocks', 'Search again')),
+  data.length ? listed('list', data, item) : paragraph(
+    'Nothing was found. Try a height, a hash, an address, or the beginning of a name.')];

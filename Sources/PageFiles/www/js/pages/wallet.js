@@ -75,8 +75,6 @@ const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1"
 const naming = (value) =>
   field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.', value });
 
-// MARK: Steps
-
 /** No page protects from the node that serves it, and nobody should find that out too late. */
 function trust(page) {
   const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
@@ -156,8 +154,6 @@ function ready(page) {
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
     ${backup(page)}`;
 }
-
-// MARK: Somebody comes back
 
 /** The words or the seed that somebody typed, or the file with its password. */
 async function secretFrom(typed) {
