@@ -23,6 +23,18 @@ return [...document.querySelectorAll('body *')].filter((element) =>
 """
 
 
+def until(look, complaint, seconds=120):
+    """Waits for a state that lasts, and gives what `look` found; the machine may be slow."""
+    end = time.monotonic() + seconds
+    while True:
+        # The last look is after the end, since this process may be the one that was held up.
+        is_late = time.monotonic() > end
+        if found := look():
+            return found
+        assert not is_late, complaint()
+        time.sleep(0.1)
+
+
 class Browser:
     """One window of headless Chromium; its pages may ask the hosts in `allowed`."""
 
@@ -53,14 +65,13 @@ class Browser:
     def text(self, selector="main"):
         return self.run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
 
-    def wait(self, text, selector="main", seconds=60):
-        """Waits until a text stands somewhere."""
-        end = time.time() + seconds
-        while time.time() < end:
-            if text in self.text(selector):
-                return
-            time.sleep(0.1)
-        raise AssertionError(f"“{text}” does not stand in {selector}:\n{self.text(selector)}")
+    def wait(self, text, selector="main"):
+        """Waits until a text stands somewhere.
+
+        A page stays until the next one has its answers: so wait for what only the next one says.
+        """
+        until(lambda: text in self.text(selector),
+              lambda: f"“{text}” does not stand in {selector}:\n{self.text(selector)}")
 
     def look(self, width, scheme):
         """A window of this width, in light or dark."""
@@ -92,13 +103,14 @@ class Browser:
 
     def open(self, url, text=""):
         """As somebody who comes from elsewhere."""
-        self.driver.get("about:blank")
+        self.leave()
         self.driver.get(url)
-        for _ in range(600):
-            if self.run("return document.querySelector('main h1')"):
-                break
-            time.sleep(0.1)
+        until(lambda: self.text("main h1"), lambda: f"{url} shows no page: {self.text()}")
         self.wait(text)
+
+    def leave(self):
+        """Before a server ends: a page that goes on asking it fills the console with errors."""
+        self.driver.get("about:blank")
 
     def go(self, path, text):
         """To another page of the same node."""
@@ -111,7 +123,9 @@ class Browser:
     def focus(self, name, kind="a, button, input, select, textarea, summary"):
         """Presses the tabulator until something of this name has the focus."""
         seen = []
-        for _ in range(150):
+        end = time.monotonic() + 60
+        # A button is out of reach for as long as the node is slow to answer.
+        while len(seen) < 150 or time.monotonic() < end:
             found = self.run(NAME)
             if found.startswith(name) and self.run(
                     "return document.activeElement.matches(arguments[0])", kind):

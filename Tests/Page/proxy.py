@@ -25,6 +25,8 @@ class Proxy(http.server.ThreadingHTTPServer):
     """
 
     daemon_threads = True
+    # Each request of nginx is a connection, and a page asks for many files at once.
+    request_queue_size = 128
 
     def __init__(self, node, port, change=None):
         super().__init__(("127.0.0.1", port), Handler)

@@ -11,14 +11,16 @@ import os
 import pathlib
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
 import time
+import urllib.request
 
 from selenium.webdriver.common.keys import Keys
 
-from browser import Browser
+from browser import Browser, until
 from proxy import Proxy
 
 PROGRAM = os.environ["ALTHING"]
@@ -31,17 +33,37 @@ def step(text):
     print(f"-- {text} ({time.time() - start:.0f} s)", flush=True)
 
 
+def ask(node, path):
+    with urllib.request.urlopen(f"{node}/v1/{path}", timeout=60) as answer:
+        return json.load(answer)
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+def wait_for_block(node, height):
+    """Until a node that was just started has a block, and has caught up."""
+    def has_it():
+        with contextlib.suppress(OSError):
+            status = ask(node, "status")
+            return status["height"] >= height and not status["syncing"]
+
+    until(has_it, lambda: f"{node} does not get to block {height}", seconds=300)
+
+
 class Devnet:
     """Four validators of their own, and the commands for them."""
 
-    def __init__(self, folder, setting):
-        self.setting = setting
+    def __init__(self, folder, settings):
+        self.settings = [word for setting in settings for word in ("--set", setting)]
         self.home = folder / ".althing/devnet"
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder)}
 
     def __enter__(self):
         answer = self.run("devnet", "up", "--ports", PORTS, "--set", "consensus.blockInterval=500ms",
-                          "--set", self.setting, "-o", "json")
+                          *self.settings, "-o", "json")
         self.node = json.loads(answer.splitlines()[-1])["node"]
         self.environment |= {"ALTHING_NODE": self.node, "ALTHING_HOME": str(self.home)}
         return self
@@ -85,7 +107,9 @@ def make_wallet(browser, net):
     words = browser.run("return [...document.querySelectorAll('.words li')].map((e) => e.innerText)")
     assert len(words) == 24, words
     browser.press("I wrote them down")
+    browser.wait("Compare three of them")
     asked = browser.run("return [...document.querySelectorAll('[name^=word]')].map((e) => e.name)")
+    assert len(asked) == 3, asked
     for name in asked:
         place = int(name.removeprefix("word"))
         browser.fill(f"Word {place + 1}", words[place])
@@ -115,7 +139,7 @@ def stake(browser, net):
     browser.wait("You stake 2,000 ALT")
     sign(browser, "Your stake is there")
     browser.press("Open the wallet")
-    browser.wait("2,000 ALT")
+    browser.wait("Staked\n2,000 ALT")
 
 
 def name_representative(browser):
@@ -138,6 +162,7 @@ def decide(browser, net, value):
     browser.wait("You propose")
     sign(browser, "Your proposal is there")
     browser.press("See all proposals")
+    browser.wait("Holders with stake decide")
     browser.wait(f"Wait {value}")
     browser.press(f"Wait {value}")
     browser.wait("Not yet: nobody has voted")
@@ -152,7 +177,7 @@ def decide(browser, net, value):
     browser.press("See the proposal")
     browser.wait("Yes, as it stands")
     net.run("devnet", "warp", "1h")
-    browser.wait("It happened, exactly as it was voted on", seconds=120)
+    browser.wait("It happened, exactly as it was voted on")
     assert net.run("query", "params", "gov.spendSmallDelay", "-q") == value
     browser.check()
 
@@ -248,6 +273,7 @@ def meet_liar(browser, net, address):
         browser.open(f"{liar.address}/#/accounts/{address}", "9,000 ALT")
         browser.wait("This node does not tell the truth", "#notice")
         browser.wait("has 9,000 ALT", "#notice")
+        browser.leave()
         browser.check()
 
 
@@ -255,11 +281,9 @@ def follow_link(browser, net):
     """The checkpoint of a link counts only if the person says so, and if the chain has it."""
     browser.open(f"{net.page}/", "The chain is alive")
     browser.wait("validators signed block", "footer")
-    browser.driver.get("about:blank")
-    end = time.time() + 120
-    while not (checkpoint := json.loads(net.run("node", "status", "-o", "json"))["checkpoint"]):
-        assert time.time() < end, "The first epoch does not end"
-        time.sleep(1)
+    browser.leave()
+    checkpoint = until(lambda: json.loads(net.run("node", "status", "-o", "json"))["checkpoint"],
+                       lambda: "The first epoch does not end", seconds=300)
     origin = "return JSON.parse(localStorage.chain).origin"
     for offered, result in (f"0:{'0' * 64}", "ends with another block"), (checkpoint, checkpoint):
         browser.open(f"{net.page}/?checkpoint={offered}", "Your link brings a checkpoint")
@@ -299,6 +323,7 @@ def come_by_name(browser, net, folder):
     """Behind nginx the page can hold a wallet by https alone; by http it says why it cannot."""
     net.run("node", "config", "set", "api.hosts", NAME, "--home", net.home / "validator4")
     net.run("devnet", "start", 4)
+    wait_for_block(net.api(4), ask(net.node, "status")["height"])
     secure, plain = PORTS + 190, PORTS + 191
     proxy = Proxy(net.api(4), PORTS + 182).__enter__()
     subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2",
@@ -308,6 +333,7 @@ def come_by_name(browser, net, folder):
         folder=folder, secure=secure, plain=plain, name=NAME, node=proxy.address))
     nginx = subprocess.Popen(["nginx", "-c", folder / "nginx"], stderr=subprocess.DEVNULL)
     try:
+        until(lambda: listens(secure) and listens(plain), lambda: "nginx does not listen")
         browser.allowed |= {f"{NAME}:{secure}", f"{NAME}:{plain}"}
         browser.open(f"https://{NAME}:{secure}/#/wallet", f"The operator of {NAME}")
         browser.go("#/", "The chain is alive")
@@ -315,6 +341,7 @@ def come_by_name(browser, net, folder):
         browser.open(f"http://{NAME}:{plain}/#/wallet", "This page cannot hold a wallet")
         browser.go("#/", "The chain is alive")
         browser.wait("without encryption", "footer")
+        browser.leave()
         browser.check()
     finally:
         nginx.send_signal(signal.SIGTERM)
@@ -323,13 +350,15 @@ def come_by_name(browser, net, folder):
 
 
 @contextlib.contextmanager
-def visit(folder, setting):
+def visit(folder, *settings):
     """A new browser in front of a new network; what it shows at a failure is kept."""
-    with (Devnet(folder, setting) as net, Proxy(net.node, PORTS + 180) as page,
+    with (Devnet(folder, settings) as net, Proxy(net.node, PORTS + 180) as page,
           Browser() as browser):
         net.page = page.address
         browser.allowed.add(page.host)
         try:
+            # Pages ask for the newest block, and one of them shows the second.
+            wait_for_block(net.node, 2)
             yield browser, net
         except BaseException:
             browser.driver.save_screenshot(os.environ.get("SCREENSHOT", "/tmp/althing-page.png"))
@@ -338,7 +367,8 @@ def visit(folder, setting):
 
 def tell(folder):
     step("a network with four validators")
-    with visit(folder, "gov.constitutionPeriod=1h") as (browser, net):
+    # No vote ends while it is looked at.
+    with visit(folder, "gov.constitutionPeriod=1h", "gov.paramPeriod=1h") as (browser, net):
         step("a wallet")
         address = make_wallet(browser, net)
         step("tokens, stake, a representative")
