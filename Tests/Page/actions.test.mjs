@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { argumentBytes, writeActions, writeContent }
+import { argumentBytes, argumentsIn, writeActions, writeContent }
   from '../../Sources/PageFiles/www/js/actions.js';
 import { addressText } from '../../Sources/PageFiles/www/js/address.js';
 import { Writer, toHex } from '../../Sources/PageFiles/www/js/bytes.js';
@@ -117,4 +117,16 @@ test('the arguments of a method have their bytes', () => {
 
 test('a length has seven bits in each byte', () => {
   assert.equal(toHex(new Writer().count(127).count(128).count(16_385).bytes), '7f8001818001');
+});
+
+test('arguments are read by a description only where it accounts for every byte', () => {
+  const read = (hex, ...types) =>
+    argumentsIn(hex, types.map((type) => ({ type })), 'alth')?.map(({ value }) => value);
+  const text = (hex) => hex.padEnd(128, '0');
+  assert.deepEqual(read(`07${'ff'.repeat(8)}01${'22'.repeat(32)}${text('6869')}abcd`,
+    'u8', 'u64', 'bool', 'address', 'text', 'bytes'),
+  ['7', '18446744073709551615', 'true', contract, 'hi', 'abcd']);
+  for (const [hex, type] of [['01', 'u64'], ['0100', 'u8'], ['02', 'bool'], ['01', 'novelty'],
+    [text('680069'), 'text'], [text('e280ae'), 'text']]) assert.equal(read(hex, type), undefined);
+  assert.equal(argumentsIn('01', undefined, 'alth'), null);
 });

@@ -141,3 +141,16 @@ class Browser:
     def fill(self, name, text):
         self.focus(name, "input, textarea, select")
         self.type(text)
+
+    def replace(self, name, text):
+        """Fills a field that has something in it."""
+        self.focus(name, "input")
+        keys = webdriver.ActionChains(self.driver)
+        keys.key_down(Keys.CONTROL).send_keys("a").key_up(Keys.CONTROL).send_keys(text).perform()
+
+    def wait_for_mistake(self, text):
+        """Until the field with the focus says what is wrong with it."""
+        def message():
+            return self.run("return document.activeElement.validationMessage ?? ''")
+
+        until(lambda: text in message(), lambda: f"The field says “{message()}”, not “{text}”")

@@ -9,6 +9,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import socket
@@ -26,6 +27,9 @@ from proxy import Proxy
 PROGRAM = os.environ["ALTHING"]
 PORTS = int(os.environ.get("PORTS", 20000 + os.getpid() % 60 * 200))
 NAME = "page.test"
+DESCRIPTIONS = """
+import('./js/kit.js').then((kit) => arguments[0](Object.keys(kit.descriptions).length));
+"""
 start = time.time()
 
 
@@ -33,8 +37,10 @@ def step(text):
     print(f"-- {text} ({time.time() - start:.0f} s)", flush=True)
 
 
-def ask(node, path):
-    with urllib.request.urlopen(f"{node}/v1/{path}", timeout=60) as answer:
+def ask(node, path, body=None):
+    request = urllib.request.Request(f"{node}/v1/{path}", body and json.dumps(body).encode(),
+                                     {"Content-Type": "application/json"})
+    with urllib.request.urlopen(request, timeout=60) as answer:
         return json.load(answer)
 
 
@@ -183,7 +189,7 @@ def decide(browser, net, value):
 
 
 def trade(browser, net):
-    """A token is made, sent, and bought from a pool; then holders are asked to buy some."""
+    """A token is made, sent, and bought from a pool."""
     browser.open(f"{net.page}/#/token", "Make a token")
     for name, text in ("Name", "Gold"), ("Symbol", "gold"), ("Supply", "1000"):
         browser.fill(name, text)
@@ -199,17 +205,135 @@ def trade(browser, net):
     pool = net.run("contract", "deploy", "pool", "gold-1", "native", *alice)
     net.run("contract", "call", pool, "add", 0, "--pay", "500gold-1", "--pay", "500alt", *alice)
     browser.open(f"{net.page}/#/contracts/{pool}", "Use it")
-    browser.fill("Least", "1")
+    browser.fill("Least", "9.5 GOLD-1")
     browser.press("One more")
     browser.fill("Amount", "10")
     browser.press("Only ask")
     browser.wait("9775084")
     browser.press("Review the call")
+    browser.wait("9500000\n\nYou typed “9.5 GOLD-1”.")
     browser.wait("sent wallet 9.775084 GOLD-1")
     sign(browser, "The call is done")
-    proposal = net.run("gov", "propose", "call", pool, "swap", 1, "--pay", "5alt", *alice)
-    browser.open(f"{net.page}/#/proposals/{proposal}", "The treasury calls “swap”")
+    return pool
+
+
+def read_chart(browser, net, pool):
+    """A pool's price begins at 1, rises with the purchase, and falls a part of it with a sale."""
+    net.run("contract", "call", pool, "swap", 1, "--pay", "4gold-1",
+            "--home", net.home.parent / "paper", "--from", "paper", "-y")
+    gold, alt, _ = (int(each["value"]) for each in
+                    ask(net.node, f"contracts/{pool}/query", {"method": "reserves"})["values"])
+    high, last = 510 / (500 - 9.775084), alt / gold
+    browser.open(f"{net.page}/#/contracts/{pool}")
+    browser.wait(f"1 GOLD-1 = {last:.3f} ALT", "#price")
+    browser.wait("Between 1.000 and 1.040 since")
+    sale, purchase, first = (each["timeMs"] for each in
+                             ask(net.node, f"accounts/{pool}/history")["items"][:3])
+    # Time runs from 0 to 95 and the last price lasts to 100; the highest price is at the top, 0.
+    steps = [0, 100, 0, 100, 95 * (purchase - first) / (sale - first), 0,
+             95, 100 * (high - last) / (high - 1), 100]
+    path = browser.run("return document.querySelector('.chart path').getAttribute('d')")
+    assert re.sub(r"[\d.]+", "", path) == "M,HVHVHVH", path
+    for drawn, right in zip(re.findall(r"[\d.]+", path), steps):
+        assert abs(float(drawn) - right) < 0.001, f"{path} has not the steps {steps}"
+    browser.check()
+
+
+def type_arguments(browser, net, pool):
+    """Numbers and assets are typed as in a terminal, and the review has what is signed."""
+    def choose(contract, method):
+        browser.open(f"{net.page}/#/contracts/{contract}", "Use it")
+        browser.fill("Method", method)
+
+    choose(pool, "terms")
+    browser.press("Only ask")
+    browser.wait("x\nGOLD-1")
+    browser.wait("y\nALT")
+
+    choose(pool, "quote")
+    browser.fill("Asset", "native")
+    for slip in "1.5", "0.0000001alt", "+1h2h", "2027-02-31", str(2**64):
+        browser.replace("Amount (u64)", slip)
+        browser.press("Review the call")
+        browser.wait_for_mistake("This does not fit. Base units, an amount like")
+    browser.replace("Amount (u64)", "10alt")
+    browser.press("Review the call")
+    browser.wait("“asset”\n0\n\nYou typed “native”.")
+    browser.wait("“amount”\n10000000\n\nYou typed “10alt”.")
+
+    def signed_for(text):
+        choose(pool, "quote")
+        browser.fill("Asset", "GOLD-1")
+        browser.fill("Amount (u64)", text)
+        browser.press("Review the call")
+        browser.wait("“asset”\n1\n\nYou typed “GOLD-1”.")
+        assert (f"You typed “{text}”." in browser.text()) != text.isdigit(), browser.text()
+        return int(re.search(r"“amount”\n(\d+)", browser.text())[1])
+
+    for text, number in ("7000", 7000), ("1h30m", 5_400_000), ("2027-01-31", 1_801_353_600_000):
+        assert signed_for(text) == number, text
+    # The chain's clock counts, which is ahead of this machine's since it was warped.
+    before = ask(net.node, "status")["timeMs"]
+    moment = signed_for("+30d") - 30 * 86_400_000
+    assert before <= moment <= ask(net.node, "status")["timeMs"], (before, moment)
+    browser.check()
+
+
+def read_calls(browser, net, pool):
+    """A voter reads arguments as the code describes them, or as bytes where they do not fit."""
+    def propose(*words):
+        number = net.run("gov", "propose", *words, "--from", "alice", "-y", "-q")
+        browser.open(f"{net.page}/#/proposals/{number}")
+        return number
+
+    def wait_for_claim(text):
+        browser.wait("with what its author calls", ".fact")
+        browser.wait(text, ".fact .unsure")
+
+    swap = propose("call", pool, "swap", 1, "--pay", "5alt")
+    browser.wait("The treasury calls “swap”")
+    wait_for_claim("swap(least: 1)")
+    browser.press("The bytes of the arguments")
+    browser.wait("0100000000000000")
+    browser.wait("is not checked, and may be false")
     browser.wait("validators signed block", "footer")
+    browser.open(f"{net.page}/#/do/vote?id={swap}&answer=yes", "swap(least: 1)")
+
+    def describe_otherwise(path, body):
+        return body.replace(b'"u64"', b'"u8"') if path.startswith("/v1/codes/") else body
+
+    with Proxy(net.node, PORTS + 183, change=describe_otherwise) as other:
+        browser.allowed.add(other.host)
+        browser.open(f"{other.address}/#/proposals/{swap}", "The treasury calls “swap”")
+        # The bytes also stand there until the description has come.
+        until(lambda: browser.driver.execute_async_script(DESCRIPTIONS),
+              lambda: "The page does not ask for the description")
+        browser.wait("with the bytes 0100000000000000", ".fact")
+        browser.leave()
+
+    net.run("contract", "deploy", "fundraiser", "gold-1", 5, "+30d", "bob", "--from", "alice", "-y")
+    propose("deploy", "fundraiser", "gold-1", 5, 4_000_000_000_000, "bob")
+    wait_for_claim("init(asset: GOLD-1, goal: 5, end: 4000000000000, to: bob)")
+    browser.check()
+
+
+def search(browser, net, pool):
+    """Contracts and codes that a search finds lead somewhere; what is unknown is only named."""
+    code = ask(net.node, f"contracts/{pool}")["code"]
+    found = [{"type": kind, "id": name, "title": f"A {kind}"}
+             for kind, name in (("contract", pool), ("code", code), ("novelty", "1"))]
+
+    def find(path, body):
+        return json.dumps({"items": found}).encode() if path.startswith("/v1/search") else body
+
+    with Proxy(net.node, PORTS + 184, change=find) as finder:
+        browser.allowed.add(finder.host)
+        for name, text in ("A contract", "Who can change it"), ("A code", f"the code {code}"):
+            browser.open(f"{finder.address}/#/search?q=1", "A novelty")
+            browser.press(name)
+            browser.wait(text)
+        assert browser.run("return document.querySelectorAll('tbody tr').length") == 1
+        browser.leave()
     browser.check()
 
 
@@ -380,7 +504,12 @@ def tell(folder):
         net.run("devnet", "kill", 4)
         decide(browser, net, "7s")
         step("a token and a pool")
-        trade(browser, net)
+        pool = trade(browser, net)
+        read_chart(browser, net, pool)
+        step("arguments of contracts: typed, and read by a voter")
+        type_arguments(browser, net, pool)
+        read_calls(browser, net, pool)
+        search(browser, net, pool)
         step("offers and positions")
         borrow(browser, net)
         step("all pages on a phone, in light and dark")
