@@ -243,7 +243,8 @@ def type_arguments(browser, net, pool):
     """Numbers and assets are typed as in a terminal, and the review has what is signed."""
     def choose(contract, method):
         browser.open(f"{net.page}/#/contracts/{contract}", "Use it")
-        browser.fill("Method", method)
+        # One letter: after a pause a list would take the next one for a new beginning.
+        browser.fill("Method", method[0])
 
     choose(pool, "terms")
     browser.press("Only ask")
