@@ -87,8 +87,6 @@ function voice(vote) {
     <span>${sure(vote, chain.has(power))}</span>`;
 }
 
-// MARK: Whether it will pass
-
 const gauges = (proposal, lines, votes) => html`<ol class="gauges">
     <li class="needed" aria-hidden="true"><span>needed</span></li>
     ${lines.map(({ name, text, parts, needed, isMet, metState = 'Reached', state }) =>
