@@ -13,7 +13,10 @@ extension World {
     func renewKey(of node: SimulatedNode) {
         let key = cast.members[node.member].nextNetworkKey
         guard node.networkKey != key else { return }
-        let state = (nodes.first { $0.isUp } ?? node).published
+        // A malicious node could show the operator a final block that it keeps from all others, who
+        // would then not know the new key.
+        let corrupted = plan.corrupted.map(\.node)
+        let state = (nodes.first { $0.isUp && !corrupted.contains($0.member) } ?? node).published
         let operatorAddress = cast.members[node.member].operatorAddress
         if Queries.validator(operator: operatorAddress, over: state)?.networkKey == key {
             node.nextNetworkKey = key
