@@ -1,3 +1,4 @@
+import Codec
 import StateTree
 import Synchronization
 
@@ -15,7 +16,7 @@ final class StateCache: Sendable {
 
     private struct Content: ~Copyable {
         var version: UInt64?
-        var values = Generations<[UInt8], [UInt8]?>(countMax: 16_384)
+        var values = Generations<BytesKey, [UInt8]?>(countMax: 16_384)
         var nodes = Generations<NodeKey, [UInt8]>(countMax: 8_192)
         var gaps = KnownGaps()
     }
@@ -27,7 +28,7 @@ final class StateCache: Sendable {
 
     func value(for key: [UInt8], at version: UInt64) -> Lookup {
         content.withLock { content in
-            guard content.version == version, let value = content.values[key] else {
+            guard content.version == version, let value = content.values[BytesKey(key)] else {
                 return .unknown
             }
             return .known(value)
@@ -39,7 +40,7 @@ final class StateCache: Sendable {
         guard (value?.count ?? 0) <= Self.valueBytesMax else { return }
         content.withLock { content in
             guard content.version == version else { return }
-            content.values.insert(value, for: key)
+            content.values.insert(value, for: BytesKey(key))
         }
     }
 
@@ -83,9 +84,9 @@ final class StateCache: Sendable {
                     content.gaps.fill(write.key)
                 }
                 if (write.value?.count ?? 0) <= Self.valueBytesMax {
-                    content.values.insert(write.value, for: write.key)
+                    content.values.insert(write.value, for: BytesKey(write.key))
                 } else {
-                    content.values.remove(write.key)
+                    content.values.remove(BytesKey(write.key))
                 }
             }
             for key in changes.stale {
