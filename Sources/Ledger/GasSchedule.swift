@@ -34,12 +34,14 @@ public enum GasSchedule {
         public static let hostCall: UInt64 = 200
         public static let facts: UInt64 = 300
         /// For a value of the state that is looked up.
-        public static let record: UInt64 = 2_000
-        /// For a new path in the tree and on the disk, which a record needs once however often a
-        /// call changes it.
-        public static let changedRecord: UInt64 = 10_000
+        public static let record: UInt64 = 3_000
+        /// For a new path in the tree and on the disk, which a record needs once however often an
+        /// action changes it.
+        public static let changedRecord: UInt64 = 16_000
+        /// For looking at both accounts, and for the event that their histories get.
+        public static let payment: UInt64 = 10_000
         public static let token: UInt64 = 20_000
-        public static let event: UInt64 = 500
+        public static let event: UInt64 = 1_000
         /// For each byte of a result or an event.
         public static let toldByte: UInt64 = 10
     }

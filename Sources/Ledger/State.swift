@@ -21,6 +21,8 @@ public struct State {
     public private(set) var workGas: UInt64 = 0
     /// What the action at work may cost; nil for the steps of a block, which have no price.
     private var budget: GasBudget?
+    /// The keys whose change the action at work has paid for; nil where bytes alone are charged.
+    private var paidChanges: Set<BytesKey>?
 
     public init(over base: some StateReader) {
         overlay = Overlay(base: base)
@@ -155,6 +157,16 @@ public struct State {
         defer { budget = outer }
         if gas < room { budget = GasBudget(end: spentGas + gas, limit: limit) }
         try body(&self)
+    }
+
+    /// Runs what can change many records for few bytes of a transaction, and charges each of them.
+    mutating func chargingChanges<Value>(
+        _ body: (inout State) throws(Rejection) -> Value
+    ) throws(Rejection) -> Value {
+        precondition(paidChanges == nil, "one action at a time")
+        paidChanges = []
+        defer { paidChanges = nil }
+        return try body(&self)
     }
 
     /// Whether an account pays for what is at work.
@@ -318,6 +330,9 @@ public struct State {
     }
 
     private mutating func record(_ key: [UInt8]) {
+        if paidChanges?.insert(BytesKey(key)).inserted == true {
+            workGas &+= GasSchedule.Contract.changedRecord
+        }
         guard recording?.keys.insert(key).inserted == true else { return }
         recording?.entries.append((key: key, old: overlay.value(for: key)))
     }

@@ -26,7 +26,7 @@ struct ReferenceProcessor {
                 preconditionFailure("the second interpreter gets instructions only: \(word)")
             }
             trace.append(row.match)
-            owed += 10
+            owed += 16
             if let exit = perform(row.meaning, word) { return exit }
         }
         return stop(.jump)
@@ -57,7 +57,7 @@ struct ReferenceProcessor {
         case .immediate(let formula): set(rd, formula(x, Format.i.value(in: word)))
         case .registers(let formula): set(rd, formula(x, y))
         case .division(let formula):
-            owed += 38
+            owed += 32
             guard pay() else { return .outOfGas }
             set(rd, formula(x, y))
         case .host:
@@ -74,7 +74,7 @@ struct ReferenceProcessor {
     }
 
     private mutating func jump(to target: Int128, link: Int) -> Exit? {
-        owed += 10
+        owed += 16
         guard isInText(target) else { return stop(.jump) }
         guard pay() else { return .outOfGas }
         set(link, counter + 4)

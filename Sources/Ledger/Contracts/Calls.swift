@@ -11,8 +11,6 @@ struct Calls {
     var deposits: StorageDeposits
     /// The frames that wait for a result, the outermost first.
     private var waiting: [Frame] = []
-    /// The records whose change the call has paid for.
-    private var changed: Set<StateKey> = []
 
     init(_ origin: CallOrigin) {
         self.origin = origin
@@ -77,19 +75,13 @@ struct Calls {
         _ payment: AssetBalance, from sender: Address, to recipient: Address,
         in state: inout State
     ) throws(Rejection) {
-        try state.work(GasSchedule.Contract.record)
-        try charge(changeOf: .balance(recipient, payment.asset), in: &state)
+        try state.work(GasSchedule.Contract.payment)
         try checkPause(of: payment.asset == .native ? .transfers : .assets)
         let isNew = try Transfers.beginsBalance(of: recipient, payment.asset, in: state)
         try Transfers.transfer(
             payment.amount, of: payment.asset, from: sender, to: recipient, in: &state)
         deposits.endBalance(of: sender, payment.asset, in: &state)
         if isNew { deposits.beginBalance(payment, of: recipient, in: &state) }
-    }
-
-    mutating func charge(changeOf key: StateKey, in state: inout State) throws(Rejection) {
-        guard changed.insert(key).inserted else { return }
-        try state.work(GasSchedule.Contract.changedRecord)
     }
 
     private func checkEvents(in state: State) throws(Rejection) {

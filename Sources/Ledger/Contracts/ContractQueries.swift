@@ -74,7 +74,9 @@ extension Queries {
         state.beginBudget(callGasMax, limit: callGasMax)
         let result = Result { () throws(Rejection) in
             try Calls.checkCallable(method.utf8)
-            return try calls.run(Call(method, of: contract, terms), in: &state)
+            return try state.chargingChanges { state throws(Rejection) in
+                try calls.run(Call(method, of: contract, terms), in: &state)
+            }
         }
         return (result, min(state.spentGas, callGasMax))
     }
@@ -99,6 +101,6 @@ extension Queries {
         return (try? calls.run(call, in: &state)).flatMap { ContractInterface(description: $0) }
     }
 
-    /// About 25 instructions for each byte of the longest description.
+    /// About 15 instructions for each byte of the longest description.
     private static let descriptionGasMax: UInt64 = 1_000_000
 }

@@ -28,6 +28,12 @@ enum Contracts {
     static func perform(
         _ action: ContractAction, _ origin: CallOrigin, in state: inout State
     ) throws(Rejection) {
+        try state.chargingChanges { state throws(Rejection) in try run(action, origin, in: &state) }
+    }
+
+    private static func run(
+        _ action: ContractAction, _ origin: CallOrigin, in state: inout State
+    ) throws(Rejection) {
         var calls = Calls(origin)
         switch action {
         case .store(let image): try store(image, origin, in: &state)

@@ -13,7 +13,7 @@ private enum HostCall: UInt64 {
         case .input, .finish, .refuse, .result, .pay, .call: 0
         case .facts: GasSchedule.Contract.facts
         case .read, .write, .remove, .balance, .seal: GasSchedule.Contract.record
-        case .mint, .burn: 2 * GasSchedule.Contract.record
+        case .mint, .burn: GasSchedule.Contract.payment
         case .createAsset: GasSchedule.Contract.token
         case .emit: GasSchedule.Contract.event
         }
@@ -56,12 +56,10 @@ extension Calls {
             let entry: StorageEntry? = state.read(try frame.slot().stateKey)
             try frame.give(entry?.value ?? [], to: 3, room: frame.number(4))
             return .resume(entry.map { UInt64($0.value.count) } ?? .max)
-        case .write, .remove:
-            let limit = Limits.Contract.valueBytesMax
-            let value = call == .write ? try frame.bytes(3, limit: limit) : nil
-            let slot = try frame.slot()
-            try charge(changeOf: slot.stateKey, in: &state)
-            deposits.store(value, in: slot, &state)
+        case .write:
+            let value = try frame.bytes(3, limit: Limits.Contract.valueBytesMax)
+            deposits.store(value, in: try frame.slot(), &state)
+        case .remove: deposits.store(nil, in: try frame.slot(), &state)
         case .balance:
             let asset = AssetID(frame.number(1))
             return .resume(state.balance(of: try frame.address(0), asset: asset).value)
@@ -73,16 +71,11 @@ extension Calls {
             let asset = Asset(symbol: symbol, decimals: try frame.byte(4))
             return .resume(try Tokens.create(asset, name, by: own, &deposits, in: &state).value)
         case .mint:
-            let (recipient, tokens) = (try frame.address(0), frame.tokens(1))
-            try charge(changeOf: .balance(recipient, tokens.asset), in: &state)
-            try Tokens.mint(tokens, to: recipient, by: own, &deposits, in: &state)
-        case .burn:
-            try charge(changeOf: .balance(own, frame.tokens(0).asset), in: &state)
-            try Tokens.burn(frame.tokens(0), by: own, &deposits, in: &state)
+            let recipient = try frame.address(0)
+            try Tokens.mint(frame.tokens(1), to: recipient, by: own, &deposits, in: &state)
+        case .burn: try Tokens.burn(frame.tokens(0), by: own, &deposits, in: &state)
         case .seal:
-            let asset = AssetID(frame.number(0))
-            try charge(changeOf: .contracts(.token(asset)), in: &state)
-            try Tokens.setMinter(nil, of: asset, by: own, &deposits, in: &state)
+            try Tokens.setMinter(nil, of: AssetID(frame.number(0)), by: own, &deposits, in: &state)
         case .emit:
             let name = try frame.text(0, limit: Limits.Contract.nameBytesMax)
             let data = try frame.bytes(2, limit: Limits.Contract.eventBytesMax)

@@ -6,6 +6,14 @@ enum Tokens {
     static func perform(
         _ action: TokenAction, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
+        try state.chargingChanges { state throws(Rejection) in
+            try run(action, context, in: &state)
+        }
+    }
+
+    private static func run(
+        _ action: TokenAction, _ context: ActionContext, in state: inout State
+    ) throws(Rejection) {
         var deposits = StorageDeposits(context.rules.parameters)
         let sender = context.sender
         switch action {

@@ -16,7 +16,7 @@ extension World {
         if let pool = Queries.contracts(of: nil, after: nil, limit: 1, over: node.published).first {
             transaction.actions = [drawCall(of: pool.address)]
             // Some run out of gas on their way.
-            transaction.gasLimit = chances.clients.within(70_000...200_000)
+            transaction.gasLimit = chances.clients.within(130_000...500_000)
         } else {
             transaction.actions = founding(by: transaction)
             transaction.gasLimit = 2_000_000

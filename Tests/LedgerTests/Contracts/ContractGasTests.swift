@@ -17,20 +17,22 @@ import Testing
         let image = Assembler.image(text: [0x0010_0893, 0x73]) + repeatElement(0, count: 984)
         let contract = world.nextAddress()
         try world.send(.store(image), .create(image))
-        #expect(world.query(contract).gas == 8_000 + 250 + 20 + 200)
+        #expect(world.query(contract).gas == 8_000 + 250 + 32 + 200)
     }
 
+    /// A deposit changes two more records: the balances of the sender and of the ledger.
     @Test(
         arguments: [
-            (.input, [.buffer, 3], 0), (.facts, [.buffer], 300), (.result, [.buffer, 3], 0),
-            (.read, [0, 0, 0, 0, 0], 2_000), (.write, [0, 0, 0, .buffer, 9], 12_000),
-            (.remove, [0, 0, 0], 12_000), (.balance, [bob, 0], 2_000), (.pay, [bob, 1, 1], 12_000),
-            (.createAsset, [.pointer([0x61, 0x61]), 2, .buffer, 1, 0], 20_000),
-            (.mint, [bob, 1, 1], 14_000), (.burn, [1, 1], 14_000), (.seal, [1], 12_000),
-            (.emit, [.buffer, 2, .buffer, 5], 570),
-        ] as [(Assembler.Name, [Assembler.Operand], UInt64)])
-    func `a host call costs 200 and its price, besides the bytes that it writes`(
-        name: Assembler.Name, operands: [Assembler.Operand], price: UInt64
+            (.input, [.buffer, 3], 0, 0), (.facts, [.buffer], 300, 0),
+            (.result, [.buffer, 3], 0, 0), (.read, [0, 0, 0, 0, 0], 3_000, 0),
+            (.write, [0, 0, 0, .buffer, 9], 3_000, 4), (.remove, [0, 0, 0], 3_000, 0),
+            (.balance, [bob, 0], 3_000, 0), (.pay, [bob, 1, 1], 10_000, 5),
+            (.createAsset, [.pointer([0x61, 0x61]), 2, .buffer, 1, 0], 20_000, 5),
+            (.mint, [bob, 1, 1], 10_000, 5), (.burn, [1, 1], 10_000, 2), (.seal, [1], 3_000, 1),
+            (.emit, [.buffer, 2, .buffer, 5], 1_070, 0),
+        ] as [(Assembler.Name, [Assembler.Operand], UInt64, UInt64)])
+    func `a host call costs 200, its price and its records, besides the bytes that it writes`(
+        name: Assembler.Name, operands: [Assembler.Operand], price: UInt64, records: UInt64
     ) throws {
         var world = try ContractWorld()
         let mint = Step.host(.mint, [.address(world.nextAddress()), 1, 9])
@@ -40,9 +42,9 @@ import Testing
         let base = perform(.call(contract, "a"), in: world).state.workGas
         let run = perform(.call(contract, "b"), in: world)
         // The program passes one method, loads each operand, and needs three words for the call.
-        let instructions = 40 + 20 * UInt64(operands.count) + 30
+        let instructions = 64 + 32 * UInt64(operands.count) + 48
         #expect(run.failure == nil)
-        #expect(run.state.workGas - base - instructions == 200 + price)
+        #expect(run.state.workGas - base - instructions == 200 + price + 16_000 * records)
     }
 
     @Test func `a call pays for the change of a record once, and for each record`() throws {
@@ -51,7 +53,7 @@ import Testing
         let contract = try world.deploy(["a": [.store(9), .store(9)], "b": [.store(9), other]])
         let (same, two) = (world.query(contract, "a").gas, world.query(contract, "b").gas)
         // The second method passes the first, and its second entry changes the usage again.
-        #expect((10_000...11_200).contains(two - same))
+        #expect((16_000...17_200).contains(two - same))
     }
 
     @Test func `a result costs 10 a byte`() throws {
@@ -91,7 +93,7 @@ import Testing
             let spent = perform(call, gas: gas, in: start).state.spentGas
             try #require(spent > gas)
             // The processor does not tell how much it lacked.
-            gas = spent == gas + 1 ? gas + 100 : spent
+            gas = spent == gas + 1 ? gas + 160 : spent
         }
         #expect(points > 50)
         #expect(try start.send(call, gas: fixed + needed - 1).status != .ok)
@@ -114,7 +116,7 @@ import Testing
     func `a call that fails pays for what it ran`(end: Step) throws {
         var world = try ContractWorld()
         let long = try world.run(.repeating(20_000, []), end).gasUsed
-        #expect(try long - world.run(.repeating(10_000, []), end).gasUsed == 400_000)
+        #expect(try long - world.run(.repeating(10_000, []), end).gasUsed == 640_000)
     }
 
     private func perform(
