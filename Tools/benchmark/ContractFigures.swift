@@ -12,7 +12,8 @@ struct ContractFigures {
 
     static func measure(isQuick: Bool, into report: inout Report) {
         var figures = ContractFigures(
-            chain: LedgerChain(accounts: 500), repetitions: isQuick ? 3 : 9)
+            chain: LedgerChain(accounts: 500, [("block.gasLimit", 200_000_000)]),
+            repetitions: isQuick ? 3 : 9)
         figures.measureCalls(into: &report)
         figures.measureSwaps(into: &report)
         figures.measureGas(into: &report)
@@ -20,10 +21,10 @@ struct ContractFigures {
 
     private mutating func measureCalls(into report: inout Report) {
         let additions = deploy(GasProgram.additions.image)
-        let count = 10_000 * Int64(GasProgram.additions.round.count)
+        let count = 3_000 * Int64(GasProgram.additions.round.count)
         report.add(
             "a simple instruction",
-            thousandths: run(additions, rounds: 10_000).time * 1_000 / count,
+            thousandths: run(additions, rounds: 3_000).time * 1_000 / count,
             digits: 1, "ns")
         let calls = Array(repeating: call(deploy(GasProgram.empty.image), "x"), count: 50)
         let block = (0..<20).map { chain.transaction(calls, from: $0, gas: 1_000_000) }
@@ -40,7 +41,9 @@ struct ContractFigures {
         let zero = [UInt8](repeating: 0, count: 8)
         let pool = deploy(StandardContract.pool.image, arguments: zero + [1] + zero.dropFirst())
         let both = [AssetBalance(amount: reserve), AssetBalance(asset: gold, amount: reserve)]
-        chain.append([chain.transaction([call(pool, "add", zero, paying: both)], from: 0)])
+        chain.append([
+            chain.transaction([call(pool, "add", zero, paying: both)], from: 0, gas: 1_000_000)
+        ])
         let swap = call(pool, "swap", zero, paying: [AssetBalance(amount: Amount(12_345))])
         let senders = 0..<chain.accounts.count
         // The first swap of an account also begins its balance.
