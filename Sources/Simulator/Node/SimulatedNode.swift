@@ -57,6 +57,8 @@ final class SimulatedNode {
     var rules: Rules
     /// By endpoint: the connection to it.
     var connections: [Int: UInt64] = [:]
+    /// By endpoint: the key of its last handshake. The peer may have started with another since.
+    var handshakeKeys: [Int: PublicKey] = [:]
     /// By which key the replica knows each connection.
     var names = PeerNames()
     var epochs: EpochSource<NodeDisk>?

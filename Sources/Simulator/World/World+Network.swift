@@ -84,8 +84,9 @@ extension World {
     func arrive(
         _ frame: Frame, from sender: Int, over connection: UInt64, at node: SimulatedNode
     ) {
-        guard node.connections[sender] == connection else { return }
-        let key = nodes[sender].networkKey
+        guard node.connections[sender] == connection, let key = node.handshakeKeys[sender] else {
+            return
+        }
         let message: PeerMessage
         do throws(DecodeError) {
             message = try PeerMessage(channel: frame.channel, decoding: frame.bytes)
@@ -141,6 +142,7 @@ extension World {
         }
         guard node.isUp else { return }
         node.connections[other.endpoint] = connection
+        node.handshakeKeys[other.endpoint] = other.networkKey
         give(.connected(Peer(key: other.networkKey)), to: node)
     }
 
@@ -153,9 +155,10 @@ extension World {
 
     /// Twins are one peer.
     private func tellGone(_ other: SimulatedNode, to node: SimulatedNode) {
-        let isStillHere = endpoints(of: other.networkKey).contains { node.isConnected($0) }
-        guard !isStillHere else { return }
-        give(.disconnected(Peer(key: other.networkKey)), to: node)
+        guard let key = node.handshakeKeys[other.endpoint],
+            !endpoints(of: key).contains(where: node.isConnected)
+        else { return }
+        give(.disconnected(Peer(key: key)), to: node)
     }
 
     /// Nothing came over a connection for long: both sides give it up, if it is still cut.
