@@ -11,11 +11,13 @@ struct ContractFigures {
     private let repetitions: Int
 
     static func measure(isQuick: Bool, into report: inout Report) {
-        var figures = ContractFigures(
-            chain: LedgerChain(accounts: 500, [("block.gasLimit", 200_000_000)]),
-            repetitions: isQuick ? 3 : 9)
+        let repetitions = isQuick ? 3 : 9
+        var figures = ContractFigures(chain: LedgerChain(accounts: 500), repetitions: repetitions)
         figures.measureCalls(into: &report)
-        figures.measureSwaps(into: &report)
+        // A block of the default size has no room for a swap of each account.
+        let roomy = LedgerChain(accounts: 500, [("block.gasLimit", 200_000_000)])
+        var swaps = ContractFigures(chain: roomy, repetitions: repetitions)
+        swaps.measureSwaps(into: &report)
         figures.measureGas(into: &report)
     }
 

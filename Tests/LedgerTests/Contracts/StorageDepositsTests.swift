@@ -37,7 +37,9 @@ import Testing
         #expect(Queries.contract(contract, over: world.chain.state)?.usage.bytes == 100)
     }
 
-    @Test(arguments: [([1], 3_999), ([1_000, 2_000], 1_000), ([1, 3_999], 0), ([1, 9_000], 0)])
+    @Test(
+        arguments: [([1], 3_999), ([1_000, 2_000], 1_000), ([1, 3_999], 0), ([1, 9_000], 0)]
+            as [([UInt64], UInt64)])
     mutating func `the caller fills up a balance that a contract begins too small`(
         payments: [UInt64], gap: UInt64
     ) throws {
