@@ -8,9 +8,12 @@ import Testing
 @Suite struct ExampleTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Examples")
-    private static let files = [
-        "contracts.txt", "decisions.txt", "devnet.txt", "genesis.txt", "stake.txt",
+    /// Two files run at a time. The validators of more would starve the commands, and a vote of 20
+    /// seconds could end between two steps.
+    private static let queues = [
+        ["decisions.txt", "devnet.txt"], ["stake.txt", "contracts.txt", "genesis.txt"],
     ]
+    private static let files = queues.flatMap(\.self)
     /// A step takes less than a second; a busy machine must not look like a program that hangs.
     private static let secondsMax = 90
 
@@ -35,8 +38,12 @@ import Testing
     /// It takes minutes, and a busy machine longer.
     private static let isAsked = ProcessInfo.processInfo.environment["ALTHING_EXAMPLES"] != nil
 
-    @Test(.enabled(if: isAsked, "set ALTHING_EXAMPLES=1 to run every example"), arguments: files)
-    func `the examples work in this order`(_ file: String) async throws {
+    @Test(.enabled(if: isAsked, "set ALTHING_EXAMPLES=1 to run every example"), arguments: queues)
+    func `the examples work in this order`(_ queue: [String]) async throws {
+        for file in queue { try await run(file) }
+    }
+
+    private func run(_ file: String) async throws {
         let shell = try PastingShell()
         var outputs: [String] = []
         let steps = try Self.steps(file)
@@ -54,7 +61,7 @@ import Testing
             try #require(
                 result.code == step.code
                     && (step.words.isEmpty || result.output.contains(step.words)),
-                "line \(step.line): \(command)\n\(result.code ?? -1)\n\(result.output)")
+                "\(file):\(step.line): \(command)\n\(result.code ?? -1)\n\(result.output)")
             outputs.append(result.output)
         }
         let pasted = try Self.files.flatMap(Self.steps).filter { $0.kind != .preparation }
