@@ -129,7 +129,8 @@ struct TransactionPlanner {
             sender: name, transaction: transaction, simulation: simulation,
             balance: standing.balance, actions: actions, authority: standing.authority)
         plan.transaction.gasLimit = min(
-            GasTrial.limit(simulated: simulation.gasUsed.value), chain.parameters.blockGasLimit)
+            GasTrial.limit(simulated: simulation.gasUsed.value, of: transaction.actions),
+            chain.parameters.blockGasLimit)
         let offer = try await offer(isFull: plan.isUnwelcome)
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }

@@ -92,6 +92,13 @@ import Testing
         #expect(GasTrial.limit(simulated: 20_000) == 38_700)
         #expect(GasTrial.limit(simulated: .max) == .max)
     }
+
+    @Test func `the gas limit of a call has room for records that its trial did not change`() {
+        let terms = CallTerms(depositMax: .zero)
+        let call = Action.contract(.call(Address(module: 7), code: nil, method: "post", terms))
+        #expect(GasTrial.limit(simulated: 20_000, of: [call]) == 38_700 + 128_000)
+        #expect(GasTrial.limit(simulated: .max, of: [call]) == .max)
+    }
 }
 
 @Suite struct RequiredDepositTests {

@@ -62,13 +62,20 @@ public struct GasTrial: Sendable {
 
     /// What a transaction asks for after its dry run, which had no signature. The state may change
     /// a little until the block; what is not used is given back.
-    public static func limit(simulated used: UInt64, signatures count: UInt64 = 1) -> UInt64 {
+    public static func limit(
+        simulated used: UInt64, of actions: [Action] = [], signatures count: UInt64 = 1
+    ) -> UInt64 {
         let signature =
             GasSchedule.signature
             + UInt64(TransactionSignature.encodedByteCount) * GasSchedule.transactionByte
         let gas = used.addingClamping(count * signature)
-        return gas.addingClamping(gas / 4)
+        let hasContract = actions.contains { if case .contract = $0 { true } else { false } }
+        return gas.addingClamping(gas / 4).addingClamping(hasContract ? spareForContracts : 0)
     }
+
+    /// What others do meanwhile can lead a contract another way, on which it begins an entry. That
+    /// changes the entry, the contract's usage and two balances for the deposit.
+    private static let spareForContracts = 8 * GasSchedule.Contract.changedRecord
 }
 
 extension UInt64 {

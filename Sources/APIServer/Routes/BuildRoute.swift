@@ -115,7 +115,8 @@ extension Handlers {
             if GasTrial.shortOfGas.contains(code), trial.isTooLittle() { continue }
             guard case .executed(let done) = answer else { return trial.limit }
             return GasTrial.limit(
-                simulated: done.receipt.gasUsed, signatures: attempt.feePayer == nil ? 1 : 2)
+                simulated: done.receipt.gasUsed, of: attempt.actions,
+                signatures: attempt.feePayer == nil ? 1 : 2)
         }
     }
 }

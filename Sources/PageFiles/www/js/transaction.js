@@ -53,7 +53,9 @@ export async function plan({ address: sender, publicKey: own }, actions, memo) {
     if (!shortOfFunds.includes(answer.code)) break;
   }
   if (simulation.code !== 'ok') throw new Problem({ ...simulation, detail: simulation.error }, 422);
-  const gasLimit = Math.ceil((Number(simulation.gasUsed) + signatureGas) * 1.25);
+  // What others do meanwhile can lead a contract to write more than in its trial.
+  const spare = actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
+  const gasLimit = Math.ceil((Number(simulation.gasUsed) + signatureGas) * 1.25) + spare;
   let maxFee = atPrice(gasLimit, floor);
   if (simulation.pool) {
     const { leastFee } = simulation.pool;
