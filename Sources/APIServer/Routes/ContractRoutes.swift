@@ -125,7 +125,7 @@ extension Handlers {
         return view
     }
 
-    /// A description takes no more gas than one request counts for.
+    /// A description takes a few milliseconds at most, which the request itself counts for.
     private func interface(
         of view: ContractView, _ context: APIContext, over state: some StateReader
     ) async -> ContractInterface? {

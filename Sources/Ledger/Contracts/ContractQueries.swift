@@ -101,6 +101,6 @@ extension Queries {
         return (try? calls.run(call, in: &state)).flatMap { ContractInterface(description: $0) }
     }
 
-    /// About 15 instructions for each byte of the longest description.
-    private static let descriptionGasMax: UInt64 = 1_000_000
+    /// About 75 instructions for each byte of the longest description.
+    private static let descriptionGasMax: UInt64 = 5_000_000
 }
