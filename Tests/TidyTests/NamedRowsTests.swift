@@ -130,8 +130,6 @@ import Testing
                 "Chain/Agreement/Verified.swift", "Consensus/Engine+Recovery.swift",
                 "Host/BlockStore+Records.swift", "Host/VoteSigner.swift",
                 "Node/Verification/Verifier.swift",
-                // A chain in memory, on which the kit makes every transaction itself.
-                "ContractKit/Scenarios/ScenarioChain.swift",
             ])
     }
 

@@ -30,7 +30,7 @@ struct ScenarioChain {
             nativeAsset: native, parameters: parameters, accounts: accounts, treasury: [],
             validators: [validator], delegations: [])
     }()
-    private static let noSignature = Signature([UInt8](repeating: 0, count: 64))
+    private static let genesisHash = genesis.hash
 
     /// In milliseconds. A chain of development has one time for dates and for periods.
     var time: UInt64 = 0
@@ -53,11 +53,7 @@ struct ScenarioChain {
             chainID: Self.genesis.chainID, sender: sender,
             sequence: Queries.nextSequence(of: sender, at: next, over: state), lane: 0,
             validUntil: next, maxFee: fee ?? .zero, gasLimit: context.gasLimit, actions: actions)
-        // The people of a scenario are the kit's own, and a real signature would take longer than
-        // their call. Its bytes are there because they cost gas.
-        let signature = TransactionSignature(key: Self.keys[person], signature: Self.noSignature)
-        let signed = Verified.restored(
-            SignedTransaction(transaction: transaction, signatures: [signature]))
+        let signed = Self.sign(transaction, by: person)
         if let block = try? Ledger.execute([signed], context: context, over: state),
             let receipt = block.receipts.first, receipt.status.isOK
         {
@@ -75,6 +71,19 @@ struct ScenarioChain {
         } catch {
             return .failure(error)
         }
+    }
+
+    private static func sign(_ transaction: Transaction, by person: Int) -> Verified<
+        SignedTransaction
+    > {
+        let signature = key(UInt8(person)).sign(transaction.signBytes(genesisHash: genesisHash))
+        let signed = SignedTransaction(
+            transaction: transaction,
+            signatures: [TransactionSignature(key: keys[person], signature: signature)])
+        guard let verified = try? Verified(signed, genesisHash: genesisHash) else {
+            preconditionFailure("a key accepts its own signature")
+        }
+        return verified
     }
 
     private static func key(_ number: UInt8) -> SigningKey {
