@@ -73,8 +73,8 @@ public struct GasTrial: Sendable {
         return gas.addingClamping(gas / 4).addingClamping(hasContract ? spareForContracts : 0)
     }
 
-    /// What others do meanwhile can lead a contract another way, on which it begins an entry. That
-    /// changes the entry, the contract's usage and two balances for the deposit.
+    /// What others do meanwhile can lead a contract another way. This is twice what a new entry
+    /// changes: itself, the contract's usage, and two balances for the deposit.
     private static let spareForContracts = 8 * GasSchedule.Contract.changedRecord
 }
 
