@@ -82,7 +82,7 @@ public enum Sentences {
             - Put funds into the account first.
         fee.out_of_gas
             The gas limit of {limit} is used up.
-            - Raise the gas limit, or do less at once; a contract may also be in an endless loop.
+            - Send it anew, which measures its gas again, or do less; a contract may also loop.
         block.full
             The block has no room for the transaction.
             - Wait for the next block.
