@@ -13,7 +13,10 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
-        .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1"),
+        // The node reads its own configuration, so Hummingbird's reader need not be compiled.
+        .package(
+            url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1",
+            traits: ["FullFoundation"]),
         .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     ],
@@ -291,6 +294,13 @@ if isFuzzer {
             linkerSettings: [.unsafeFlags(sanitizers + ["-use-ld=lld"])]))
 }
 
+// For a whole run of Tools/test: one optimised build serves the tests and the real validators of
+// .ci/run. The tests compute for minutes instead of half an hour, and nothing is compiled twice.
+let isChecked = Context.environment["ALTHING_CHECKED"] == "1"
+let asserting: Set = ["Consensus", "Node"]
+// Command lines spend their time in other targets, or waiting.
+let unhurried: Set = ["althing", "Harness", "faults", "benchmark"]
+
 // Deliberate bugs for the mutation check are known in debug builds of the core alone.
 let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]
 
@@ -302,9 +312,22 @@ for target in package.targets where target.type != .system {
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
         .enableExperimentalFeature("Lifetimes"),
-        // Generic code is specialised across targets: a decoder runs thirteen times faster.
-        .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
     ]
+    if isChecked, target.isTest || unhurried.contains(target.name) {
+        // The optimiser would take longer over this code than the code runs, and a job of its own
+        // for the module would expand every macro twice.
+        target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
+    } else {
+        // Generic code is specialised across targets: a decoder runs thirteen times faster.
+        target.swiftSettings?.append(
+            .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)))
+    }
+    if isChecked {
+        target.swiftSettings?.append(.unsafeFlags(["-enable-testing"]))
+    }
+    if isChecked, asserting.contains(target.name) {
+        target.swiftSettings?.append(.unsafeFlags(["-assert-config", "Debug"]))
+    }
     // Without the optimiser the check of one key takes 20 ms, and tests make thousands of them.
     // They also run contracts for millions of instructions.
     if ["Cryptography", "Machine"].contains(target.name) {

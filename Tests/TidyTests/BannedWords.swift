@@ -8,6 +8,13 @@ extension BannedWord {
         BannedWord(word: "try", suffix: "!", instead: "catch the error"),
         BannedWord(word: "as", suffix: "!", instead: "`as?` and a guard"),
         BannedWord(word: "fatalError", instead: "`preconditionFailure` that states the invariant"),
+        BannedWord(
+            word: "assert", suffix: "(",
+            except: [
+                "Sources/Consensus/VoteCollector.swift",
+                "Sources/Node/Verification/KnownKeys.swift",
+            ],
+            instead: "`precondition`; or name the target in `asserting` of Package.swift"),
         BannedWord(word: "unowned", instead: "a strong or weak reference"),
         BannedWord(word: "inlinable", instead: "nothing: the release build specialises"),
         BannedWord(word: "package", suffix: " ", except: ["Package.swift"], instead: "`public`"),

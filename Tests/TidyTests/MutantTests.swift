@@ -70,7 +70,9 @@ import Testing
         #expect(names.count >= 24)
         let code = try MutantTests.swiftFiles().map(MutantTests.text).joined()
         for name in names {
-            #expect(code.contains("isActive(.\(name))"), "\(name)")
+            // Apart, so that a failure does not print all the code.
+            let hasPlace = code.contains("isActive(.\(name))")
+            #expect(hasPlace, "\(name)")
         }
     }
 }

@@ -45,7 +45,7 @@ import Testing
         "final class A {}", "actor A {}", "let clock = ContinuousClock()", "print(1)",
         "let x: Double = 1", "let x = try! f()", "let y = x as! Int", "fatalError()",
         "unowned let a: A", "@inlinable", "package func f()", "let x = list.shuffled()",
-        "let n = \"\\(Float(1))\"",
+        "let n = \"\\(Float(1))\"", "assert(x)",
     ])
     func `a planted word is found`(_ line: String) {
         #expect(lines(Rules.words, "Sources/Consensus/A.swift", "// a\n" + line) == [2])
