@@ -60,6 +60,8 @@ let package = Package(
         .target(
             name: "LightClient", dependencies: ["Codec", "Cryptography", "StateTree", "Chain"]),
 
+        .target(name: "Discovery", dependencies: ["Mutants", "Codec", "Cryptography"]),
+
         // What a node's HTTP interface says, for both of its ends.
         .target(
             name: "API",
@@ -81,11 +83,11 @@ let package = Package(
         // The shells: sockets, disk, HTTP.
         .target(
             name: "Sockets",
-            dependencies: [.product(name: "NIOCore", package: "swift-nio"), log]),
+            dependencies: ["Discovery", .product(name: "NIOCore", package: "swift-nio"), log]),
         .target(
             name: "Networking",
             dependencies: [
-                "Codec", "Cryptography", "Sockets",
+                "Codec", "Cryptography", "Discovery", "Sockets",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 log,
@@ -97,7 +99,7 @@ let package = Package(
             name: "APIServer",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-                "PageFiles", "Sockets",
+                "PageFiles", "Discovery", "Sockets",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -108,14 +110,15 @@ let package = Package(
             name: "Node",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Networking", "Storage", "Texts", "API", "APIServer", lifecycle, log,
+                "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
+                "Sockets", lifecycle, log,
                 .product(name: "TOMLKit", package: "TOMLKit"),
             ]),
         .target(
             name: "Simulator",
             dependencies: [
                 "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
-                "Replica", "Host", "ContractKit",
+                "Replica", "Host", "ContractKit", "Discovery",
             ]),
 
         // The operators' package, and the programs.
@@ -191,10 +194,11 @@ let package = Package(
                 "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "LightClient",
             ],
             exclude: ["Vectors"]),
+        .testTarget(name: "DiscoveryTests", dependencies: ["Codec", "Cryptography", "Discovery"]),
         .testTarget(
             name: "SocketsTests",
             dependencies: [
-                "Sockets",
+                "Discovery", "Sockets",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 log,
@@ -202,7 +206,7 @@ let package = Package(
         .testTarget(
             name: "NetworkingTests",
             dependencies: [
-                "Codec", "Cryptography", "Networking",
+                "Codec", "Cryptography", "Discovery", "Sockets", "Networking",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOEmbedded", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
@@ -218,7 +222,7 @@ let package = Package(
             name: "APITests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
-                "ContractKit",
+                "ContractKit", "Discovery", "Sockets",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
@@ -228,13 +232,14 @@ let package = Package(
             name: "NodeTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", log,
+                "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
+                "Sockets", log,
             ]),
         .testTarget(
             name: "SimulatorTests",
             dependencies: [
                 "Mutants", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Simulator",
+                "Host", "Simulator", "Codec", "Discovery",
             ]),
         .testTarget(
             name: "ContractKitTests", dependencies: ["Machine", "ContractKit"], exclude: ["probe"]),
@@ -277,7 +282,7 @@ var fuzzed: [Target.Dependency] {
     [
         "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Consensus", "Ledger", "Replica",
         "Host", "LightClient", "Networking", "Storage", "Terminal", "KeyTool", "GenesisTool",
-        "Machine", .product(name: "NIOCore", package: "swift-nio"),
+        "Machine", "Discovery", .product(name: "NIOCore", package: "swift-nio"),
     ]
 }
 

@@ -106,6 +106,19 @@ public enum Mutant: String, CaseIterable, Sendable {
     case skipsBoundarySync
     /// No certificate is kept outside of the log.
     case forgetsShelf
+    // Finding peers.
+    /// An answer has all its records, however short the question is.
+    case amplifies
+    /// The calls of a node may all go to one network.
+    case callsOneNetwork
+    /// An address is taken in whatever range it lies.
+    case takesAnyAddress
+    /// Who does not answer is asked for ever.
+    case keepsSilentPeers
+    /// A record that somebody told counts as reached.
+    case believesHearsay
+    /// A record's signature is not checked.
+    case trustsRecords
 
     #if MUTANTS
         /// The one that is switched on. Written once, before anything runs.

@@ -14,6 +14,7 @@ enum Imports {
         "Sources/Cryptography": ["Codec", "COpenSSL", "CSodium", "Mutants"],
         "Sources/StateTree": pure,
         "Sources/Chain": pure,
+        "Sources/Discovery": pure,
         "Sources/Texts": pure.union(["Chain"]),
         "Sources/Consensus": pure.union(["Chain", "OrderedCollections"]),
         "Sources/Ledger": pure.union(["Chain", "Machine", "StateTree", "OrderedCollections"]),
@@ -21,26 +22,28 @@ enum Imports {
         "Sources/Host": pure.union(["Chain", "Consensus", "Ledger", "Replica", "StateTree"]),
         "Sources/LightClient": pure.union(["Chain", "StateTree"]),
         "Sources/Simulator": pure.union([
-            "Chain", "StateTree", "Consensus", "ContractKit", "Host", "Ledger", "Replica",
+            "Chain", "StateTree", "Consensus", "ContractKit", "Discovery", "Host", "Ledger",
+            "Replica",
         ]),
         "Sources/ContractKit": pure.union([
             "Chain", "ContractFiles", "Foundation", "Ledger", "Machine", "StateTree", "Texts",
         ]),
-        "Sources/Sockets": system.union(["Logging", "NIOCore"]),
+        "Sources/Sockets": system.union(["Discovery", "Logging", "NIOCore"]),
         "Sources/Networking": pure.union(system).union([
-            "Logging", "NIOCore", "NIOPosix", "Sockets",
+            "Discovery", "Logging", "NIOCore", "NIOPosix", "Sockets",
         ]),
         "Sources/Storage": pure.union(system).union([
             "Chain", "CRocksDB", "Host", "StateTree",
         ]),
         "Sources/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
         "Sources/APIServer": pure.union(system).union([
-            "API", "Chain", "Hummingbird", "HummingbirdCore", "Ledger", "Logging",
+            "API", "Chain", "Discovery", "Hummingbird", "HummingbirdCore", "Ledger", "Logging",
             "NIOCore", "NIOHTTP1", "PageFiles", "ServiceLifecycle", "Sockets", "StateTree", "Texts",
         ]),
         "Sources/Node": pure.union(system).union([
-            "API", "APIServer", "Chain", "Consensus", "Host", "Ledger", "Logging", "Networking",
-            "Replica", "ServiceLifecycle", "StateTree", "Storage", "TOMLKit", "Texts",
+            "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "Logging",
+            "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree", "Storage",
+            "TOMLKit", "Texts",
         ]),
         "Sources/althing": pure.union(system).union([
             "API", "APIServer", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",
@@ -69,6 +72,6 @@ enum Imports {
     static let pureFolders = [
         "Sources/Mutants", "Sources/Codec", "Sources/Cryptography", "Sources/StateTree",
         "Sources/Chain", "Sources/Texts", "Sources/Consensus", "Sources/Ledger", "Sources/Replica",
-        "Sources/Host", "Sources/LightClient", "Sources/Machine",
+        "Sources/Host", "Sources/LightClient", "Sources/Machine", "Sources/Discovery",
     ]
 }

@@ -60,6 +60,9 @@ struct Simulate: ParsableCommand {
     @Option(help: "Twins: `exhaustive` for four validators and four views, or a number of seeds.")
     var twins: String?
 
+    @Option(help: "Let so many nodes find each other from one address, without a chain.")
+    var peers: Int?
+
     @Option(help: "Switch on deliberate bugs, `all` or one by its name, until each is found.")
     var mutants: String?
 
@@ -75,6 +78,9 @@ struct Simulate: ParsableCommand {
         }
         if let revision, Revision(rawValue: revision) == nil {
             throw ValidationError("--revision is from 1 to \(Revision.newest.rawValue)")
+        }
+        if let peers, !(10...5_000).contains(peers) {
+            throw ValidationError("--peers is from 10 to 5000")
         }
         if !(0...33).contains(crashed) {
             throw ValidationError("--crashed is from 0 to 33")
@@ -98,6 +104,9 @@ struct Simulate: ParsableCommand {
         }
         if let twins {
             return try TwinsReport.run(twins, from: from, revision: fixedRevision)
+        }
+        if let peers {
+            return try PeersReport.run(nodes: peers, seeds: from..<from + seeds, seconds: seconds)
         }
         if scenario == "list" { return list() }
         if scenario == "all" { return try runAll() }

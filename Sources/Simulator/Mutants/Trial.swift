@@ -102,14 +102,18 @@ public struct Trial: Sendable {
         named("S49", seeds: 3), named("repeated", seeds: 2),
     ]
 
+    static let peers = Trial("peers", seeds: 3) { seed, _ in
+        PeerWorld(PeerPlan(seed: seed)).run().violations
+    }
+
     /// Everything, from cheap to dear: what each mutant goes through until it is found.
     public static let all: [Trial] =
         scripts + [twins(60), sharedGuard(20)] + directed
-        + [swarm(40), twins(1_000), swarm(1_000)]
+        + [peers, swarm(40), twins(1_000), swarm(1_000)]
 
     /// What sound code must pass before a mutant's failing means anything.
     public static let baseline: [Trial] =
-        scripts + [twins(60), sharedGuard(20)] + directed + [swarm(6)]
+        scripts + [twins(60), sharedGuard(20)] + directed + [peers, swarm(6)]
 
     public static func named(_ name: String) -> Trial? { all.first { $0.name == name } }
 }

@@ -29,6 +29,9 @@ extension Trial {
         case .takesInvalidBlocks: "S33"
         case .storesAnything: "flawed blocks"
         case .skipsWithoutQuorum: "S49"
+        case .amplifies, .callsOneNetwork, .takesAnyAddress, .keepsSilentPeers, .believesHearsay,
+            .trustsRecords:
+            "peers"
         case .finalizesAfterNullify, .finalizesOther, .notarizesTwice, .ignoresNullifications,
             .buildsOnUnnotarized, .certifiesUnexecuted, .nullifyStopsCertify, .neverTimesOut,
             .countsSigners, .takesTwoThirds, .countsVotesTwice, .mixesCandidates,

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Consensus
 import Cryptography
+import Discovery
 import Host
 import Replica
 import Storage
@@ -161,10 +162,10 @@ extension FuzzTarget {
     ]
 
     static let wire = decoders(
-        "wire", "the reader, messages of every channel, log records, rows of the disk",
+        "wire", "the reader, messages of every channel, packets, log records, rows",
         bytesMax: 8_192
     ) {
-        channels + messages + rows + [.primitives]
+        channels + messages + rows + [.primitives] + discovery
     }
 
     /// Through the same entrance as a frame from a peer.
@@ -191,6 +192,14 @@ extension FuzzTarget {
         },
         Decoder(IdentityPayload.self),
         Decoder(TransportMessage.self, [.ping(1), .pong(2), .rekey, .goodbye]),
+    ]
+
+    private static let discovery: [Decoder] = [
+        Decoder(IPEndpoint.self, PeerSeeds.record.endpoints),
+        Decoder(PeerRecord.self, [PeerSeeds.record]),
+        Decoder(ReachedPeer.self, PeerSeeds.reached.entries),
+        Decoder(ReachedPeers.self, [PeerSeeds.reached], use: PeerSeeds.remember),
+        Decoder(PeerPacket.self, PeerSeeds.packets, use: PeerSeeds.receive),
     ]
 
     private static let rows: [Decoder] = [

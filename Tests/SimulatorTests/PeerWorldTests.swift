@@ -1,0 +1,41 @@
+import Codec
+import Discovery
+import Testing
+
+@testable import Simulator
+
+@Suite struct PeerWorldTests {
+    @Test(arguments: [1, 2, 3, 4] as [UInt64])
+    func `D6 D7 thirty nodes form from one address, and heal`(seed: UInt64) {
+        let plan = PeerPlan(seed: seed)
+        let outcome = PeerWorld(plan).run()
+        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
+        #expect((outcome.healedMilliseconds != nil) == (plan.event != .nothing))
+        #expect(outcome.liarCallsMax == (plan.hasLiars ? 2 : 0))
+    }
+
+    @Test func `a seed of peers replays exactly`() {
+        #expect(PeerWorld(PeerPlan(seed: 6)).run() == PeerWorld(PeerPlan(seed: 6)).run())
+    }
+
+    @Test func `the checker of peers finds what breaks each of its rules`() {
+        let liars = PeerLiars.records.map { $0.endpoints[0] }
+        let hearsay = PeerPacket(
+            chain: PeerPlan.chain, nonce: 0, sender: nil,
+            body: .answer(seen: liars[0], records: [PeerLiars.records[1]]))
+        let cases: [(PeerBook.Input, [PeerBook.Effect])] = [
+            (.datagram([1], from: liars[0]), [.datagram([1, 0], to: liars[0])]),
+            (.tick, [.call(PeerLiars.forbidden[1], key: nil)]),
+            (.tick, Array(repeating: .datagram([1], to: PeerLiars.dead[0]), count: 3)),
+            (.tick, liars.prefix(3).map { .call($0, key: nil) }),
+            (.tick, [.datagram(hearsay.encoded(), to: liars[0])]),
+        ]
+        for (index, (input, effects)) in cases.enumerated() {
+            var checker = PeerChecker()
+            let violation = #expect(throws: Violation.self) {
+                try checker.check(effects, of: input, genuine: Set(PeerLiars.records), at: 0)
+            }
+            #expect(violation?.rule == "D\(index + 1)")
+        }
+    }
+}
