@@ -1,6 +1,7 @@
 import API
 import Chain
 import Cryptography
+import Discovery
 import Hummingbird
 import NIOCore
 

@@ -1,6 +1,8 @@
+import Discovery
 import Hummingbird
 import Logging
 import NIOCore
+import Sockets
 
 /// What a route knows of a request besides the request: the connection it came by, if it did.
 struct APIContext: RequestContext {

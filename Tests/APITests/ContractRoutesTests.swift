@@ -2,6 +2,7 @@ import Chain
 import Codec
 import ContractKit
 import Cryptography
+import Discovery
 import Testing
 
 @testable import API

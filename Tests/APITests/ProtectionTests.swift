@@ -1,3 +1,5 @@
+import Discovery
+import Sockets
 import Testing
 
 @testable import API
@@ -31,7 +33,7 @@ struct HostRuleTests {
 
 /// An address that a test writes down.
 func ip(_ text: String) -> IPAddress {
-    guard let address = IPAddress(text) else { preconditionFailure("no address: \(text)") }
+    guard let address = IPAddress(text: text) else { preconditionFailure("no address: \(text)") }
     return address
 }
 

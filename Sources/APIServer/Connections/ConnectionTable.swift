@@ -1,3 +1,5 @@
+import Discovery
+
 /// Who is connected, and who goes when there is no room for one more.
 ///
 /// A connection on which nothing was asked for longest is closed for a newcomer, as an idle one may

@@ -1,4 +1,6 @@
+import Discovery
 import NIOCore
+import Sockets
 import Synchronization
 
 /// The server's connections, shared by its event loops.

@@ -1,5 +1,7 @@
 import API
+import Discovery
 import Hummingbird
+import Sockets
 import Synchronization
 
 /// What the API counts about itself.

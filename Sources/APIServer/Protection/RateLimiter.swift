@@ -1,3 +1,5 @@
+import Discovery
+
 /// A token bucket for each address, and its count of open streams.
 ///
 /// Time is milliseconds of a clock that never goes back, given as an argument.

@@ -1,4 +1,5 @@
-import API
+import Discovery
+import Sockets
 
 /// Proxies before the node, whose word is taken for who asks.
 ///
@@ -9,37 +10,14 @@ public struct TrustedProxies: Hashable, Sendable {
     /// Stands for all addresses of the machine that the node runs on.
     public static let thisMachine = "local"
 
-    private struct Network: Hashable {
-        let address: IPAddress
-        let bitCount: Int
-
-        /// From `10.0.0.7`, `10.0.0.0/8` or `fd00::/8`.
-        init?(_ text: String) {
-            let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-            guard (1...2).contains(parts.count), let address = IPAddress(String(parts[0])) else {
-                return nil
-            }
-            let most = address.isIPv4 ? 32 : 128
-            var bitCount = most
-            if parts.count == 2 {
-                guard let number = UInt64(decimal: String(parts[1])), number <= UInt64(most) else {
-                    return nil
-                }
-                bitCount = Int(number)
-            }
-            self.address = address
-            self.bitCount = bitCount + 128 - most
-        }
-    }
-
-    private let networks: [Network]
+    private let networks: [IPRange]
     private let trustsThisMachine: Bool
 
     /// - Parameter items: addresses, networks, and `local`. Nil if one of them is none of these.
     public init?(_ items: [String]) {
-        var networks: [Network] = []
+        var networks: [IPRange] = []
         for item in items where item != TrustedProxies.thisMachine {
-            guard let network = Network(item) else { return nil }
+            guard let network = IPRange(text: item) else { return nil }
             networks.append(network)
         }
         self.networks = networks
@@ -57,7 +35,7 @@ public struct TrustedProxies: Hashable, Sendable {
     /// - Parameter own: the address of this machine to which the request came.
     func trust(_ address: IPAddress, own: IPAddress?) -> Bool {
         if trustsThisMachine, address.isLoopback || address == own { return true }
-        return networks.contains { address.shares($0.bitCount, with: $0.address) }
+        return networks.contains { $0.contains(address) }
     }
 
     /// Who asks: the last address that is no trusted proxy.
@@ -80,9 +58,9 @@ public struct TrustedProxies: Hashable, Sendable {
     private static func address(in name: Substring) -> IPAddress? {
         let text = name.filter { $0 != " " && $0 != "\t" && $0 != "\"" }
         if text.hasPrefix("[") {
-            return IPAddress(String(text.dropFirst().prefix { $0 != "]" }))
+            return IPAddress(text: String(text.dropFirst().prefix { $0 != "]" }))
         }
-        if let address = IPAddress(text) { return address }
-        return IPAddress(String(text.prefix { $0 != ":" }))
+        if let address = IPAddress(text: text) { return address }
+        return IPAddress(text: String(text.prefix { $0 != ":" }))
     }
 }

@@ -1,5 +1,6 @@
 import API
 import Chain
+import Discovery
 import Hummingbird
 import StateTree
 
