@@ -52,14 +52,15 @@ extension Replica {
             to: tenure.engine.highestCertified, above: finalized.height)
     }
 
-    /// A node that got a transaction from a client tells all peers; a node that got it from a peer
-    /// passes it on only where not every validator is connected to every other.
+    /// A node passes a transaction on unless a validator has told it, and it is itself connected to
+    /// all validators: then that one most likely is too. A peer without a seat has only a few.
     private mutating func tell(
         _ transaction: SignedTransaction, source: PublicKey?, at now: Moment,
         into effects: inout [ReplicaEffect]
     ) {
         let others = instance.validators.count - (roster.own == nil ? 0 : 1)
-        guard source == nil || connectedSeatCount < others else { return }
+        let isFromValidator = source.flatMap { roster.seat(of: $0) } != nil
+        guard !isFromValidator || connectedSeatCount < others else { return }
         guard !peers.isEmpty else { return }
         if outbox.byteCount + transaction.encodedByteCount
             > PeerMessage.transactionBatchBytesMax - 64

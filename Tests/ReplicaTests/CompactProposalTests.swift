@@ -241,6 +241,22 @@ import Testing
         #expect(network.nodes[2].facts?.mempoolCount == 0)
     }
 
+    /// Node 5 has one peer, a validator or a node that is connected to all of them.
+    @Test(arguments: [0, 4])
+    func `what a node with one peer is given reaches every validator`(peer: Int) throws {
+        let network = ReplicaNetwork(count: 6, length: 100) { _ in [0, 1, 2, 3] }
+        // No block takes anything out of the pools.
+        network.delay = { _, _, message in
+            if case .transactions = message { 10 } else { nil }
+        }
+        network.partition([5], (0...4).filter { $0 != peer })
+        network.start(Array(0...5))
+        network.run(milliseconds: 100)
+        Self.submit(try Self.eight(), to: 5, of: network)
+        network.run(milliseconds: 100)
+        #expect(network.nodes.map { $0.facts?.mempoolCount } == Array(repeating: 8, count: 6))
+    }
+
     // MARK: Leaders that withhold
 
     /// Node 0 is silent but for its proposals, names what it tells the third nobody, and gives it
