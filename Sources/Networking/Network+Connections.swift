@@ -1,6 +1,8 @@
 import Cryptography
+import Discovery
 import Logging
 import NIOCore
+import Sockets
 import Synchronization
 
 // What the handlers of connections ask of the network: the table, and what is known of peers.
@@ -67,6 +69,8 @@ extension Network {
             state.peers[peer.id] = peer
         }
         logger.debug("A peer is connected.", metadata: ["peer": "\(peer.id.short)"])
+        guard let remote = IPEndpoint(connection.channel.remoteAddress) else { return }
+        tell(.connected(peer.id.publicKey, remote: remote, isOutbound: peer.isOutbound))
     }
 
     func deactivate(_ peer: PeerID, connection: ConnectionID) {
@@ -77,6 +81,7 @@ extension Network {
             state.peers[peer] = nil
         }
         logger.debug("A peer is gone.", metadata: ["peer": "\(peer.short)"])
+        tell(.disconnected(peer.publicKey))
     }
 
     /// Takes back all that a connection held, and lets its successor speak.
@@ -119,7 +124,8 @@ extension Network {
         _ fault: PeerFault, peer: PeerID?, attempt: DialPlan.Attempt?, remote: SocketAddress?
     ) {
         switch fault {
-        case .duplicate: return
+        // The finder tells the operator of an address that is refused.
+        case .duplicate, .refusedAddress: return
         case .ownKey, .handshakeMismatch, .handshakeTimeout, .pushedOut, .identityMalformed,
             .identityForged, .unexpectedPeer, .banned, .noFreeSlot:
             counters.faults.add(1, ordering: .relaxed)
@@ -150,19 +156,17 @@ extension Network {
 
     /// Logs the trouble with a configured peer once, until it is another one.
     func complain(_ reason: String, about attempt: DialPlan.Attempt, level: Logger.Level) {
-        let address: PeerAddress? = state.withLock { state in
-            state.dialing.isNews(reason, about: attempt) ? state.dialing.address(of: attempt) : nil
-        }
-        guard let address else { return }
+        guard state.withLock({ $0.dialing.isNews(reason, about: attempt) }) else { return }
         logger.log(
             level: level, "No connection to a peer: \(reason).",
-            metadata: ["address": "\(address)"])
+            metadata: ["address": "\(attempt.address)"])
     }
 
     private static func explain(_ fault: PeerFault) -> String {
         switch fault {
         case .handshakeMismatch:
             "it belongs to another network or speaks another version"
+        case .refusedAddress: "its address is a private one"
         case .handshakeTimeout: "the handshake took too long"
         case .pushedOut: "too many handshakes are under way"
         case .identityMalformed: "it does not say who it is in our form"

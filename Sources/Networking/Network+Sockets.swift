@@ -1,3 +1,4 @@
+import Discovery
 import Glibc
 import Logging
 import NIOCore
@@ -65,7 +66,7 @@ extension Network {
         guard isAdmitted else { throw Refused() }
         rival?.signal(.giveWay)
         do {
-            try install(id, on: channel, attempt: nil, expectedID: nil, handler)
+            try install(id, on: channel, attempt: nil, handler)
         } catch {
             handshakeFinished(id)
             throw error
@@ -82,7 +83,7 @@ extension Network {
     /// Adds the handler, from where on its removal takes everything back.
     private func install(
         _ id: ConnectionID, on channel: any NIOCore.Channel, attempt: DialPlan.Attempt?,
-        expectedID: PeerID?, _ deliver: @escaping @Sendable (NetworkEvent) -> Void
+        _ deliver: @escaping @Sendable (NetworkEvent) -> Void
     ) throws {
         let outbox = Outbox(channels: limits.channels)
         let isWanted = state.withLock { state in
@@ -104,8 +105,7 @@ extension Network {
             }
             try channel.pipeline.syncOperations.addHandler(
                 ConnectionHandler(
-                    id: id, network: self, outbox: outbox, attempt: attempt,
-                    expectedID: expectedID, deliver: deliver))
+                    id: id, network: self, outbox: outbox, attempt: attempt, deliver: deliver))
         } catch {
             state.withLock { $0.connections[id] = nil }
             throw error
@@ -131,9 +131,10 @@ extension Network {
         on group: MultiThreadedEventLoopGroup,
         _ handler: @escaping @Sendable (NetworkEvent) -> Void
     ) {
+        perform(finder?.tick(height: headHeight) ?? [])
         let now = NIODeadline.now()
         let due = state.withLock { state in
-            guard case .running = state.phase else { return [(DialPlan.Attempt, PeerAddress)]() }
+            guard case .running = state.phase else { return [DialPlan.Attempt]() }
             if now - state.lastPrune >= .seconds(2) {
                 state.table.prune(at: now)
                 state.lastPrune = now
@@ -142,74 +143,50 @@ extension Network {
                 state.table.connection(of: peer) != nil || state.table.isBanned(peer, at: now)
             }
         }
-        for (attempt, address) in due {
-            dial(attempt, address, on: group, handler)
-        }
+        for attempt in due { dial(attempt, on: group, handler) }
     }
 
     private func dial(
-        _ attempt: DialPlan.Attempt, _ address: PeerAddress,
-        on group: MultiThreadedEventLoopGroup,
+        _ attempt: DialPlan.Attempt, on group: MultiThreadedEventLoopGroup,
         _ handler: @escaping @Sendable (NetworkEvent) -> Void
     ) {
-        ClientBootstrap(group: group)
+        let bootstrap = ClientBootstrap(group: group)
             .connectTimeout(.milliseconds(limits.connectTimeoutMilliseconds))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelOption(.recvAllocator, value: Self.receiveBuffers)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try self.install(
-                        self.nextConnectionID(), on: channel, attempt: attempt,
-                        expectedID: address.id, handler)
+                        self.nextConnectionID(), on: channel, attempt: attempt, handler)
                 }
             }
-            .connect(host: address.host, port: address.port)
-            .whenFailure { _ in self.dialEnded(attempt, .failed) }
+        let connecting =
+            attempt.origin.endpoint.map { bootstrap.connect(to: $0.socketAddress()) }
+            ?? bootstrap.connect(host: attempt.address.host, port: attempt.address.port)
+        connecting.whenFailure { _ in self.dialEnded(attempt, .failed) }
     }
 
     func dialEnded(_ attempt: DialPlan.Attempt, _ outcome: DialPlan.Outcome) {
         let jitter = Int64.random(in: -200...200)
         let now = NIODeadline.now()
-        state.withLock { state in
-            let id = state.dialing.address(of: attempt).id
-            state.dialing.ended(
-                attempt, outcome, isReserved: id.map(state.table.reserved.contains) ?? true,
-                jitter: jitter, at: now)
+        let news: PeerBook.Input? = state.withLock { state in
             if case .established = outcome { _ = state.dialing.isNews(nil, about: attempt) }
+            guard attempt.origin.endpoint == nil else { return state.dialing.endedOnce(attempt) }
+            let isReserved = attempt.address.id.map(state.table.reserved.contains) ?? true
+            state.dialing.ended(attempt, outcome, isReserved: isReserved, jitter: jitter, at: now)
+            return nil
         }
+        if let news { tell(news) }
     }
 }
 
 extension HostKey {
     /// Nil for the machine's own addresses, and for those that are no IP addresses.
-    init?(_ address: SocketAddress?) {
-        switch address {
-        case .v4(let v4)?:
-            // Safe because `sockaddr_in` has its address at byte 4, on every system.
-            let bytes = unsafe withUnsafeBytes(of: v4.address) { Array($0.dropFirst(4).prefix(4)) }
-            guard bytes.count == 4, bytes[0] != 127 else { return nil }
-            self.init(host: bytes, subnet: Array(bytes.prefix(3)))
-        case .v6(let v6)?:
-            // Safe because `sockaddr_in6` has its address at byte 8, on every system.
-            let bytes = unsafe withUnsafeBytes(of: v6.address) { Array($0.dropFirst(8).prefix(16)) }
-            self.init(ipv6: bytes)
-        case .unixDomainSocket?, nil: return nil
-        }
-    }
-
-    private init?(ipv6 bytes: [UInt8]) {
-        guard bytes.count == 16 else { return nil }
-        let isMapped =
-            bytes.prefix(10).allSatisfy { $0 == 0 } && bytes[10] == 255
-            && bytes[11] == 255
-        if isMapped {
-            guard bytes[12] != 127 else { return nil }
-            self.init(host: Array(bytes[12...]), subnet: Array(bytes[12..<15]))
-            return
-        }
-        let isLoopback = bytes.prefix(15).allSatisfy { $0 == 0 } && bytes[15] == 1
-        guard !isLoopback else { return nil }
+    init?(_ socket: SocketAddress?) {
+        guard let address = IPAddress(socket), !address.isLoopback else { return nil }
         // One customer has a /64, so that this is what counts as one host.
-        self.init(host: Array(bytes.prefix(8)), subnet: Array(bytes.prefix(6)))
+        let (host, subnet) = address.isIPv4 ? (4, 3) : (8, 6)
+        self.init(
+            host: Array(address.bytes.prefix(host)), subnet: Array(address.bytes.prefix(subnet)))
     }
 }

@@ -15,8 +15,8 @@ import Synchronization
 /// Invariants:
 /// - Memory is bounded by the limits of `NetworkConfiguration`: queues, inboxes, reassembly,
 ///   handshakes, connections, and what is remembered of peers.
-/// - A connection's state belongs to its event loop. What loops share is in one `Mutex`, which is
-///   never held across a callback.
+/// - A connection's state belongs to its event loop. What loops share is in one `Mutex`, and the
+///   book of peers in another; neither is held across a callback.
 /// - Per peer, events come in order (`NetworkEvent`), and at most one connection is active.
 /// - Nothing that a peer sends can trap: it ends the connection, with a `PeerFault`.
 public final class Network: Sendable {
@@ -50,6 +50,7 @@ public final class Network: Sendable {
     let counters = NetworkCounters()
     let inboxTotal: InboxTotal
     let state: Mutex<State>
+    let finder: PeerFinder?
 
     /// Who this node is to others.
     public let localID: PeerID
@@ -76,10 +77,13 @@ public final class Network: Sendable {
         identity = LocalIdentity(
             networkID: configuration.networkID, nodeKey: publicKey, role: configuration.role,
             staticKey: NoiseKey(AgreementKey.random()), sign: sign)
+        finder = configuration.discovery.map { [identity] in
+            PeerFinder($0, identity: identity, logger: logger)
+        }
         inboxTotal = InboxTotal(
             bytesMax: configuration.limits.inboxBytesMax,
             transactionBytesMax: configuration.limits.inboxTransactionBytesMax)
-        let reserved = configuration.reserved.union(configuration.peers.compactMap(\.id))
+        let reserved = Set(configuration.peers.compactMap(\.id))
         state = Mutex(
             State(
                 table: PeerTable(
@@ -119,6 +123,9 @@ public final class Network: Sendable {
             server.closeFuture.whenComplete { [weak self] _ in
                 self?.finish(.listenerLost)
             }
+            if let address = server.localAddress {
+                finder?.open(beside: address, on: server.eventLoop) { self.perform($0) }
+            }
             let dialer = startDialing(on: group, handler)
             let failure = await withTaskCancellationHandler {
                 (try? await stop.futureResult.get()) ?? nil
@@ -154,6 +161,7 @@ public final class Network: Sendable {
 
     private func close(_ server: any NIOCore.Channel) async {
         try? await server.close().get()
+        await finder?.close()
         let connections = state.withLock { Array($0.connections.values) }
         for connection in connections { connection.signal(.close(sayGoodbye: true)) }
         for connection in connections { try? await connection.channel.closeFuture.get() }
@@ -243,12 +251,6 @@ public final class Network: Sendable {
             "A peer was sent away.",
             metadata: ["peer": "\(peer.short)", "conduct": "\(conduct)"])
         state.withLock { $0.active[peer] }?.signal(.close(sayGoodbye: false))
-    }
-
-    /// The peers that always have a slot from now on, besides the configured ones.
-    public func setReserved(_ peers: Set<PeerID>) {
-        let all = peers.union(configuration.peers.compactMap(\.id))
-        state.withLock { $0.table.setReserved(all) }
     }
 
     var headHeight: UInt64 { state.withLock { $0.status.headHeight } }

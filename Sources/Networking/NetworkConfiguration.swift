@@ -7,11 +7,10 @@ public struct NetworkConfiguration: Sendable {
     public var listenPort: Int
     /// The genesis hash: nodes of different chains fail in the handshake.
     public var networkID: Digest
-    /// Who to keep a connection to.
+    /// Who to keep a connection to. Those with a key always have a slot, like the validators.
     public var peers: [PeerAddress]
-    /// Peers that always have a slot and are never banned for a protocol error: the validators of
-    /// the current sets. Those of `peers` with a key need not be repeated.
-    public var reserved: Set<PeerID>
+    /// Nil for a node that looks for nobody.
+    public var discovery: DiscoveryConfiguration?
     public var role: PeerRole
     public var limits: NetworkLimits
     /// Whether `Network.setLinks` has an effect.
@@ -19,13 +18,12 @@ public struct NetworkConfiguration: Sendable {
 
     public init(
         listenHost: String, listenPort: Int, networkID: Digest, peers: [PeerAddress] = [],
-        reserved: Set<PeerID> = [], role: PeerRole = .full, limits: NetworkLimits = NetworkLimits()
+        role: PeerRole = .full, limits: NetworkLimits = NetworkLimits()
     ) {
         self.listenHost = listenHost
         self.listenPort = listenPort
         self.networkID = networkID
         self.peers = peers
-        self.reserved = reserved
         self.role = role
         self.limits = limits
     }
@@ -43,7 +41,7 @@ public struct NetworkLimits: Sendable {
     /// began them and without the reserved peers'. The machine itself is exempt: its other nodes
     /// are the operator's own.
     public var connectionsPerHostMax = 3
-    public var connectionsPerSubnetMax = 16
+    public var connectionsPerSubnetMax = 4
     /// Handshakes that others began and have not finished; of one address no more than connections.
     public var pendingHandshakesMax = 128
     public var handshakeIntervalMilliseconds: Int64 = 2_000

@@ -24,6 +24,8 @@ public enum NetworkError: Error, Equatable, Sendable, CustomStringConvertible {
 
 /// Why a connection failed or ended by what the peer did or is.
 enum PeerFault: Error, Equatable, Sendable {
+    /// Its name leads to a range in which this node calls no stranger.
+    case refusedAddress
     // In the handshake.
     /// The first authenticated bytes do not open: another network or version (the prologue binds
     /// both), or bytes changed on their way.
@@ -60,7 +62,8 @@ enum PeerFault: Error, Equatable, Sendable {
     var conduct: PeerConduct? {
         switch self {
         case .handshakeMismatch, .handshakeTimeout, .pushedOut, .identityMalformed,
-            .identityForged, .ownKey, .unexpectedPeer, .banned, .duplicate, .noFreeSlot:
+            .identityForged, .ownKey, .unexpectedPeer, .banned, .duplicate, .noFreeSlot,
+            .refusedAddress:
             nil
         case .frameLength, .frameForged, .fragmentMalformed, .reassemblyFull, .internalMalformed,
             .rekeyTooOften:

@@ -26,7 +26,7 @@ extension EpochSource {
                 guard ids.insert(id).inserted,
                     let endpoint = NodeConfiguration.Endpoint(seat.record.endpoint)
                 else { continue }
-                addresses.append(PeerAddress(id: id, host: endpoint.host, port: endpoint.port))
+                addresses.append(PeerAddress(endpoint, id: id))
             }
         }
         ids.formUnion(
@@ -36,20 +36,13 @@ extension EpochSource {
 }
 
 extension NodeConfiguration {
-    /// Peers of the configuration, and the validators where the chain says that they listen.
-    func network(
-        _ networkID: Digest, _ neighbours: Neighbours, ownKey: PublicKey, isValidator: Bool
-    ) -> NetworkConfiguration {
-        let own = PeerID(ownKey)
-        var addresses = peers.map {
-            PeerAddress(id: PeerID($0.id), host: $0.endpoint.host, port: $0.endpoint.port)
-        }
-        let known = Set(addresses.compactMap(\.id)).union([own])
-        addresses += neighbours.addresses.filter { !known.contains($0.id ?? own) }
+    func network(_ genesis: Genesis, _ file: PeersFile, isValidator: Bool) -> NetworkConfiguration {
         var network = NetworkConfiguration(
-            listenHost: listen.host, listenPort: listen.port, networkID: networkID,
-            peers: addresses, reserved: neighbours.ids.subtracting([own]),
+            listenHost: listen.host, listenPort: listen.port, networkID: genesis.hash,
+            peers: peers.map { PeerAddress($0.endpoint, id: PeerID($0.id)) },
             role: isValidator ? .validator : .full, limits: networkLimits)
+        network.discovery = discovery.configuration(for: genesis)
+        network.discovery?.remembered = file.read()
         network.hasChangingLinks = !conditions.isEmpty
         return network
     }

@@ -18,6 +18,8 @@ public struct HomeFolder: Equatable, Sendable {
     public var signedVotes: String { signer + "/signed-votes" }
     /// The key by which peers know the node.
     public var networkKey: String { path + "/network.json" }
+    /// The peers that the node has reached.
+    public var peers: String { path + "/peers" }
     public var data: String { path + "/data" }
     /// How often the node has started without getting on.
     public var starts: String { data + "/starts" }

@@ -22,7 +22,6 @@ public final class Node: Service {
     public static let version = "0.1.0"
 
     private let logger: Logger
-    private let configuration: NodeConfiguration
     private let network: Network
     private let server: Server
     private let loop: ReplicaLoop
@@ -43,6 +42,7 @@ public final class Node: Service {
     private let metrics = NodeMetrics()
     private let feed = FinalityFeed()
     private let starts: StartCount
+    private let peersFile: PeersFile
     private let divergence: DivergenceFile
     private let dataLock: DirectoryLock
     private let signerLock: DirectoryLock?
@@ -81,11 +81,11 @@ public final class Node: Service {
         let recovery =
             signer?.complete(data.chain.recovery, of: current.instance) ?? data.chain.recovery
         self.logger = logger
-        self.configuration = configuration
         let view = StateView(current)
-        network = Node.network(
-            configuration, genesis, epochs, at: current, key: networkKey, isValidator: keys != nil,
-            logger)
+        peersFile = PeersFile(path: home.peers)
+        network = Network(
+            configuration: configuration.network(genesis, peersFile, isValidator: keys != nil),
+            key: networkKey, logger: logger)
         let verifier = Verifier(genesisHash: genesis.hash, view: view, loop: inputs)
         executor = Executor(
             jobs: executorJobs, loop: inputs, disk: blockJobs, verifier: verifier,
@@ -125,18 +125,6 @@ public final class Node: Service {
         voteDisk = VoteDisk(
             jobs: voteJobs, loop: inputs, metrics: metrics,
             keeper: data.chain.keeper(signer: signer))
-    }
-
-    private static func network(
-        _ configuration: NodeConfiguration, _ genesis: Genesis, _ epochs: EpochSource<NodeTables>,
-        at current: StateView.Published, key: consuming SigningKey, isValidator: Bool,
-        _ logger: Logger
-    ) -> Network {
-        let neighbours = epochs.neighbours(in: current.instance, over: current.snapshot)
-        return Network(
-            configuration: configuration.network(
-                genesis.hash, neighbours, ownKey: key.publicKey, isValidator: isValidator),
-            key: key, logger: logger)
     }
 
     private static func lostBlocks(
@@ -179,6 +167,8 @@ public final class Node: Service {
         _ inputs: Mailbox<LoopInput>, _ view: StateView.Published, blocks: [Block],
         _ epochs: EpochSource<NodeTables>, _ network: Network
     ) {
+        let neighbours = epochs.neighbours(in: view.instance, over: view.snapshot)
+        network.setValidators(neighbours.ids, at: neighbours.addresses)
         network.setHead(height: view.head.height.value, epoch: view.instance.epoch.value)
         if let version = epochs.unknownVersion(over: view.snapshot) {
             inputs.send(.outdated(version))
@@ -306,6 +296,7 @@ public final class Node: Service {
             group.addTask { [self] in
                 try await network.run { [self] event in receive(event) }
             }
+            group.addTask { [peersFile, network] in await peersFile.follow(network) }
             group.addTask { [server] in try await server.run() }
             group.addTask { [access, logger] in await ProgressLog.run(access, logger) }
             group.addTask { [access, logger] in await AbsenceLog.run(access, logger) }

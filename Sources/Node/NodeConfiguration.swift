@@ -19,6 +19,7 @@ public struct NodeConfiguration: Equatable, Sendable {
     public var listen = Endpoint(host: "127.0.0.1", port: 26_656)
     /// The peers to keep connected.
     public var peers: [Peer] = []
+    public var discovery = DiscoverySettings()
     /// How many strangers may be connected from one address, and from one network of addresses
     /// (`NetworkLimits`).
     public var connectionsPerHost = NetworkLimits().connectionsPerHostMax
@@ -125,11 +126,11 @@ extension NodeConfiguration {
     }
 
     /// The keys in the order in which they are shown.
-    public static let keys = [
-        "node.moniker", "p2p.listen", "p2p.peers", hostKey, subnetKey, "api.listen", "api.hosts",
-        "api.proxies", metricsKey, "log.level", "log.format", watchKey, knownKey, readyKey,
-        clockKey, conditionsKey,
-    ]
+    public static let keys =
+        ["node.moniker", "p2p.listen", "p2p.peers"] + DiscoverySettings.keys + [
+            hostKey, subnetKey, "api.listen", "api.hosts", "api.proxies", metricsKey, "log.level",
+            "log.format", watchKey, knownKey, readyKey, clockKey, conditionsKey,
+        ]
 
     private static let metricsKey = "metrics.namespace"
     private static let hostKey = "p2p.connectionsPerHost"
@@ -179,7 +180,7 @@ extension NodeConfiguration {
         case NodeConfiguration.readyKey: String(signalsReadiness)
         case NodeConfiguration.clockKey: String(clockOffsetMilliseconds)
         case NodeConfiguration.conditionsKey: conditions
-        default: nil
+        default: discovery.value(of: key)
         }
     }
 
@@ -248,8 +249,7 @@ extension NodeConfiguration {
             }
             clockOffsetMilliseconds = offset
         case NodeConfiguration.conditionsKey: conditions = text
-        default:
-            return "\(key): unknown key"
+        default: return discovery.set(key, to: text, items: items)
         }
         return nil
     }
@@ -331,7 +331,10 @@ extension NodeConfiguration {
     }
 
     /// The keys whose values are lists.
-    private static let lists = ["p2p.peers", "api.hosts", "api.proxies", knownKey]
+    private static let lists = [
+        "p2p.peers", DiscoverySettings.knownKey, DiscoverySettings.privateKey, "api.hosts",
+        "api.proxies", knownKey,
+    ]
 
     /// The text of `althing.toml` with one value changed, and with all else as the operator wrote
     /// it.
@@ -362,6 +365,12 @@ extension NodeConfiguration {
             items.isEmpty
                 ? "[]" : "[\n" + items.map { "    \(quoted($0)),\n" }.joined() + "]"
         }
+        let finding = discovery.toml { key in
+            let text = value(of: key) ?? ""
+            let items = text.split(separator: ",").map(String.init)
+            return key.dropFirst("p2p.".count) + " = "
+                + (NodeConfiguration.lists.contains(key) ? list(items) : quoted(text))
+        }
         return """
             # The settings of one node. Flags go before ALTHING_* variables, and those before
             # this file.
@@ -375,6 +384,7 @@ extension NodeConfiguration {
             listen = \(quoted(listen.description))
             # Peers to keep connected, each NODEID@HOST:PORT.
             peers = \(list(peers.map(\.description)))
+            \(finding)
             # How many strangers may be connected from one address (IPv6: one /64), and from one
             # network of addresses (IPv4: /24, IPv6: /48). The validators of this epoch and the
             # next, and the peers above, do not count.

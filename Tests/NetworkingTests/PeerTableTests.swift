@@ -171,7 +171,7 @@ private let start = NIODeadline.uptimeNanoseconds(1_000_000_000_000)
                 makeID(number), connection: UInt64(number), isOutbound: false, from: host,
                 at: start)
         }
-        for last in 2..<18 as Range<UInt8> {
+        for last in 2..<6 as Range<UInt8> {
             #expect(claim(last, Self.host(10, 0, 0, last)) == .admitted)
         }
         #expect(claim(18, Self.host(10, 0, 0, 18)) == .refused(.noFreeSlot))
@@ -293,7 +293,7 @@ private let start = NIODeadline.uptimeNanoseconds(1_000_000_000_000)
     }
 
     private func due(_ plan: inout DialPlan, at now: NIODeadline) -> DialPlan.Attempt? {
-        plan.due(at: now) { _ in false }.first?.0
+        plan.due(at: now) { _ in false }.first
     }
 
     @Test func `the delays double from one second to the limit`() {

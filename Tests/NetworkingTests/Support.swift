@@ -211,7 +211,8 @@ struct TestNode: Sendable {
 
     init(
         _ number: UInt8, networkID: Digest = testNetwork, limits: NetworkLimits = .patient,
-        peers: [PeerAddress] = [], port: Int = 0, hasChangingLinks: Bool = false
+        peers: [PeerAddress] = [], port: Int = 0, hasChangingLinks: Bool = false,
+        discovery: DiscoveryConfiguration? = nil
     ) {
         let lines = lines
         var logger = Logger(label: "test") { _ in RecordingLog(lines: lines) }
@@ -220,6 +221,7 @@ struct TestNode: Sendable {
             listenHost: "127.0.0.1", listenPort: port, networkID: networkID, peers: peers,
             limits: limits)
         configuration.hasChangingLinks = hasChangingLinks
+        configuration.discovery = discovery
         network = Network(
             configuration: configuration, key: makeKey(number), logger: logger)
     }

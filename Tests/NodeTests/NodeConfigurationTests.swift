@@ -31,7 +31,7 @@ import Testing
     @Test func `how many connections an address may have is a setting with its bounds`() throws {
         var configuration = NodeConfiguration()
         #expect(configuration.value(of: "p2p.connectionsPerHost") == "3")
-        #expect(configuration.value(of: "p2p.connectionsPerSubnet") == "16")
+        #expect(configuration.value(of: "p2p.connectionsPerSubnet") == "4")
         #expect(configuration.set("p2p.connectionsPerHost", to: "40") == nil)
         #expect(configuration.set("p2p.connectionsPerSubnet", to: "1000") == nil)
         #expect(configuration.networkLimits.connectionsPerHostMax == 40)

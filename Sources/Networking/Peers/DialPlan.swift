@@ -1,10 +1,22 @@
+import Discovery
 import NIOCore
 
 /// Whom to call, and when to call again.
 struct DialPlan: Sendable {
-    /// One try to reach one target. The number tells it from earlier tries.
+    /// Why a target is called.
+    enum Origin: Hashable, Sendable {
+        /// For ever.
+        case configuration
+        /// For as long as both have a seat.
+        case validator
+        /// Once; the book decides about another call.
+        case book(IPEndpoint, isKnown: Bool)
+    }
+
+    /// One try to reach one target. The number tells it from all other tries.
     struct Attempt: Hashable, Sendable {
-        let target: Int
+        let address: PeerAddress
+        let origin: Origin
         let number: UInt64
     }
 
@@ -24,52 +36,81 @@ struct DialPlan: Sendable {
     }
 
     private struct Target {
-        var address: PeerAddress
+        let address: PeerAddress
+        let origin: Origin
         /// Who answered there last, where the configuration does not say.
         var lastID: PeerID?
         var failures = 0
         var state: State
-        var complaint: String?
         var id: PeerID? { address.id ?? lastID }
     }
 
     /// A connection that lasts less is as good as none.
     static let settled = TimeAmount.seconds(10)
 
+    /// More than there are validators and addresses in a configuration.
+    private static let complaintsMax = 4_096
+
     private let limits: NetworkLimits
-    private var targets: [Target]
+    private var targets: [Target] = []
     private var attempts: UInt64 = 0
+    private var complaints: [PeerAddress: String] = [:]
 
     init(addresses: [PeerAddress], limits: NetworkLimits, at now: NIODeadline) {
         self.limits = limits
-        targets = addresses.map { Target(address: $0, state: .waiting(until: now)) }
+        for address in addresses { add(address, at: now) }
     }
 
     /// Adds a target unless it is there.
-    mutating func add(_ address: PeerAddress, at now: NIODeadline) {
-        guard !targets.contains(where: { $0.address == address }) else { return }
-        targets.append(Target(address: address, state: .waiting(until: now)))
+    mutating func add(
+        _ address: PeerAddress, from origin: Origin = .configuration, at now: NIODeadline
+    ) {
+        let isThere = targets.contains { target in
+            target.address == address
+                && (target.origin == origin
+                    || target.origin == .configuration && origin == .validator)
+        }
+        guard !isThere else { return }
+        targets.append(Target(address: address, origin: origin, state: .waiting(until: now)))
     }
 
-    func address(of attempt: Attempt) -> PeerAddress { targets[attempt.target].address }
+    /// These validators are called from now on, and no others. Connections stay as they are.
+    mutating func setValidators(_ addresses: [PeerAddress], at now: NIODeadline) {
+        targets.removeAll { $0.origin == .validator && !addresses.contains($0.address) }
+        for address in addresses { add(address, from: .validator, at: now) }
+    }
 
-    /// Begins the attempts that are due; targets that are connected or banned need none.
-    mutating func due(
-        at now: NIODeadline, isExcused: (PeerID) -> Bool
-    ) -> [(Attempt, PeerAddress)] {
-        var due: [(Attempt, PeerAddress)] = []
-        for index in targets.indices {
-            guard case .waiting(let until) = targets[index].state, until <= now else { continue }
-            if let id = targets[index].id, isExcused(id) { continue }
+    /// Begins the attempts that are due; targets that are connected or banned need none. The book
+    /// waits for the end of each of its calls, so these always begin.
+    mutating func due(at now: NIODeadline, isExcused: (PeerID) -> Bool) -> [Attempt] {
+        var due: [Attempt] = []
+        for (index, target) in targets.enumerated() {
+            guard case .waiting(let until) = target.state, until <= now else { continue }
+            if target.origin.endpoint == nil, let id = target.id, isExcused(id) { continue }
             attempts += 1
             targets[index].state = .attempting(attempts)
-            due.append((Attempt(target: index, number: attempts), targets[index].address))
+            due.append(Attempt(address: target.address, origin: target.origin, number: attempts))
         }
         return due
     }
 
+    private func index(of attempt: Attempt) -> Int? {
+        targets.firstIndex { $0.state == .attempting(attempt.number) }
+    }
+
     mutating func identified(_ attempt: Attempt, as id: PeerID) {
-        targets[attempt.target].lastID = id
+        guard let index = index(of: attempt) else { return }
+        targets[index].lastID = id
+    }
+
+    /// Forgets a call of the book. Only the first report of an attempt counts.
+    ///
+    /// - Returns: what the book is to be told.
+    mutating func endedOnce(_ attempt: Attempt) -> PeerBook.Input? {
+        guard let index = index(of: attempt), let endpoint = attempt.origin.endpoint else {
+            return nil
+        }
+        return .callEnded(endpoint, key: targets.remove(at: index).lastID?.publicKey)
     }
 
     /// Notes the end of an attempt. Only the first report of an attempt counts.
@@ -79,8 +120,7 @@ struct DialPlan: Sendable {
         _ attempt: Attempt, _ outcome: Outcome, isReserved: Bool, jitter: Int64,
         at now: NIODeadline
     ) {
-        let index = attempt.target
-        guard targets[index].state == .attempting(attempt.number) else { return }
+        guard let index = index(of: attempt) else { return }
         switch outcome {
         case .established(let lasted):
             targets[index].failures = lasted >= Self.settled ? 1 : targets[index].failures + 1
@@ -106,10 +146,13 @@ struct DialPlan: Sendable {
         }
     }
 
-    /// Whether the trouble with a target is news: the same line is not logged at every retry.
+    /// Whether the trouble with a target is news: the same line is not logged at every retry, and
+    /// strangers come and go.
     mutating func isNews(_ complaint: String?, about attempt: Attempt) -> Bool {
-        defer { targets[attempt.target].complaint = complaint }
-        return targets[attempt.target].complaint != complaint
+        if case .book(_, isKnown: false) = attempt.origin { return false }
+        if complaints.count >= Self.complaintsMax { complaints = [:] }
+        defer { complaints[attempt.address] = complaint }
+        return complaints[attempt.address] != complaint
     }
 
     /// Quick at first, then 1 s · 2^k up to the limit.
@@ -118,5 +161,12 @@ struct DialPlan: Sendable {
         let doublings = min(failures - 2, 20)
         let most = isReserved ? limits.retryReservedMillisecondsMax : limits.retryMillisecondsMax
         return min(limits.retryMilliseconds << Int64(doublings), most)
+    }
+}
+
+extension DialPlan.Origin {
+    /// Of a call of the book.
+    var endpoint: IPEndpoint? {
+        if case .book(let endpoint, _) = self { endpoint } else { nil }
     }
 }

@@ -1,4 +1,5 @@
 import Cryptography
+import Discovery
 import Logging
 import NIOCore
 import Synchronization
@@ -7,8 +8,9 @@ import Synchronization
 ///
 /// All state belongs to the event loop. What it decides about other connections it asks the
 /// `Network`, whose table is the only state that loops share.
-final class ConnectionHandler: ChannelInboundHandler {
+final class ConnectionHandler: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
+    typealias OutboundIn = Never
     typealias OutboundOut = ByteBuffer
 
     private enum Stage {
@@ -32,7 +34,6 @@ final class ConnectionHandler: ChannelInboundHandler {
     private let network: Network
     private let deliver: @Sendable (NetworkEvent) -> Void
     private let attempt: DialPlan.Attempt?
-    private let expectedID: PeerID?
     private let outbox: Outbox
     private let inbox: Inbox
 
@@ -60,15 +61,13 @@ final class ConnectionHandler: ChannelInboundHandler {
     /// - Parameter attempt: nil for a connection that the other side began; the table has then
     ///   admitted `id`.
     init(
-        id: ConnectionID, network: Network, outbox: Outbox,
-        attempt: DialPlan.Attempt?, expectedID: PeerID?,
+        id: ConnectionID, network: Network, outbox: Outbox, attempt: DialPlan.Attempt?,
         deliver: @escaping @Sendable (NetworkEvent) -> Void
     ) {
         self.id = id
         self.network = network
         self.outbox = outbox
         self.attempt = attempt
-        self.expectedID = expectedID
         self.deliver = deliver
         inbox = network.makeInbox()
         holdsPendingSlot = attempt == nil
@@ -78,6 +77,17 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
+    }
+
+    func connect(
+        context: ChannelHandlerContext, to address: SocketAddress, promise: EventLoopPromise<Void>?
+    ) {
+        if let attempt, !network.mayCall(address, in: attempt) {
+            fail(.refusedAddress)
+            promise?.fail(PeerFault.refusedAddress)
+            return
+        }
+        context.connect(to: address, promise: promise)
     }
 
     func channelActive(context: ChannelHandlerContext) {
@@ -248,6 +258,9 @@ final class ConnectionHandler: ChannelInboundHandler {
         switch arrival {
         case .message(let channel, let message):
             network.counters.messagesReceived.add(1, ordering: .relaxed)
+            if channel == .peerExchange, network.finder != nil {
+                return network.tell(.message(message, from: peer.publicKey))
+            }
             guard let credit = inbox.take(channel, bytes: message.count) else {
                 network.counters.inboundDropped.add(1, ordering: .relaxed)
                 return
@@ -276,7 +289,7 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     private func admit(_ identity: IdentityPayload) throws(PeerFault) {
         let peer = PeerID(identity.nodeKey)
-        if let expectedID, expectedID != peer {
+        if let expectedID = attempt?.address.id, expectedID != peer {
             throw .unexpectedPeer(expected: expectedID, found: peer)
         }
         let verdict = network.claim(

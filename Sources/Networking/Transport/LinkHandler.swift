@@ -1,3 +1,4 @@
+import Discovery
 import NIOCore
 import Synchronization
 
@@ -71,14 +72,15 @@ extension Network {
     /// How the ways from peers are from now on; those of all others are open. Only a network whose
     /// configuration says that its links change heeds it.
     public func setLinks(_ links: [PeerID: Link]) {
-        state.withLock { state in
+        let isRestored = state.withLock { state in
             // A peer that is to be heard again is called at once, and not after the pause that a
             // peer gets who could not be reached for long.
-            for (peer, link) in state.links where link.isCut && links[peer]?.isCut != true {
-                state.dialing.hurry(peer, at: .now())
-            }
+            let restored = state.links.filter { $0.value.isCut && links[$0.key]?.isCut != true }
+            for peer in restored.keys { state.dialing.hurry(peer, at: .now()) }
             state.links = links
+            return !restored.isEmpty
         }
+        if isRestored { tell(.lineRestored) }
     }
 
     /// The link that a connection uses; open until the peer has said who it is.

@@ -107,11 +107,11 @@ actor BlockDisk {
             seat: epochs.seat(in: instance), at: clock.now())
     }
 
-    /// A validator may have another network key now.
+    /// A validator may have another network key or endpoint now.
     private func noteEdits() {
         let current = view.current
         let neighbours = epochs.neighbours(in: current.instance, over: current.snapshot)
-        network.setReserved(neighbours.ids)
+        network.setValidators(neighbours.ids, at: neighbours.addresses)
         loop.send(.newKeys(epochs.newKeys(in: current.instance, over: current.snapshot)))
     }
 
@@ -123,10 +123,7 @@ actor BlockDisk {
         if let key = epochs.recordedNetworkKey(over: state) { loop.send(.misnamed(key)) }
         loop.send(.newKeys([:]))
         let neighbours = epochs.neighbours(in: instance, over: state)
-        network.setReserved(neighbours.ids)
-        for address in neighbours.addresses where address.id != network.localID {
-            network.connect(to: address)
-        }
+        network.setValidators(neighbours.ids, at: neighbours.addresses)
         executor.send(.begin(instance))
         votes.send(.open(epoch.start, ended: epoch.ended))
     }

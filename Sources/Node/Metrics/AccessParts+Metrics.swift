@@ -1,6 +1,7 @@
 import APIServer
 import Chain
 import Cryptography
+import Discovery
 import Host
 import Ledger
 import Networking
@@ -242,6 +243,13 @@ extension AccessParts {
         let leads = network.peers.map(\.clockLead).sorted()
         return [
             .gauge("p2p_peers", "Connected peers.", .init(network.connectedPeers.count)),
+            .gauge(
+                "p2p_peers_reached",
+                "Peers that have answered, and that this node tells to others.",
+                .init(network.reachedPeers.entries.count)),
+            .gauge(
+                "p2p_peers_heard", "Addresses that peers named and that have not answered yet.",
+                .init(network.heardCount)),
             .gauge(
                 "p2p_clock_offset_seconds",
                 "By how much this node's clock is ahead of the middle one of its peers.",

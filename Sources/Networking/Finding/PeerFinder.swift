@@ -1,0 +1,230 @@
+import Cryptography
+import Discovery
+import Dispatch
+import Logging
+import NIOCore
+import Sockets
+import Synchronization
+
+/// Gives the book of peers what it lacks: a clock, chance, the UDP socket, names and the key.
+///
+/// What the book wants of connections it hands back to the `Network`. Its lock is never held
+/// together with the network's, nor across a call of the system.
+final class PeerFinder: Sendable {
+    private struct State {
+        var book: PeerBook
+        var socket: DatagramSocket?
+        var listener: IPEndpoint?
+        var interfacesAt = NIODeadline.distantPast
+        var names = HostNames()
+        var validators: [PeerAddress] = []
+        var known: Set<IPEndpoint> = []
+        /// The validators' addresses that the rules refuse, of which the operator has been told.
+        var refused: Set<PeerAddress> = []
+        var published: [IPEndpoint] = []
+        var sequence: UInt64 = 0
+        var height: UInt64 = 0
+    }
+
+    let configuration: DiscoveryConfiguration
+    private let identity: LocalIdentity
+    private let logger: Logger
+    private let state: Mutex<State>
+
+    init(_ configuration: DiscoveryConfiguration, identity: LocalIdentity, logger: Logger) {
+        self.configuration = configuration
+        self.identity = identity
+        self.logger = logger
+        var book = PeerBook.Configuration(
+            key: identity.nodeKey, chain: identity.networkID, rules: configuration.rules)
+        book.connections = configuration.connections
+        state = Mutex(State(book: PeerBook(book, at: Self.now)))
+    }
+
+    private static var now: UInt64 { NIODeadline.now().uptimeNanoseconds / 1_000_000 }
+
+    var book: PeerBook { state.withLock { $0.book } }
+
+    /// Whether the operator or the chain names an address.
+    func isKnown(_ endpoint: IPEndpoint) -> Bool { state.withLock { $0.known.contains(endpoint) } }
+
+    // MARK: Running
+
+    /// Opens the UDP port beside the listener. A node that cannot goes on without it.
+    ///
+    /// - Parameter perform: takes what a datagram leads to.
+    func open(
+        beside listener: SocketAddress, on loop: any EventLoop,
+        perform: @escaping @Sendable ([PeerBook.Effect]) -> Void
+    ) {
+        var socket: DatagramSocket?
+        if configuration.hasDatagrams {
+            do {
+                socket = try DatagramSocket(at: listener, on: loop) { [self] bytes, sender in
+                    perform(handle(.datagram(bytes, from: sender)))
+                }
+            } catch {
+                logger.warning(
+                    "The UDP port cannot be opened, so peers are found over connections only.",
+                    metadata: ["address": "\(Network.describe(listener))", "error": "\(error)"])
+            }
+        }
+        state.withLock { state in
+            state.socket = socket
+            state.listener = IPEndpoint(listener)
+        }
+        perform(handle(.remembered(configuration.remembered)) + listKnown())
+    }
+
+    func close() async {
+        await state.withLock { $0.socket.take() }?.close()
+    }
+
+    /// - Returns: the effects that concern connections.
+    func tick(height: UInt64) -> [PeerBook.Effect] {
+        let now = NIODeadline.now()
+        let (names, hasProgressed, listener) = state.withLock { state in
+            let isDue = state.interfacesAt <= now
+            if isDue { state.interfacesAt = now + .minutes(1) }
+            defer { state.height = height }
+            return (state.names.due(at: now), state.height < height, isDue ? state.listener : nil)
+        }
+        for name in names { lookUp(name) }
+        var effects = listener.map(listInterfaces) ?? []
+        if hasProgressed { effects += handle(.progressed) }
+        return effects + handle(.tick)
+    }
+
+    /// - Returns: the effects that concern connections.
+    func handle(_ input: PeerBook.Input) -> [PeerBook.Effect] {
+        var effects: [PeerBook.Effect] = []
+        var chance = SystemRandomNumberGenerator()
+        let socket = state.withLock { state in
+            state.book.handle(input, at: Self.now, using: &chance, into: &effects)
+            return state.socket
+        }
+        return effects.flatMap { effect -> [PeerBook.Effect] in
+            switch effect {
+            case .datagram(let bytes, let endpoint): socket?.send(bytes, to: endpoint)
+            case .publish(let endpoints): return publish(endpoints)
+            case .translated(let address):
+                logger.notice(
+                    """
+                    Peers see an address that is not this machine's, so this node calls and is \
+                    not called. If a port is forwarded to it, set p2p.address.
+                    """, metadata: ["seen": "\(address.text)"])
+            case .message, .call, .hangUp: return [effect]
+            }
+            return []
+        }
+    }
+
+    // MARK: The own address
+
+    private func listInterfaces(of listener: IPEndpoint) -> [PeerBook.Effect] {
+        var addresses: [IPAddress] = []
+        if configuration.publication == .seen {
+            addresses = [listener.address]
+            if AddressScope(of: listener.address) == .nowhere {
+                let devices = (try? System.enumerateDevices()) ?? []
+                addresses = devices.compactMap { IPAddress($0.address) }
+                    .filter { $0.isIPv4 || !listener.address.isIPv4 }
+            }
+        }
+        let interfaces = addresses.map { IPEndpoint($0, port: listener.port) }
+        let hasDatagrams = state.withLock { $0.socket != nil }
+        return handle(.listening(interfaces, hasDatagrams: hasDatagrams))
+    }
+
+    private func publish(_ endpoints: [IPEndpoint]) -> [PeerBook.Effect] {
+        let milliseconds = WallClock.milliseconds()
+        let sequence: UInt64? = state.withLock { state in
+            guard !endpoints.isEmpty, state.published != endpoints else { return nil }
+            state.published = endpoints
+            state.sequence = max(state.sequence + 1, milliseconds)
+            return state.sequence
+        }
+        guard let sequence else { return [] }
+        let texts = endpoints.map { PeerAddress($0).description }.joined(separator: ", ")
+        logger.info("Peers are told where this node listens.", metadata: ["address": "\(texts)"])
+        let record = PeerRecord(
+            key: identity.nodeKey, sequence: sequence, endpoints: endpoints,
+            chain: identity.networkID, sign: identity.sign)
+        return handle(.published(record))
+    }
+
+    // MARK: Known addresses
+
+    /// - Parameter kept: the peers that the network calls without the book.
+    func setValidators(
+        _ ids: Set<PeerID>, at addresses: [PeerAddress], kept: Set<PeerID>
+    ) -> [PeerBook.Effect] {
+        state.withLock { $0.validators = addresses }
+        let input = PeerBook.Input.neighbours(
+            validators: Set(ids.map(\.publicKey)), kept: Set(kept.map(\.publicKey)))
+        return handle(input) + listKnown()
+    }
+
+    private func lookUp(_ name: String) {
+        DispatchQueue.global(qos: .utility).async { [self] in
+            let addresses = HostNames.lookUp(name)
+            state.withLock { $0.names.found(addresses, for: name, at: .now()) }
+            // A new record would be told to the connected peers; they get it with the next packet.
+            _ = listKnown()
+        }
+    }
+
+    /// Tells the book what the settings and the chain name, as far as the names are looked up.
+    private func listKnown() -> [PeerBook.Effect] {
+        var own: [PeerAddress] = []
+        if case .address(let address) = configuration.publication { own = [address] }
+        let (published, refused) = state.withLock { state in
+            state.names.keep((own + configuration.known + state.validators).map(\.host))
+            let before = state.refused
+            let input = PeerBook.Input.known(known(in: &state))
+            var (effects, chance) = ([PeerBook.Effect](), SystemRandomNumberGenerator())
+            // Under the same lock, so that an older list never replaces a newer one.
+            state.book.handle(input, at: Self.now, using: &chance, into: &effects)
+            return (
+                own.flatMap { $0.endpoints(by: state.names) }, state.refused.subtracting(before)
+            )
+        }
+        for address in refused {
+            logger.warning(
+                """
+                A validator is not called: its address is a private one. If that is as it should \
+                be, add its range to p2p.privateNetworks.
+                """, metadata: ["address": "\(address)"])
+        }
+        return publish(Array(published.prefix(PeerRecord.endpointsMax)))
+    }
+
+    private func known(in state: inout State) -> [PeerBook.Known] {
+        var known: [PeerBook.Known] = []
+        (state.known, state.refused) = ([], [])
+        let all =
+            configuration.known.map { ($0, true) }
+            + state.validators.map { ($0, configuration.isOfFounder($0)) }
+        for (address, isTrusted) in all {
+            let endpoints = address.endpoints(by: state.names)
+            let allowed = endpoints.filter { isTrusted || configuration.rules.allows($0.address) }
+            if allowed.isEmpty, !endpoints.isEmpty { state.refused.insert(address) }
+            for endpoint in allowed {
+                state.known.insert(endpoint)
+                known.append(
+                    PeerBook.Known(endpoint, key: address.id?.publicKey, isTrusted: isTrusted))
+            }
+        }
+        return known
+    }
+}
+
+extension PeerAddress {
+    init(_ endpoint: IPEndpoint) {
+        self.init(host: endpoint.address.text, port: Int(endpoint.port))
+    }
+
+    fileprivate func endpoints(by names: HostNames) -> [IPEndpoint] {
+        names.addresses(of: host).map { IPEndpoint($0, port: UInt16(clamping: port)) }
+    }
+}

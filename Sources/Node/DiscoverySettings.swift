@@ -1,0 +1,149 @@
+import Chain
+import Discovery
+import Networking
+import Sockets
+import Texts
+
+/// The settings by which a node finds its peers; a part of `NodeConfiguration`.
+public struct DiscoverySettings: Equatable, Sendable {
+    static let knownKey = "p2p.known"
+    static let datagramsKey = "p2p.discovery"
+    static let addressKey = "p2p.address"
+    static let privateKey = "p2p.privateNetworks"
+    static let connectionsKey = "p2p.outboundConnections"
+    static let keys = [knownKey, datagramsKey, addressKey, privateKey, connectionsKey]
+
+    private var known: [NodeConfiguration.Endpoint] = []
+    private var hasDatagrams = true
+    private var publication = DiscoveryConfiguration.Publication.seen
+    private var privateNetworks: [IPRange] = []
+    /// Whether the genesis decides about private addresses beside `privateNetworks`.
+    private var followsGenesis = true
+    private var connections = PeerBook.Configuration.connectionsDefault
+
+    /// As `NodeConfiguration.value(of:)`.
+    func value(of key: String) -> String? {
+        switch key {
+        case Self.knownKey: known.map(\.description).joined(separator: ",")
+        case Self.datagramsKey: String(hasDatagrams)
+        case Self.addressKey:
+            switch publication {
+            case .seen: "auto"
+            case .nothing: "none"
+            case .address(let address): address.description
+            }
+        case Self.privateKey:
+            ((followsGenesis ? ["auto"] : []) + privateNetworks.map(\.text)).joined(separator: ",")
+        case Self.connectionsKey: String(connections)
+        default: nil
+        }
+    }
+
+    /// As `NodeConfiguration.set(_:to:)`.
+    ///
+    /// - Parameter items: the text as a list.
+    mutating func set(_ key: String, to text: String, items: [String]) -> String? {
+        switch key {
+        case Self.knownKey:
+            for (index, item) in items.enumerated() {
+                if let problem = Self.problem(item) {
+                    return "\(key)[\(index)] `\(item)`: \(problem)"
+                }
+            }
+            known = items.compactMap { NodeConfiguration.Endpoint($0) }
+        case Self.datagramsKey:
+            guard let isOn = Bool(text) else { return "\(key): true or false, not \(text)" }
+            hasDatagrams = isOn
+        case Self.addressKey:
+            return setPublication(text).map { "\(key) `\(text)`: \($0)" }
+        case Self.privateKey:
+            if let wrong = items.first(where: { $0 != "auto" && IPRange(text: $0) == nil }) {
+                return "\(key): networks like 10.0.0.0/8, and auto, not \(wrong)"
+            }
+            privateNetworks = items.compactMap { IPRange(text: $0) }
+            followsGenesis = items.contains("auto")
+        case Self.connectionsKey:
+            let most = NetworkLimits().outboundPeersMax
+            guard let count = Int(text), (0...most).contains(count) else {
+                return "\(key): 0 to \(most) connections, not \(text)"
+            }
+            connections = count
+        default: return "\(key): unknown key"
+        }
+        return nil
+    }
+
+    private mutating func setPublication(_ text: String) -> String? {
+        guard text != "auto", text != "none" else {
+            publication = text == "auto" ? .seen : .nothing
+            return nil
+        }
+        guard text.contains(":") else { return "auto, none, or HOST:PORT" }
+        guard Self.problem(text) == nil, let endpoint = NodeConfiguration.Endpoint(text) else {
+            return Self.problem(text)
+        }
+        guard endpoint.port >= AddressRules.portMin else {
+            return "peers take no port below \(AddressRules.portMin)"
+        }
+        publication = .address(PeerAddress(endpoint))
+        return nil
+    }
+
+    private static func problem(_ text: String) -> String? {
+        guard !text.contains("@") else { return "HOST:PORT without a node id; p2p.peers takes one" }
+        return EndpointText.problem(text)
+            ?? (NodeConfiguration.Endpoint(text) == nil ? "not HOST:PORT" : nil)
+    }
+
+    /// Its lines of the section `[p2p]`.
+    ///
+    /// - Parameter line: the key with its value.
+    func toml(_ line: (String) -> String) -> String {
+        """
+        # Any nodes of the chain, each HOST:PORT, at which this one begins to look for peers. It
+        # knows the validators' endpoints from the chain.
+        \(line(Self.knownKey))
+        # Whether peers are also found over UDP, on the port number of `listen`.
+        \(line(Self.datagramsKey))
+        # What peers are told of this node: auto, the address of this machine that they see; none;
+        # or HOST:PORT, where a port is forwarded to it.
+        \(line(Self.addressKey))
+        # The private ranges, like 10.0.0.0/8, in which peers and the chain may name addresses.
+        # auto: all on a development chain and on one that was founded at private addresses.
+        \(line(Self.privateKey))
+        # How many peers the node chooses and calls; with 0 only those above, and a validator the
+        # other validators.
+        \(line(Self.connectionsKey))
+        """
+    }
+
+    func configuration(for genesis: Genesis) -> DiscoveryConfiguration {
+        let founders = genesis.validators.compactMap { NodeConfiguration.Endpoint($0.endpoint) }
+        let isPrivate = genesis.kind == .development || Self.arePrivate(founders.map(\.host))
+        let implied = followsGenesis && isPrivate ? IPRange.loopbackAndPrivate : []
+        var configuration = DiscoveryConfiguration(
+            rules: AddressRules(privateNetworks: privateNetworks + implied))
+        configuration.connections = connections
+        configuration.hasDatagrams = hasDatagrams
+        configuration.known = known.map { PeerAddress($0) }
+        configuration.founders = founders.map { PeerAddress($0) }
+        configuration.publication = publication
+        return configuration
+    }
+
+    /// Whether most founders are at private addresses. One of many must not open every node's own
+    /// network to strangers.
+    static func arePrivate(_ hosts: [String]) -> Bool {
+        let inside = hosts.count { host in
+            host == "localhost"
+                || IPAddress(text: host).map { AddressScope(of: $0) < .global } == true
+        }
+        return 2 * inside > hosts.count
+    }
+}
+
+extension PeerAddress {
+    init(_ endpoint: NodeConfiguration.Endpoint, id: PeerID? = nil) {
+        self.init(id: id, host: endpoint.host, port: endpoint.port)
+    }
+}

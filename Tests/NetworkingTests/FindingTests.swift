@@ -1,0 +1,96 @@
+import Discovery
+import NIOCore
+import Synchronization
+import Testing
+
+@testable import Networking
+
+/// Real nodes on the loopback that look for each other.
+@Suite struct FindingTests {
+    private static let local = AddressRules(privateNetworks: IPRange.loopbackAndPrivate)
+
+    private static func node(
+        _ number: UInt8, rules: AddressRules = local,
+        _ change: (inout DiscoveryConfiguration) -> Void = { _ in }
+    ) -> TestNode {
+        var discovery = DiscoveryConfiguration(rules: rules)
+        change(&discovery)
+        return TestNode(number, discovery: discovery)
+    }
+
+    @Test(arguments: [true, false])
+    func `six nodes that know one name all meet`(hasDatagrams: Bool) async throws {
+        let first = Self.node(1) { $0.hasDatagrams = hasDatagrams }
+        try await withRunning([first]) { addresses in
+            let others = (2...6).map { number in
+                Self.node(number) {
+                    $0.hasDatagrams = hasDatagrams
+                    $0.known = [PeerAddress(host: "localhost", port: addresses[0].port)]
+                }
+            }
+            try await withRunning(others) { _ in
+                try await eventually("all are connected") {
+                    others.allSatisfy { $0.network.connectedPeers.count == 5 }
+                }
+            }
+        }
+    }
+
+    @Test func `a node that calls nobody is reached by datagrams, and remembered`() async throws {
+        let hub = Self.node(1) { $0.connections = 0 }
+        try await withRunning([hub]) { addresses in
+            let asker = Self.node(2) { $0.known = addresses }
+            try await withRunning([asker]) { _ in
+                // Only its question back can have told the hub that the other one can be reached.
+                try await eventually("both have reached each other") {
+                    [hub, asker].allSatisfy { $0.network.reachedPeers.entries.count == 1 }
+                }
+            }
+            let restarted = Self.node(3) { $0.remembered = asker.network.reachedPeers }
+            try await withRunning([restarted]) { _ in
+                try await restarted.log.wait("the hub") { $0.isConnected(to: hub.id) }
+            }
+        }
+    }
+
+    @Test(arguments: [true, false], ["127.0.0.1", "localhost"])
+    func `a validator at a private address is called only if it is a founder`(
+        isSeated: Bool, host: String
+    ) async throws {
+        let (founder, later) = (TestNode(1), TestNode(2))
+        try await withRunning([founder, later]) { listening in
+            let addresses = listening.map { PeerAddress(id: $0.id, host: host, port: $0.port) }
+            let node = Self.node(3, rules: AddressRules()) { $0.founders = [addresses[0]] }
+            let ids = Set([founder.id, later.id] + (isSeated ? [node.id] : []))
+            node.network.setValidators(ids, at: addresses.reversed())
+            try await withRunning([node]) { _ in
+                try await node.log.wait("the founder") { $0.isConnected(to: founder.id) }
+                try await eventually("the operator is told") {
+                    node.lines.all.contains { $0.contains("p2p.privateNetworks") }
+                }
+            }
+            #expect(later.network.state.withLock { $0.nextConnection } == 0)
+        }
+    }
+
+    @Test func `a validator that leaves the set is called no more`() {
+        let addresses = (1...2).map { PeerAddress(id: makeID($0), host: "127.0.0.1", port: 1) }
+        var plan = DialPlan(addresses: [], limits: NetworkLimits(), at: .distantPast)
+        plan.setValidators(addresses, at: .distantPast)
+        plan.setValidators([addresses[1]], at: .distantPast)
+        #expect(plan.due(at: .distantPast) { _ in false }.map(\.address) == [addresses[1]])
+    }
+
+    @Test func `a name is looked up once at a time, and keeps its addresses through a failure`() {
+        let (start, address) = (NIODeadline.uptimeNanoseconds(0), IPAddress([1, 2, 3, 4]))
+        var names = HostNames()
+        names.keep(["seed.example.org", "1.2.3.5"])
+        #expect(names.due(at: start) == ["seed.example.org"])
+        #expect(names.due(at: start + .hours(1)).isEmpty)
+        names.found([address], for: "seed.example.org", at: start)
+        #expect(names.due(at: start + .minutes(9)).isEmpty)
+        #expect(names.due(at: start + .minutes(10)).count == 1)
+        names.found([], for: "seed.example.org", at: start)
+        #expect(names.addresses(of: "seed.example.org") == [address])
+    }
+}
