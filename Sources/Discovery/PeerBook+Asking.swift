@@ -35,9 +35,10 @@ extension PeerBook {
         let count = connectionCount(withPendingCalls: false)
         let isWanting = count < configuration.connections
         // A validator among many has all that it needs, and only answers.
-        guard configuration.connections > 0,
-            isWanting || !validators.contains(configuration.key) || !calls.all.isEmpty
-        else { return }
+        let isAmongMany =
+            validators.contains(configuration.key)
+            && connections.count { validators.contains($0.key) } >= configuration.connections
+        guard configuration.connections > 0, !isAmongMany else { return }
         let need: SearchPace.Need =
             isWanting ? .connections : reached.entries.count < Self.reserveMin ? .reserve : .nothing
         guard pace.takeTurn(for: need, at: now) else { return }
@@ -111,8 +112,11 @@ extension PeerBook {
     // MARK: Learning
 
     /// Takes one address of a record into the heard ones.
+    ///
+    /// - Parameter isProven: whether the teller is where it seems to be. The senders of questions
+    ///   may be forged, so together they name no more than one network may.
     mutating func hear(
-        _ record: PeerRecord, from teller: IPEndpoint,
+        _ record: PeerRecord, from teller: IPEndpoint, isProven: Bool = true,
         using chance: inout some RandomNumberGenerator
     ) {
         guard record.key != configuration.key else { return }
@@ -132,7 +136,7 @@ extension PeerBook {
         }
         let entry = HeardPeers.Entry(
             key: record.key, endpoint: endpoint, group: AddressGroup(of: endpoint),
-            source: AddressGroup(of: teller))
+            source: AddressGroup(of: isProven ? teller : IPEndpoint(.unknown, port: 0)))
         heard.insert(entry, using: &chance)
     }
 

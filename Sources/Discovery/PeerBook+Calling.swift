@@ -13,6 +13,8 @@ extension PeerBook {
 
     /// After so long without a new network a second connection to one is better than none.
     static let secondCallMilliseconds: UInt64 = 60_000
+    /// Up to so many validators are called whatever networks they are in.
+    static let validatorsMin = 4
     static let reviewMilliseconds: UInt64 = 10_000
     static let standstillMilliseconds: UInt64 = 60_000
     static let knownRestMillisecondsMax: UInt64 = 30_000
@@ -24,6 +26,13 @@ extension PeerBook {
         }
         return others + calls.all.count { withPendingCalls || $0.connectedAt != nil }
     }
+
+    /// Those that are connected or being called.
+    private var validatorCount: Int {
+        Set(connections.map(\.key) + calls.all.compactMap(\.key)).count(where: validators.contains)
+    }
+
+    private func isValidator(_ key: PublicKey?) -> Bool { key.map(validators.contains) ?? false }
 
     mutating func call(
         at now: UInt64, using chance: inout some RandomNumberGenerator, into effects: inout [Effect]
@@ -43,7 +52,12 @@ extension PeerBook {
         at now: UInt64, using chance: inout some RandomNumberGenerator
     ) -> Candidate? {
         let free = candidates(at: now)
-        let first = free.filter { calls.count(in: $0.group) == 0 }
+        // Where all nodes share a network, peers without a seat would else take every place.
+        let lacksValidators = validatorCount < Self.validatorsMin
+        let first = free.filter { candidate in
+            calls.count(in: candidate.group) == 0
+                || lacksValidators && candidate.isCertain && isValidator(candidate.key)
+        }
         if let drawn = chance.draw(1, of: first, by: \.group).first { return drawn }
         guard newGroupAt + Self.secondCallMilliseconds <= now, calls.hasRoomForSecond else {
             return nil
@@ -93,24 +107,24 @@ extension PeerBook {
         if isDeaf { noteMiss(of: endpoint) }
     }
 
-    /// A node that has all its connections gives one up for two reasons.
+    /// A node that can begin no more connections gives one up for two reasons.
     ///
-    /// It is a second one to a network, and a peer in another network can be had. Or no block has
-    /// come for a minute: then the node may be in the lesser part of a network that was divided.
+    /// No block has come for a minute: then it may be in the lesser part of a network that was
+    /// divided. Or the connection is a second one to a network, and another network can be had.
     mutating func review(
         at now: UInt64, using chance: inout some RandomNumberGenerator, into effects: inout [Effect]
     ) {
         guard reviewedAt + Self.reviewMilliseconds <= now else { return }
         reviewedAt = now
-        guard connectionCount(withPendingCalls: false) >= configuration.connections else { return }
-        var spare = calls.all.filter { call in
-            call.connectedAt != nil && call.key.map { !validators.contains($0) } == true
-        }
+        let isFull = connectionCount(withPendingCalls: false) >= configuration.connections
+        var spare = calls.all.filter { $0.connectedAt != nil && !isValidator($0.key) }
         if progressAt + Self.standstillMilliseconds <= now {
             progressAt = now
+            guard isFull || candidates(at: now).contains(where: { calls.count(in: $0.group) > 0 })
+            else { return }
         } else {
             spare.removeAll { calls.count(in: $0.group) < 2 }
-            guard !spare.isEmpty,
+            guard isFull, !spare.isEmpty,
                 candidates(at: now).contains(where: { calls.count(in: $0.group) == 0 })
             else { return }
         }

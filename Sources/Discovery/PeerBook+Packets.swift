@@ -87,7 +87,7 @@ extension PeerBook {
     ) -> Bool {
         questions.forgive(sender)
         guard let record, record.key != configuration.key else { return false }
-        hear(record, from: sender, using: &chance)
+        hear(record, from: sender, isProven: false, using: &chance)
         return byteCount == PeerPacket.bytesMax && record.endpoints.contains(sender)
             && askedBackAt.map { $0 + 1_000 <= now } ?? true && !questions.isOpen(to: sender)
             && reached.entry(at: sender)?.record != record

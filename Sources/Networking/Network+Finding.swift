@@ -51,9 +51,8 @@ extension Network {
 
     /// Whether a call may go where its name has led. Any holder can write a validator's endpoint.
     func mayCall(_ remote: SocketAddress, in attempt: DialPlan.Attempt) -> Bool {
-        guard attempt.origin == .validator, let discovery = finder?.configuration,
-            !discovery.isOfFounder(attempt.address)
-        else { return true }
-        return IPAddress(remote).map(discovery.rules.allows) ?? false
+        guard attempt.origin == .validator, let finder else { return true }
+        return IPAddress(remote).map { finder.configuration.allows($0, of: attempt.address) }
+            ?? false
     }
 }

@@ -131,7 +131,8 @@ extension Network {
         on group: MultiThreadedEventLoopGroup,
         _ handler: @escaping @Sendable (NetworkEvent) -> Void
     ) {
-        perform(finder?.tick(height: headHeight) ?? [])
+        let (height, hasPeers) = state.withLock { ($0.status.headHeight, !$0.active.isEmpty) }
+        perform(finder?.tick(height: height, hasPeers: hasPeers) ?? [])
         let now = NIODeadline.now()
         let due = state.withLock { state in
             guard case .running = state.phase else { return [DialPlan.Attempt]() }

@@ -57,8 +57,10 @@ public struct DiscoverySettings: Equatable, Sendable {
         case Self.addressKey:
             return setPublication(text).map { "\(key) `\(text)`: \($0)" }
         case Self.privateKey:
-            if let wrong = items.first(where: { $0 != "auto" && IPRange(text: $0) == nil }) {
-                return "\(key): networks like 10.0.0.0/8, and auto, not \(wrong)"
+            // Without its length a range would be one address, which nobody means.
+            let ranges = items.filter { $0 != "auto" && $0 != "none" }
+            if let wrong = ranges.first(where: { !$0.contains("/") || IPRange(text: $0) == nil }) {
+                return "\(key): networks like 10.0.0.0/8, auto or none, not \(wrong)"
             }
             privateNetworks = items.compactMap { IPRange(text: $0) }
             followsGenesis = items.contains("auto")
@@ -91,8 +93,10 @@ public struct DiscoverySettings: Equatable, Sendable {
 
     private static func problem(_ text: String) -> String? {
         guard !text.contains("@") else { return "HOST:PORT without a node id; p2p.peers takes one" }
-        return EndpointText.problem(text)
-            ?? (NodeConfiguration.Endpoint(text) == nil ? "not HOST:PORT" : nil)
+        if let problem = EndpointText.problem(text) { return problem }
+        guard let endpoint = NodeConfiguration.Endpoint(text) else { return "not HOST:PORT" }
+        let scope = IPAddress(text: endpoint.host).map { AddressScope(of: $0) }
+        return scope == .nowhere ? "nobody can be called at \(endpoint.host)" : nil
     }
 
     /// Its lines of the section `[p2p]`.

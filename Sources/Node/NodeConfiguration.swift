@@ -161,6 +161,12 @@ extension NodeConfiguration {
         "ALTHING_" + key.uppercased().replacingOccurrences(of: ".", with: "_")
     }
 
+    /// The variables that look like settings of peers and are none.
+    public static func unknownVariables(in environment: [String: String]) -> [String] {
+        let (known, start) = (keys.map(environmentVariable), environmentVariable(for: "p2p."))
+        return environment.keys.filter { $0.hasPrefix(start) && !known.contains($0) }.sorted()
+    }
+
     /// The value of `key` as text; lists are separated by commas.
     public func value(of key: String) -> String? {
         switch key {
@@ -269,7 +275,8 @@ extension NodeConfiguration {
         var peers: [Peer] = []
         for (index, item) in items.enumerated() {
             guard let peer = Peer(item) else {
-                return "\(key)[\(index)]: not NODEID@HOST:PORT: \(item)"
+                let other = item.contains("@") ? "" : "; p2p.known takes an address alone"
+                return "\(key)[\(index)]: not NODEID@HOST:PORT: \(item)" + other
             }
             if let problem = EndpointText.problem(String(item.drop { $0 != "@" }.dropFirst())) {
                 return "\(key)[\(index)] `\(item)`: \(problem)"

@@ -59,6 +59,13 @@ extension NodeCommand {
             let logger = Logger(label: "althing") { label in
                 LogOutput(label: label, format: format, logLevel: level)
             }
+            for name in NodeConfiguration.unknownVariables(in: ProcessInfo.processInfo.environment)
+            {
+                let known = NodeConfiguration.keys.map(NodeConfiguration.environmentVariable)
+                logger.warning(
+                    "The variable \(name) is no setting, and has no effect.",
+                    metadata: didYouMean(name, in: known).map { ["advice": "\($0)"] })
+            }
             let networkKey = try home.readKey(.network)
             let folder = HomeFolder(path: home.path)
             let onListening = Self.announcement(at: configuration.api.host, logger)

@@ -84,6 +84,16 @@ import Testing
         #expect(desk.book.heardCount == 64)
     }
 
+    @Test mutating func `questions from a thousand networks push out nobody whom an answer named`()
+    {
+        hear((2...9).map(peer))
+        for asker in (100..<1_200).map(peer) {
+            desk.now += 3
+            desk.give(.datagram(question(by: asker, byteCount: 0), from: asker.endpoints[0]))
+        }
+        #expect(desk.book.heardCount == 8 + 64)
+    }
+
     @Test func `the lists stay within their limits`() {
         var (heard, reached, dice) = (HeardPeers(), ReachedPeers(), Dice())
         for number in 1...1_100 {

@@ -64,6 +64,25 @@ import Testing
             calls.count == 7 && !calls.contains { peers[..<7].flatMap(\.endpoints).contains($0) })
     }
 
+    @Test mutating func `four validators are called though their network has its connections`() {
+        let peers = Self.crowds(1)
+        desk.remember(peers)
+        #expect(desk.live(seconds: 70, among: peers).calls.count == 2)
+        let seats = (10..<16).map { record(Int($0), at: place(50, 0, $0, 1)) }
+        desk.give(.neighbours(validators: Set(seats.map(\.key)), kept: []))
+        desk.give(.known(seats.map { .init($0.endpoints[0], key: $0.key, isTrusted: false) }))
+        let calls = desk.live(seconds: 70, among: peers + seats).calls
+        #expect(calls.count == 4 && Set(calls).isSubset(of: seats.flatMap(\.endpoints)))
+    }
+
+    @Test mutating func `without blocks a node also changes a peer within its only network`() {
+        let peers = Self.crowds(1)
+        desk.remember(peers)
+        desk.live(seconds: 70, among: peers)
+        desk.give(.known(peers.map { .init($0.endpoints[0], key: $0.key, isTrusted: true) }))
+        #expect(desk.wait(seconds: 70).hangUps.count == 1)
+    }
+
     @Test mutating func `a known address is called again, soon at first and then each 30 s`() {
         desk.give(.known([PeerBook.Known(place(10, 0, 0, 1), isTrusted: true)]))
         let counts = [1, 32, 300].map { desk.live(seconds: $0, among: []).calls.count }

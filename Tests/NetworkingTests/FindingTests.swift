@@ -1,5 +1,8 @@
+import Codec
 import Discovery
 import NIOCore
+import NIOPosix
+import Sockets
 import Synchronization
 import Testing
 
@@ -36,12 +39,11 @@ import Testing
         }
     }
 
-    @Test func `a node that calls nobody is reached by datagrams, and remembered`() async throws {
+    @Test func `a node that calls nobody is reached, and remembered`() async throws {
         let hub = Self.node(1) { $0.connections = 0 }
         try await withRunning([hub]) { addresses in
             let asker = Self.node(2) { $0.known = addresses }
             try await withRunning([asker]) { _ in
-                // Only its question back can have told the hub that the other one can be reached.
                 try await eventually("both have reached each other") {
                     [hub, asker].allSatisfy { $0.network.reachedPeers.entries.count == 1 }
                 }
@@ -71,6 +73,46 @@ import Testing
             }
             #expect(later.network.state.withLock { $0.nextConnection } == 0)
         }
+    }
+
+    @Test func `a datagram is answered, also after one that could not be sent`() async throws {
+        let local = IPAddress([127, 0, 0, 1])
+        let answers = Mutex<[[UInt8]]>([])
+        try await withRunning([Self.node(1)]) { addresses in
+            let socket = try DatagramSocket(
+                at: IPEndpoint(local, port: 0).socketAddress(),
+                on: MultiThreadedEventLoopGroup.singleton.next()
+            ) { bytes, _, _ in answers.withLock { $0.append(bytes) } }
+            let question = PeerPacket.question(
+                chain: testNetwork, nonce: 7, sender: nil, byteCount: 300)
+            // The system refuses port 0 before anything leaves.
+            socket.send(question, to: IPEndpoint(local, port: 0))
+            try await eventually("an answer") {
+                socket.send(question, to: IPEndpoint(local, port: UInt16(addresses[0].port)))
+                return answers.withLock { !$0.isEmpty }
+            }
+            await socket.close()
+        }
+        let answer = try PeerPacket(decoding: answers.withLock { $0[0] })
+        #expect(answer.nonce == 7)
+    }
+
+    @Test func `the name of a founder leads to a private network and no further`() {
+        let founder = PeerAddress(host: "founder.example.org", port: 26_656)
+        var configuration = DiscoveryConfiguration(rules: AddressRules())
+        configuration.founders = [founder]
+        #expect(configuration.allows(IPAddress([10, 0, 0, 1]), of: founder))
+        #expect(!configuration.allows(IPAddress([169, 254, 0, 1]), of: founder))
+    }
+
+    @Test func `a name is looked up again soon after a call to its address has failed`() {
+        let (start, address) = (NIODeadline.uptimeNanoseconds(0), IPAddress([1, 2, 3, 4]))
+        var names = HostNames()
+        names.keep(["seed.example.org"])
+        names.found([address], for: "seed.example.org", at: start)
+        names.doubt(address)
+        #expect(names.due(at: start + .seconds(4)).isEmpty)
+        #expect(names.due(at: start + .seconds(5)).count == 1)
     }
 
     @Test func `a validator that leaves the set is called no more`() {

@@ -27,6 +27,7 @@ import Testing
 
     @Test(arguments: [
         ("p2p.known", "seed.example.org"), ("p2p.known", "ab@seed.example.org:26656"),
+        ("p2p.address", "0.0.0.0:26656"), ("p2p.privateNetworks", "10.0.0.0"),
         ("p2p.discovery", "yes"), ("p2p.address", "on"), ("p2p.address", "example.org:443"),
         ("p2p.privateNetworks", "10.0.0.0/40"), ("p2p.outboundConnections", "17"),
     ])
@@ -34,6 +35,11 @@ import Testing
         var configuration = NodeConfiguration()
         #expect(configuration.set(key, to: text)?.hasPrefix(key) == true)
         #expect(configuration == NodeConfiguration())
+    }
+
+    @Test func `a variable that looks like a setting of peers and is none is found`() {
+        let environment = ["ALTHING_P2P_ADRESS": "", "ALTHING_P2P_ADDRESS": "", "ALTHING_HOME": ""]
+        #expect(NodeConfiguration.unknownVariables(in: environment) == ["ALTHING_P2P_ADRESS"])
     }
 
     @Test func `a chain is private if most of its founders are`() {

@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+import socket
 import subprocess
 import sys
 import time
@@ -111,6 +112,17 @@ for node in LOWER + UPPER:
     start(node)
 wait("each of 30 nodes has 8 peers", LOWER + UPPER, lambda node: len(peers(node)) >= 8, began)
 blocks_reach(LOWER + UPPER, "blocks reach all")
+
+# A machine with two addresses answers from the one that was asked; the socket takes no other.
+second = f"10.77.{KNOWN}.3"
+run("ip", "-netns", f"node{KNOWN}", "address", "add", f"{second}/24", "dev", "line")
+with socket.socket(type=socket.SOCK_DGRAM) as asker:
+    asker.settimeout(2)
+    asker.connect((second, 26700))
+    head = bytes.fromhex(ask(KNOWN, "status")["genesisHash"])[:8] + os.urandom(8)
+    wait("a question in a datagram is answered", [KNOWN],
+         lambda _: asker.send((b"\1" + head).ljust(1232, b"\0"))
+         and asker.recv(2000).startswith(b"\2" + head))
 
 partition("add")
 wait("two halves notice that they are apart", LOWER, lambda node: peers(node) <= set(LOWER))

@@ -15,15 +15,23 @@ final class DatagramSocket: Sendable {
         let source: any DispatchSourceRead
     }
 
+    /// Tells the system from which of its addresses an answer leaves: a control message as
+    /// `recvmsg` gave it (`IP_PKTINFO` in ip(7), `IPV6_PKTINFO` in RFC 3542). A machine with
+    /// several would else answer from its first, and the asker would not take that.
+    struct Source: Sendable {
+        fileprivate var control: [UInt8] = []
+    }
+
+    typealias Receive = @Sendable (_ bytes: [UInt8], _ sender: IPEndpoint, _ source: Source) -> Void
+
     private let isIPv6: Bool
     private let open: Mutex<Open?>
     private let closed: EventLoopFuture<Void>
 
     /// - Parameter receive: takes each datagram, one after the other.
-    init(
-        at address: SocketAddress, on loop: any EventLoop,
-        receive: @escaping @Sendable ([UInt8], IPEndpoint) -> Void
-    ) throws(IOError) {
+    init(at address: SocketAddress, on loop: any EventLoop, receive: @escaping Receive)
+        throws(IOError)
+    {
         isIPv6 = address.protocol == .inet6
         let kind = SOCK_DGRAM.rawValue | SOCK_NONBLOCK.rawValue | SOCK_CLOEXEC.rawValue
         let descriptor = socket(isIPv6 ? AF_INET6 : AF_INET, Int32(kind), 0)
@@ -34,6 +42,10 @@ final class DatagramSocket: Sendable {
             Glibc.close(descriptor)
             throw error
         }
+        let (level, option) = isIPv6 ? (IPPROTO_IPV6, IPV6_RECVPKTINFO) : (IPPROTO_IP, IP_PKTINFO)
+        var isOn: Int32 = 1
+        // Safe because the call only reads the number. Without the option the system chooses.
+        _ = unsafe setsockopt(descriptor, Int32(level), option, &isOn, 4)
         let promise = loop.makePromise(of: Void.self)
         closed = promise.futureResult
         let source = DispatchSource.makeReadSource(
@@ -48,15 +60,16 @@ final class DatagramSocket: Sendable {
     }
 
     /// What cannot be sent is lost, as any datagram may be.
-    func send(_ bytes: [UInt8], to endpoint: IPEndpoint) {
+    func send(_ bytes: [UInt8], to endpoint: IPEndpoint, from source: Source = Source()) {
         guard isIPv6 || endpoint.address.isIPv4 else { return }
-        let address = endpoint.socketAddress(isMapped: isIPv6)
+        // Safe because the bytes are copied within the length that comes with them.
+        var name = unsafe endpoint.socketAddress(isMapped: isIPv6).withSockAddr {
+            Array(UnsafeRawBufferPointer(start: $0, count: $1))
+        }
+        var (bytes, control) = (bytes, source.control)
         open.withLock { open in
             guard let descriptor = open?.descriptor else { return }
-            // Safe because the call only reads, within the lengths that it is given.
-            _ = unsafe address.withSockAddr {
-                sendto(descriptor, bytes, bytes.count, 0, $0, socklen_t($1))
-            }
+            _ = Self.withMessage(&bytes, &name, &control) { unsafe sendmsg(descriptor, &$0, 0) }
         }
     }
 
@@ -69,30 +82,63 @@ final class DatagramSocket: Sendable {
         try? await closed.get()
     }
 
-    private static func read(_ descriptor: Int32, _ receive: ([UInt8], IPEndpoint) -> Void) {
+    private static func read(_ descriptor: Int32, _ receive: Receive) {
         // With one byte more than a packet may have, a longer one is refused and not cut.
         var buffer = [UInt8](repeating: 0, count: PeerPacket.bytesMax + 1)
+        var name = [UInt8](repeating: 0, count: MemoryLayout<sockaddr_storage>.size)
         for _ in 0..<64 {
-            var storage = sockaddr_storage()
-            var length = socklen_t(MemoryLayout<sockaddr_storage>.size)
-            // Safe because the call fills buffer and address within the lengths that it is given,
-            // and the storage has room for an address of either family.
-            let (count, sender) = unsafe withUnsafeMutableBytes(of: &storage) { raw in
-                let address = raw.baseAddress?.assumingMemoryBound(to: sockaddr.self)
-                let count = recvfrom(descriptor, &buffer, buffer.count, 0, address, &length)
-                return (count, address.flatMap { IPEndpoint(SocketAddress(system: $0)) })
+            var control = [UInt8](repeating: 0, count: 64)
+            let (count, controlCount) = withMessage(&buffer, &name, &control) {
+                (unsafe recvmsg(descriptor, &$0, 0), Int($0.msg_controllen))
             }
             guard count >= 0 else { return }
-            if let sender { receive(Array(buffer.prefix(count)), sender) }
+            // Safe because the storage has room for an address of either family.
+            let address = unsafe name.withUnsafeBytes { raw in
+                raw.baseAddress.flatMap { SocketAddress(system: $0) }
+            }
+            guard let sender = IPEndpoint(address) else { continue }
+            receive(
+                Array(buffer.prefix(count)), sender, source(Array(control.prefix(controlCount))))
+        }
+    }
+
+    /// The message without its interface, since the way back may lead through another one.
+    private static func source(_ control: [UInt8]) -> Source {
+        let header = MemoryLayout<cmsghdr>.size
+        // Of IPv4 it has 12 bytes and begins with the interface; of IPv6 20, and ends with it.
+        let interface = control.count >= header + 20 ? header + 16 : header
+        guard control.count >= interface + 4 else { return Source() }
+        var control = control
+        control.replaceSubrange(interface..<interface + 4, with: [0, 0, 0, 0])
+        return Source(control: control)
+    }
+
+    /// Safe because each pointer comes with the length of its array, and none outlives the call.
+    private static func withMessage<Result>(
+        _ bytes: inout [UInt8], _ name: inout [UInt8], _ control: inout [UInt8],
+        _ call: (inout msghdr) -> Result
+    ) -> Result {
+        unsafe bytes.withUnsafeMutableBytes { bytes in
+            name.withUnsafeMutableBytes { name in
+                control.withUnsafeMutableBytes { control in
+                    var vector = iovec(iov_base: bytes.baseAddress, iov_len: bytes.count)
+                    return withUnsafeMutablePointer(to: &vector) { vector in
+                        var message = msghdr(
+                            msg_name: name.baseAddress, msg_namelen: socklen_t(name.count),
+                            msg_iov: vector, msg_iovlen: 1, msg_control: control.baseAddress,
+                            msg_controllen: control.count, msg_flags: 0)
+                        return call(&message)
+                    }
+                }
+            }
         }
     }
 }
 
 extension SocketAddress {
     /// Of an address that the system has written; nil unless it is an IP address.
-    init?(system address: UnsafePointer<sockaddr>) {
+    init?(system raw: UnsafeRawPointer) {
         // Safe because the family says which structure lies there.
-        let raw = unsafe UnsafeRawPointer(address)
         switch unsafe Int32(raw.loadUnaligned(as: sa_family_t.self)) {
         case AF_INET: self.init(unsafe raw.loadUnaligned(as: sockaddr_in.self))
         case AF_INET6: self.init(unsafe raw.loadUnaligned(as: sockaddr_in6.self))

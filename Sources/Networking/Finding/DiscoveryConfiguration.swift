@@ -1,4 +1,5 @@
 import Discovery
+import Sockets
 
 /// How a node looks for peers by itself (<doc:Discovery>).
 public struct DiscoveryConfiguration: Sendable {
@@ -17,7 +18,7 @@ public struct DiscoveryConfiguration: Sendable {
     public var hasDatagrams = true
     /// Where the operator says that nodes of the chain are.
     public var known: [PeerAddress] = []
-    /// The endpoints of the genesis. Who took the genesis has seen them, so the rules do not apply.
+    /// The endpoints of the genesis. Who took the genesis has seen them, so they may be private.
     public var founders: [PeerAddress] = []
     public var publication = Publication.seen
     /// What `Network.reachedPeers` gave in the last run.
@@ -27,7 +28,13 @@ public struct DiscoveryConfiguration: Sendable {
         self.rules = rules
     }
 
-    func isOfFounder(_ address: PeerAddress) -> Bool {
-        founders.contains { $0.host == address.host && $0.port == address.port }
+    /// Whether a validator is called at an address that its endpoint stands for.
+    func allows(_ address: IPAddress, of validator: PeerAddress) -> Bool {
+        guard !rules.allows(address) else { return true }
+        guard founders.contains(where: { $0.host == validator.host && $0.port == validator.port })
+        else { return false }
+        // Nobody has seen where a name will lead, so it gets no further than a private network.
+        return IPAddress(text: validator.host) != nil
+            || IPRange.loopbackAndPrivate.contains { $0.contains(address) }
     }
 }

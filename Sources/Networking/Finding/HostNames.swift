@@ -7,6 +7,8 @@ import Sockets
 struct HostNames: Sendable {
     private struct Entry {
         var addresses: [IPAddress] = []
+        var failures = 0
+        var foundAt = NIODeadline.distantPast
         /// Nil while it is being looked up.
         var dueAt: NIODeadline?
     }
@@ -36,10 +38,28 @@ struct HostNames: Sendable {
         return names
     }
 
-    /// A name that cannot be looked up keeps what it had.
-    mutating func found(_ addresses: [IPAddress], for name: String, at now: NIODeadline) {
-        if !addresses.isEmpty { entries[name]?.addresses = addresses }
-        entries[name]?.dueAt = now + (addresses.isEmpty ? Self.retry : Self.refresh)
+    /// A name that cannot be looked up keeps what it had, and is tried ever more seldom.
+    ///
+    /// - Returns: whether it has just begun to fail.
+    @discardableResult
+    mutating func found(_ addresses: [IPAddress], for name: String, at now: NIODeadline) -> Bool {
+        guard var entry = entries[name] else { return false }
+        if addresses.isEmpty {
+            entry.dueAt = now + Self.retry * (1 << min(entry.failures, 3))
+            entry.failures += 1
+        } else {
+            entry = Entry(addresses: addresses, foundAt: now, dueAt: now + Self.refresh)
+        }
+        entries[name] = entry
+        return entry.failures == 1
+    }
+
+    /// Nobody was at an address, so a name that stands for it may have moved.
+    mutating func doubt(_ address: IPAddress) {
+        for (name, entry) in entries where entry.failures == 0 && entry.addresses.contains(address)
+        {
+            entries[name]?.dueAt = entry.dueAt.map { min($0, entry.foundAt + Self.retry) }
+        }
     }
 
     /// Asks the system, which may take many seconds.

@@ -1,6 +1,7 @@
 import Cryptography
 import Discovery
 import Dispatch
+import Glibc
 import Logging
 import NIOCore
 import Sockets
@@ -24,7 +25,13 @@ final class PeerFinder: Sendable {
         var published: [IPEndpoint] = []
         var sequence: UInt64 = 0
         var height: UInt64 = 0
+        /// Whether the chain has a validator that this node is not.
+        var needsPeers = false
+        /// When the operator is told that there is no peer, unless one comes; nil after that.
+        var warnAt: NIODeadline? = .now() + PeerFinder.patience
     }
+
+    private static let patience = TimeAmount.seconds(30)
 
     let configuration: DiscoveryConfiguration
     private let identity: LocalIdentity
@@ -60,13 +67,17 @@ final class PeerFinder: Sendable {
         var socket: DatagramSocket?
         if configuration.hasDatagrams {
             do {
-                socket = try DatagramSocket(at: listener, on: loop) { [self] bytes, sender in
-                    perform(handle(.datagram(bytes, from: sender)))
+                socket = try DatagramSocket(at: listener, on: loop) {
+                    [self] bytes, sender, source in
+                    perform(handle(.datagram(bytes, from: sender), source: source))
                 }
             } catch {
                 logger.warning(
                     "The UDP port cannot be opened, so peers are found over connections only.",
-                    metadata: ["address": "\(Network.describe(listener))", "error": "\(error)"])
+                    metadata: [
+                        "address": "\(Network.describe(listener))",
+                        "error": "\(String(cString: strerror(error.errnoCode)))",
+                    ])
             }
         }
         state.withLock { state in
@@ -81,8 +92,9 @@ final class PeerFinder: Sendable {
     }
 
     /// - Returns: the effects that concern connections.
-    func tick(height: UInt64) -> [PeerBook.Effect] {
+    func tick(height: UInt64, hasPeers: Bool) -> [PeerBook.Effect] {
         let now = NIODeadline.now()
+        warnIfAlone(hasPeers: hasPeers, at: now)
         let (names, hasProgressed, listener) = state.withLock { state in
             let isDue = state.interfacesAt <= now
             if isDue { state.interfacesAt = now + .minutes(1) }
@@ -95,28 +107,50 @@ final class PeerFinder: Sendable {
         return effects + handle(.tick)
     }
 
+    /// - Parameter source: where a datagram has arrived.
     /// - Returns: the effects that concern connections.
-    func handle(_ input: PeerBook.Input) -> [PeerBook.Effect] {
+    func handle(_ input: PeerBook.Input, source: DatagramSocket.Source = .init()) -> [PeerBook
+        .Effect]
+    {
         var effects: [PeerBook.Effect] = []
         var chance = SystemRandomNumberGenerator()
         let socket = state.withLock { state in
+            if case .callEnded(let endpoint, key: nil) = input {
+                state.names.doubt(endpoint.address)
+            }
             state.book.handle(input, at: Self.now, using: &chance, into: &effects)
             return state.socket
         }
         return effects.flatMap { effect -> [PeerBook.Effect] in
             switch effect {
-            case .datagram(let bytes, let endpoint): socket?.send(bytes, to: endpoint)
+            case .datagram(let bytes, let endpoint): socket?.send(bytes, to: endpoint, from: source)
             case .publish(let endpoints): return publish(endpoints)
             case .translated(let address):
                 logger.notice(
                     """
-                    Peers see an address that is not this machine's, so this node calls and is \
-                    not called. If a port is forwarded to it, set p2p.address.
+                    Peers see an address on which this node does not listen, so it calls and is \
+                    not called. If a port is forwarded to it, set p2p.address; else see \
+                    p2p.listen, where [::] takes IPv6 too.
                     """, metadata: ["seen": "\(address.text)"])
             case .message, .call, .hangUp: return [effect]
             }
             return []
         }
+    }
+
+    private func warnIfAlone(hasPeers: Bool, at now: NIODeadline) {
+        let isDue = state.withLock { state in
+            if hasPeers || !state.needsPeers { state.warnAt = now + Self.patience }
+            guard let warnAt = state.warnAt, warnAt <= now else { return false }
+            state.warnAt = nil
+            return true
+        }
+        guard isDue else { return }
+        let advice =
+            configuration.connections == 0
+            ? "with p2p.outboundConnections 0 it calls only p2p.peers"
+            : "see whether it reaches the network, and name a node of the chain in p2p.known"
+        logger.warning("This node has no peer.", metadata: ["advice": "\(advice)"])
     }
 
     // MARK: The own address
@@ -159,7 +193,10 @@ final class PeerFinder: Sendable {
     func setValidators(
         _ ids: Set<PeerID>, at addresses: [PeerAddress], kept: Set<PeerID>
     ) -> [PeerBook.Effect] {
-        state.withLock { $0.validators = addresses }
+        state.withLock { state in
+            state.validators = addresses
+            state.needsPeers = ids.contains { $0.publicKey != identity.nodeKey }
+        }
         let input = PeerBook.Input.neighbours(
             validators: Set(ids.map(\.publicKey)), kept: Set(kept.map(\.publicKey)))
         return handle(input) + listKnown()
@@ -168,7 +205,9 @@ final class PeerFinder: Sendable {
     private func lookUp(_ name: String) {
         DispatchQueue.global(qos: .utility).async { [self] in
             let addresses = HostNames.lookUp(name)
-            state.withLock { $0.names.found(addresses, for: name, at: .now()) }
+            if state.withLock({ $0.names.found(addresses, for: name, at: .now()) }) {
+                logger.warning("A host's name cannot be looked up.", metadata: ["name": "\(name)"])
+            }
             // A new record would be told to the connected peers; they get it with the next packet.
             _ = listKnown()
         }
@@ -202,15 +241,17 @@ final class PeerFinder: Sendable {
     private func known(in state: inout State) -> [PeerBook.Known] {
         var known: [PeerBook.Known] = []
         (state.known, state.refused) = ([], [])
-        let all =
-            configuration.known.map { ($0, true) }
-            + state.validators.map { ($0, configuration.isOfFounder($0)) }
-        for (address, isTrusted) in all {
+        let all = configuration.known.map { ($0, true) } + state.validators.map { ($0, false) }
+        for (address, isOfOperator) in all {
             let endpoints = address.endpoints(by: state.names)
-            let allowed = endpoints.filter { isTrusted || configuration.rules.allows($0.address) }
+            let allowed = endpoints.filter {
+                isOfOperator || configuration.allows($0.address, of: address)
+            }
             if allowed.isEmpty, !endpoints.isEmpty { state.refused.insert(address) }
             for endpoint in allowed {
                 state.known.insert(endpoint)
+                // A founder's private address has to pass the book's rules too.
+                let isTrusted = isOfOperator || !configuration.rules.allows(endpoint.address)
                 known.append(
                     PeerBook.Known(endpoint, key: address.id?.publicKey, isTrusted: isTrusted))
             }

@@ -118,7 +118,9 @@ struct ChainCheck {
                     + "\(Version.text) is installed here",
                 cure: "install that release")
         }
-        if process == nil { await checkUse(client, &checkup) }
+        if process == nil {
+            await checkUse(client, hasSeat: status.validator.index != nil, &checkup)
+        }
         await checkRecord(client, &checkup)
     }
 
@@ -128,11 +130,14 @@ struct ChainCheck {
     }
 
     /// The home's node does not run here, so that nobody may be connected with its key.
-    private func checkUse(_ client: Client, _ checkup: inout Checkup) async {
-        guard let key = networkKey,
-            let peers = try? await client.list(Routes.peers, limit: 1_000),
-            peers.contains(where: { $0.nodeID == key })
+    private func checkUse(_ client: Client, hasSeat: Bool, _ checkup: inout Checkup) async {
+        guard let key = networkKey, let peers = try? await client.list(Routes.peers, limit: 1_000)
         else { return }
+        guard peers.contains(where: { $0.nodeID == key }) else {
+            guard !hasSeat else { return }
+            return checkup.unknown(
+                "copy", "only a validator is connected to all others; ask one whether a copy runs")
+        }
         checkup.wrong(
             "copy", "a node with the keys of this home runs on another machine",
             cure: "do not start this one; for a node beside the other: "
