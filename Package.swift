@@ -32,7 +32,7 @@ let package = Package(
         .target(name: "Codec"),
         .target(name: "Machine"),
         .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
-        .target(name: "StateTree", dependencies: ["Codec", "Cryptography"]),
+        .target(name: "StateTree", dependencies: ["Mutants", "Codec", "Cryptography"]),
         .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
         .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),
         .target(
@@ -54,7 +54,7 @@ let package = Package(
             name: "Host",
             dependencies: [
                 "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
-                "Replica",
+                "Replica", "LightClient",
             ]),
 
         .target(
@@ -111,7 +111,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
-                "Sockets", lifecycle, log,
+                "Sockets", "LightClient", lifecycle, log,
                 .product(name: "TOMLKit", package: "TOMLKit"),
             ]),
         .target(

@@ -26,6 +26,7 @@ public enum Domain: String, CaseIterable, Sendable {
     case stateValue = "alt.value.v1"
     case treeLeaf = "alt.leaf.v1"
     case treeNode = "alt.node.v1"
+    case snapshot = "alt.snapshot.v1"
 
     // Genesis.
     case genesis = "alt.genesis.v1"

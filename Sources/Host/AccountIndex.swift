@@ -116,7 +116,10 @@ public struct AccountIndex<Disk: Tables> {
     }
 
     /// The height from which on no block is missing; nil before `begin`.
-    public var completeFrom: Height? { height(.accountsFrom) }
+    public var completeFrom: Height? { height(.accountsFrom).map { max($0, blocks.lowest) } }
+
+    /// Whether `extend` has older blocks to list.
+    public var isShort: Bool { completeFrom ?? .genesis > blocks.lowest }
 
     private func height(_ key: MetaKey) -> Height? {
         tables.value(.meta, key.bytes).map { Height(bigEndian($0[...])) }
@@ -144,9 +147,10 @@ public struct AccountIndex<Disk: Tables> {
     /// - Parameter limit: how many blocks at most.
     /// - Returns: whether older ones are missing still.
     public func extend(by limit: Int) -> Bool {
-        guard var from = completeFrom, from > Height(1) else { return false }
+        let lowest = blocks.lowest
+        guard var from = completeFrom, from > lowest else { return false }
         var writes: [RowWrite] = []
-        for _ in 0..<limit where from > Height(1) && writes.count < Self.rowsOfStepMax {
+        for _ in 0..<limit where from > lowest && writes.count < Self.rowsOfStepMax {
             from = from.lowered(by: 1)
             // What is no longer kept is in no history.
             guard let block = blocks.hash(at: from).flatMap({ blocks.block($0) }),
@@ -156,7 +160,7 @@ public struct AccountIndex<Disk: Tables> {
         }
         writes.append(.put(.meta, MetaKey.accountsFrom.bytes, bigEndian(from.value)))
         tables.write(writes)
-        return from > Height(1)
+        return from > lowest
     }
 
     /// Takes a block out that is deleted.

@@ -33,7 +33,7 @@ extension BlockStore {
     /// - Returns: whether the proof is there now.
     @discardableResult
     public func keepProof(of epoch: Epoch, over state: some StateReader) -> Bool {
-        if tables.value(.certificates, Self.epochKey(epoch)) != nil { return true }
+        if hasProof(of: epoch) { return true }
         guard let record = Queries.epochRecord(epoch, over: state),
             let validators = validators(of: epoch, over: state),
             let end = finalizedHead(at: record.last)
@@ -43,6 +43,16 @@ extension BlockStore {
             end: EpochProof.End(header: end.header, finalization: end.certificate.value))
         tables.write([.put(.certificates, Self.epochKey(epoch), proof.encoded())])
         return true
+    }
+
+    func hasProof(of epoch: Epoch) -> Bool {
+        tables.value(.certificates, Self.epochKey(epoch)) != nil
+    }
+
+    /// Keeps the proof of an epoch that was over before this node had a state.
+    func put(_ proof: EpochProof, in writes: inout [RowWrite]) {
+        guard let epoch = proof.end?.header.epoch else { return }
+        writes.append(.put(.certificates, Self.epochKey(epoch), proof.encoded()))
     }
 
     /// The set of an epoch. Where the state has forgotten it, the next epoch may have had the same.

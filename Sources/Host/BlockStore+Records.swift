@@ -112,4 +112,12 @@ extension BlockStore {
         else { return nil }
         return FinalizedHead(header: header, certificate: .restored(certificate))
     }
+
+    /// The last block of an epoch, which has this height, also where that is pruned.
+    func finalizedHead(endOf epoch: Epoch, at height: Height) -> FinalizedHead? {
+        finalizedHead(at: height)
+            ?? epochProof(epoch)?.end.map {
+                FinalizedHead(header: $0.header, certificate: .restored($0.finalization))
+            }
+    }
 }

@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 
 /// Blocks, certificates and receipts, as bytes: the durable truth from which the state can be made
@@ -113,6 +114,40 @@ public struct BlockStore<Disk: Tables> {
     public func transaction(_ id: Digest) -> (height: Height, index: Int)? {
         guard let value = tables.value(.index, Self.transactionKey(id)) else { return nil }
         return (Height(bigEndian(value[0..<8])), Int(bigEndian(value[8..<16])))
+    }
+
+    // MARK: Where the blocks begin
+
+    /// The height of the first block that is kept, or of the next one if none is.
+    public var lowest: Height {
+        tables.value(.meta, MetaKey.lowest.bytes).map { Height(bigEndian($0[...])) } ?? Height(1)
+    }
+
+    func putLowest(_ height: Height, in writes: inout [RowWrite]) {
+        writes.append(.put(.meta, MetaKey.lowest.bytes, bigEndian(height.value)))
+    }
+
+    /// Writes the block that a snapshot's state is after, of which only the header is known.
+    func putBase(_ header: Header, _ finalization: Certificate, in writes: inout [RowWrite]) {
+        writes.append(.put(.blocks, Self.headerKey(header.hash), header.encoded()))
+        writes.append(.put(.index, Self.finalKey(header.height), header.hash.bytes))
+        putFinalization(finalization.encoded(), height: header.height, in: &writes)
+        putLowest(header.height.advanced(by: 1), in: &writes)
+    }
+
+    /// Deletes a final block with all that is kept of it.
+    func remove(_ block: Block, in writes: inout [RowWrite]) {
+        let height = block.header.height
+        if let (receipts, events) = outcome(of: block) {
+            AccountIndex(self).remove(block, receipts, events, in: &writes)
+        }
+        writes += block.body.transactions.map { .delete(.index, Self.transactionKey($0.id)) }
+        writes += [
+            .delete(.blocks, Self.headerKey(block.hash)),
+            .delete(.blocks, Self.bodyKey(block.hash)),
+            .delete(.index, Self.finalKey(height)), .delete(.receipts, bigEndian(height.value)),
+            .delete(.certificates, Self.finalizationKey(height)),
+        ]
     }
 
     // MARK: Finalizations

@@ -36,6 +36,8 @@ public enum MetaKey: String, CaseIterable, Sendable {
     case accountsThrough
     /// The first and the last epoch of which the uptime of validators is kept.
     case uptimes
+    /// The height of the first block that is kept; absent where that is 1.
+    case lowest
 
     public var bytes: [UInt8] { Array(rawValue.utf8) }
 

@@ -176,7 +176,7 @@ public struct EpochSource<Disk: Tables> {
     /// What made the block final that an epoch builds on; nil for the genesis.
     private func boundary(before instance: Instance) -> FinalizedHead? {
         guard instance.epoch > .zero else { return nil }
-        return blocks.finalizedHead(at: instance.base.height)
+        return blocks.finalizedHead(endOf: instance.epoch.lowered(by: 1), at: instance.base.height)
     }
 
     /// How many epochs back the logs of crashed starts are looked for.

@@ -15,6 +15,8 @@ public protocol Files {
     /// Puts a file of these bytes in the place of what may be there: after a crash there is either
     /// the old one or the new.
     func replace(_ path: String, by bytes: [UInt8]) throws(StorageError) -> File
+    /// As `replace`, for a file that nothing rests on: a full disk ends no process.
+    func store(_ bytes: [UInt8], at path: String) throws(StorageError)
     func remove(_ path: String) throws(StorageError)
     /// Makes a folder and those above it that are missing. The names of all are durable when this
     /// returns, also if an earlier start made them and ended before it could sync them.

@@ -125,8 +125,9 @@ extension BlockStore {
     fileprivate func summary(
         at height: Height, genesis: BlockSummary
     ) throws(OpeningError) -> BlockSummary {
-        guard height > .genesis else { return genesis }
-        guard let header = header(at: height), hasBody(of: header) else {
+        guard height > genesis.height else { return genesis }
+        // A snapshot brings no more of its block than the header.
+        guard let header = header(at: height), hasBody(of: header) || height < lowest else {
             throw .inconsistentTables("the block of height \(height) is missing")
         }
         return header.summary

@@ -30,7 +30,7 @@ public struct PeerAnswers<Disk: Tables> {
                     header: nil))
         case .boundary(let epoch):
             guard let record = Queries.epochRecord(epoch, over: state),
-                let head = blocks.finalizedHead(at: record.last)
+                let head = blocks.finalizedHead(endOf: epoch, at: record.last)
             else { return nil }
             return .epochHint(
                 EpochHint(finalization: head.certificate.value, header: head.header))

@@ -27,6 +27,21 @@ public protocol Tables {
 /// The state after the block of one height, while later ones are committed.
 public protocol CommittedState: StateReader, Sendable {
     var height: Height { get }
+
+    /// The entries with lower <= key < upper, at most `limit`.
+    func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry]
+}
+
+extension CommittedState {
+    public func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry] {
+        var entries: [StateEntry] = []
+        while entries.count < limit,
+            let entry = firstEntry(from: entries.last.map { $0.key + [0] } ?? lower, to: upper)
+        {
+            entries.append(entry)
+        }
+        return entries
+    }
 }
 
 public struct Row: Hashable, Sendable {

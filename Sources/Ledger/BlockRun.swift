@@ -48,6 +48,11 @@ struct BlockRun {
         Epochs.begin(&state, context: placed, rules: rules)
     }
 
+    /// Changes the state beside all rules, as only a genesis may.
+    mutating func change(_ body: (inout State, BlockContext) -> Void) {
+        body(&state, context)
+    }
+
     /// Counts the block, and the votes that it names.
     mutating func attend(
         _ participation: [Participation], sets: [ValidatorSet], signatures: SignatureCheck

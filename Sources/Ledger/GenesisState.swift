@@ -6,12 +6,13 @@ extension Ledger {
     /// The state that a chain starts from, at version 0 over an empty state, and the validators of
     /// its epochs 0 and 1.
     ///
-    /// - Precondition: `genesis.check()` found nothing.
+    /// - Precondition: `genesis.check()` found nothing, and it continues no other chain.
     public static func genesis(
         _ genesis: Genesis
     ) -> (changes: StateChanges, validators: ValidatorSet) {
         let problems = genesis.check()
         precondition(problems.isEmpty, "the genesis was checked: \(problems)")
+        precondition(genesis.continuation == nil, "the genesis has all of its state")
         let empty = MemoryState()
         var state = State(over: empty)
         let validators: ValidatorSet

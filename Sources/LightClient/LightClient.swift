@@ -44,12 +44,12 @@ public struct LightClient: Hashable, Sendable {
         chainID = genesis.chainID
         genesisHash = genesis.hash
         origin = .genesis
-        height = .genesis
+        height = genesis.height
         time = genesis.time
         isForgeable = false
         unbonding = genesis.parameters.unbonding
         beginning = EpochBeginning(
-            epoch: .zero, base: genesis.hash, validators: validators.hash)
+            epoch: genesis.firstEpoch, base: genesisHash, validators: validators.hash)
         epochs = []
     }
 
@@ -83,7 +83,9 @@ public struct LightClient: Hashable, Sendable {
     /// Takes in the proofs of epochs, in order from `nextEpoch` on.
     ///
     /// - Returns: whether the last one has ended, so that there are more.
-    public mutating func follow(_ proofs: [EpochProof]) throws(LightClientError) -> Bool {
+    public mutating func follow(
+        _ proofs: [EpochProof], signatures: SignatureCheck = .ed25519
+    ) throws(LightClientError) -> Bool {
         for proof in proofs {
             let validators = proof.validators.set
             guard validators.hash == beginning.validators else {
@@ -94,7 +96,7 @@ public struct LightClient: Hashable, Sendable {
             epochs.append(epoch)
             if epochs.count > LightClient.epochsKept { epochs.removeFirst() }
             guard let end = proof.end else { return false }
-            _ = try checkedPower(of: end.finalization, for: end.header)
+            _ = try checkedPower(of: end.finalization, for: end.header, signatures)
             guard end.header.epoch == epoch.epoch, end.header.epoch < Epoch(.max) else {
                 throw .otherEpoch(end.header)
             }
@@ -110,7 +112,7 @@ public struct LightClient: Hashable, Sendable {
     /// - Parameter now: the client's time.
     /// - Throws: `needsEpochs` if the client does not know its validators yet.
     public mutating func check(
-        _ proof: BlockProof, at now: Timestamp
+        _ proof: BlockProof, at now: Timestamp, signatures: SignatureCheck = .ed25519
     ) throws(LightClientError) -> CheckedBlock {
         var last = proof.header
         for header in proof.descendants {
@@ -120,7 +122,7 @@ public struct LightClient: Hashable, Sendable {
         guard last.timestamp <= now.advanced(by: LightClient.driftMilliseconds) else {
             throw .fromFuture(last)
         }
-        let power = try checkedPower(of: proof.finalization, for: last)
+        let power = try checkedPower(of: proof.finalization, for: last, signatures)
         // A validator whose stake is free has nothing to lose.
         if now > time.advanced(by: unbonding / 3 * 2) { isForgeable = true }
         if proof.header.height > height {
@@ -132,7 +134,7 @@ public struct LightClient: Hashable, Sendable {
 
     /// What signed a finalization of exactly this header.
     private func checkedPower(
-        of finalization: Certificate, for header: Header
+        of finalization: Certificate, for header: Header, _ signatures: SignatureCheck
     ) throws(LightClientError) -> (signed: UInt64, total: UInt64) {
         guard header.genesisHash == genesisHash else { throw .otherChain(header.genesisHash) }
         guard let epoch = epochs.last(where: { $0.epoch == header.epoch }) else {
@@ -145,7 +147,7 @@ public struct LightClient: Hashable, Sendable {
         do {
             _ = try Verified(
                 finalization, instance: epoch.instance, validators: epoch.validators.set,
-                allowingPartial: false, signatures: .ed25519)
+                allowingPartial: false, signatures: signatures)
         } catch {
             throw .notFinal(header, error)
         }

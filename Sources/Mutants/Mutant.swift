@@ -119,6 +119,15 @@ public enum Mutant: String, CaseIterable, Sendable {
     case believesHearsay
     /// A record's signature is not checked.
     case trustsRecords
+    // Snapshots and pruning.
+    /// A chunk is taken whatever root it gives.
+    case trustsChunks
+    /// A snapshot is taken without its finalization.
+    case trustsSnapshots
+    /// A peer that never sends its chunk is waited for.
+    case waitsForChunks
+    /// Blocks are pruned that a peer needs after it has fetched a snapshot here.
+    case prunesAboveSnapshots
 
     #if MUTANTS
         /// The one that is switched on. Written once, before anything runs.

@@ -28,7 +28,8 @@ extension StateTree {
         return subtree(leaves, 0..<leaves.count, depth: 0).hash
     }
 
-    private static func subtree(_ leaves: [TreeLeaf], _ range: Range<Int>, depth: Int) -> Subtree {
+    /// Over leaves in order that share their first `depth` bits.
+    static func subtree(_ leaves: [TreeLeaf], _ range: Range<Int>, depth: Int) -> Subtree {
         if range.isEmpty { return .empty }
         if range.count == 1 {
             let leaf = leaves[range.lowerBound]

@@ -231,6 +231,25 @@ public final class Database: @unchecked Sendable {
         DatabaseSnapshot(self)
     }
 
+    /// What the table files of a column take, and about how many rows they have.
+    public func size(of column: Column) -> (bytes: UInt64, rows: UInt64) {
+        func property(_ name: String) -> UInt64 {
+            var value: UInt64 = 0
+            // Safe because the handles are open, and the number lives as long as the call.
+            _ = unsafe rocksdb_property_int_cf(handle, columnHandle(column), name, &value)
+            return value
+        }
+        return (property("rocksdb.live-sst-files-size"), property("rocksdb.estimate-num-keys"))
+    }
+
+    /// Writes all tables anew, so that the room of deleted rows is free now and not in time.
+    public func compact() {
+        for column in Column.allCases {
+            // Safe because the handles are open; no keys stand for all of them.
+            unsafe rocksdb_compact_range_cf(handle, columnHandle(column), nil, 0, nil, 0)
+        }
+    }
+
     /// Makes a copy in the new directory `path` by hard links, while the database is in use.
     public func checkpoint(at path: String) throws(StorageError) {
         var message: UnsafeMutablePointer<CChar>?

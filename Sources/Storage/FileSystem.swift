@@ -6,7 +6,7 @@ import Host
 
 /// The few calls that a log needs, with the system's own words for what went wrong.
 public enum FileSystem {
-    static func exists(_ path: String) -> Bool {
+    public static func exists(_ path: String) -> Bool {
         access(path, F_OK) == 0
     }
 
@@ -92,6 +92,21 @@ public enum FileSystem {
         }
     }
 
+    /// - Returns: false if not all was written; `errno` says why.
+    static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
+        var done = 0
+        while done < bytes.count {
+            // Safe because the system reads no more bytes than the array has behind `done`.
+            let count = unsafe bytes.withUnsafeBytes { raw in
+                let rest = unsafe UnsafeRawBufferPointer(rebasing: raw[done...])
+                return unsafe Glibc.write(descriptor, rest.baseAddress, rest.count)
+            }
+            guard count >= 0 || errno == EINTR else { return false }
+            done += max(0, count)
+        }
+        return true
+    }
+
     static func remove(_ path: String) throws(StorageError) {
         guard unlink(path) == 0 || errno == ENOENT else {
             throw .io(path: path, detail: systemError())
@@ -105,7 +120,7 @@ public enum FileSystem {
     }
 
     /// Puts `from` in the place of `to` at once.
-    static func replace(_ to: String, by from: String) throws(StorageError) {
+    public static func replace(_ to: String, by from: String) throws(StorageError) {
         guard rename(from, to) == 0 else { throw .io(path: to, detail: systemError()) }
     }
 }

@@ -1,3 +1,4 @@
+import Chain
 import Host
 import StateTree
 
@@ -54,6 +55,11 @@ public struct NodeTables: Tables, Sendable {
     public func sync() { database.sync() }
 
     public func state() -> Snapshot? { states.snapshot() }
+
+    /// As `StateStore.rollBack(to:)`.
+    public func rollBack(to height: Height) throws(StateStoreError) {
+        try states.rollBack(to: height)
+    }
 }
 
 extension WriteBatch {

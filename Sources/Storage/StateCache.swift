@@ -70,6 +70,7 @@ final class StateCache: Sendable {
         content.withLock { content in
             content.version = version
             content.values.removeAll()
+            content.nodes.removeAll()
             content.gaps.removeAll()
         }
     }

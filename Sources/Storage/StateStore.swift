@@ -155,6 +155,40 @@ public final class StateStore: Sendable {
         return oldest
     }
 
+    /// Makes the state of an earlier height the newest, a version in each write.
+    ///
+    /// - Precondition: nobody else uses the database meanwhile.
+    public func rollBack(to height: Height) throws(StateStoreError) {
+        guard let newest = snapshot() else { throw .future(height: height.value, newest: 0) }
+        _ = try newest.past(height)
+        for version in (height.value..<newest.status.version).reversed() {
+            let undone = bigEndian(version + 1)
+            guard let list = StaleList.read(database.get(.stale, undone), path: database),
+                let tree = StateStatus.read(
+                    database.get(.meta, MetaKey.root(version)), path: database)?.tree
+            else { database.failure.fail("read", database.path, "no past of version \(version)") }
+            let batch = WriteBatch(database)
+            for row in list.history {
+                guard let old = database.get(.history, row) else {
+                    database.failure.fail("read", database.path, "no past of version \(version)")
+                }
+                if let value = HistoryValue.value(old) {
+                    batch.put(.flat, HistoryKey.stateKey(row), value)
+                } else {
+                    batch.delete(.flat, HistoryKey.stateKey(row))
+                }
+                batch.delete(.history, row)
+            }
+            batch.delete(.nodes, from: undone, to: bigEndian(version + 2))
+            batch.delete(.stale, undone)
+            batch.delete(.meta, MetaKey.root(version + 1))
+            let status = StateStatus(version: version, oldest: newest.status.oldest, tree: tree)
+            batch.put(.meta, MetaKey.state.bytes, status.encoded())
+            database.write(batch, sync: version == height.value)
+        }
+        cache.begin(at: height.value)
+    }
+
     /// The newest state, unchanged by later commits; nil before the first commit.
     public func snapshot() -> Snapshot? {
         Snapshot(database.snapshot(), path: database, cache: cache)

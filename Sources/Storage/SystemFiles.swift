@@ -43,6 +43,19 @@ public struct SystemFiles: Files, Sendable {
         return replacement
     }
 
+    public func store(_ bytes: [UInt8], at path: String) throws(StorageError) {
+        let temporary = path + ".new"
+        let descriptor = try FileSystem.descriptor(of: temporary, O_WRONLY | O_CREAT | O_TRUNC)
+        defer { close(descriptor) }
+        guard FileSystem.write(bytes, to: descriptor), fdatasync(descriptor) == 0 else {
+            let detail = systemError()
+            try? FileSystem.remove(temporary)
+            throw .io(path: path, detail: detail)
+        }
+        try FileSystem.replace(path, by: temporary)
+        try FileSystem.syncDirectory(FileSystem.parent(of: path))
+    }
+
     public func remove(_ path: String) throws(StorageError) {
         try FileSystem.remove(path)
     }
@@ -91,18 +104,8 @@ public final class AppendFile: GrowingFile, Sendable {
     }
 
     public func append(_ bytes: [UInt8]) {
-        var done = 0
-        while done < bytes.count {
-            // Safe because the system reads no more bytes than the array has behind `done`.
-            let count = unsafe bytes.withUnsafeBytes { raw in
-                let rest = unsafe UnsafeRawBufferPointer(rebasing: raw[done...])
-                return unsafe write(descriptor, rest.baseAddress, rest.count)
-            }
-            if count < 0 {
-                if errno == EINTR { continue }
-                failure.fail("write", path, systemError())
-            }
-            done += count
+        guard FileSystem.write(bytes, to: descriptor) else {
+            failure.fail("write", path, systemError())
         }
     }
 

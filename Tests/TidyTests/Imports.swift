@@ -19,7 +19,9 @@ enum Imports {
         "Sources/Consensus": pure.union(["Chain", "OrderedCollections"]),
         "Sources/Ledger": pure.union(["Chain", "Machine", "StateTree", "OrderedCollections"]),
         "Sources/Replica": pure.union(["Chain", "Consensus", "OrderedCollections"]),
-        "Sources/Host": pure.union(["Chain", "Consensus", "Ledger", "Replica", "StateTree"]),
+        "Sources/Host": pure.union([
+            "Chain", "Consensus", "Ledger", "LightClient", "Replica", "StateTree",
+        ]),
         "Sources/LightClient": pure.union(["Chain", "StateTree"]),
         "Sources/Simulator": pure.union([
             "Chain", "StateTree", "Consensus", "ContractKit", "Discovery", "Host", "Ledger",
@@ -41,9 +43,9 @@ enum Imports {
             "NIOCore", "NIOHTTP1", "PageFiles", "ServiceLifecycle", "Sockets", "StateTree", "Texts",
         ]),
         "Sources/Node": pure.union(system).union([
-            "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "Logging",
-            "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree", "Storage",
-            "TOMLKit", "Texts",
+            "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",
+            "Logging", "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree",
+            "Storage", "TOMLKit", "Texts",
         ]),
         "Sources/althing": pure.union(system).union([
             "API", "APIServer", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",

@@ -19,6 +19,13 @@ extension GenesisCommand {
             Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
             Console.write("rules       version \(genesis.revision.name)")
             Console.write("starts      \(TimeText.print(genesis.time))")
+            if let old = genesis.continuation {
+                Console.write("continues   \(old.genesisHash)")
+                Console.write("after       block \(old.height), with all that its state has")
+                let seats = old.seats.map { printable($0.moniker) }.joined(separator: ", ")
+                Console.write("validators  \(seats)")
+                return Console.write("hash        \(genesis.hash)")
+            }
             Console.write("accounts    \(genesis.accounts.count)")
             let advice = GenesisAdvice(genesis)
             let failures = advice.toleratedFailures

@@ -21,6 +21,7 @@ extension Genesis {
             "treasury": .array(treasury.map(\.json)),
             "validators": .array(validators.map(\.json)),
             "delegations": .array(delegations.map { $0.json(prefix: prefix) }),
+            "continues": continuation?.json(prefix: prefix),
         ])
     }
 
@@ -30,6 +31,24 @@ extension Genesis {
                 value, for: id, symbol: nativeAsset.symbol, decimals: nativeAsset.decimals)
             return JSON.Member(id.name, .string(text))
         }
+    }
+}
+
+extension Continuation {
+    func json(prefix: String) -> JSON {
+        let seats = seats.map { seat in
+            JSON.object([
+                "moniker": .string(seat.moniker), "endpoint": .string(seat.endpoint),
+                "consensusKey": .string(seat.validator.key.hex),
+                "power": .string(String(seat.validator.power)),
+            ])
+        }
+        return .object([
+            "genesisHash": .string(genesisHash.hex), "height": .number(height.value),
+            "blockHash": .string(blockHash.hex), "stateRoot": .string(stateRoot.hex),
+            "firstEpoch": .number(firstEpoch.value), "seats": .array(seats),
+            "absent": .array(absent.map { .string($0.text(prefix: prefix)) }),
+        ])
     }
 }
 

@@ -27,7 +27,7 @@ enum PeersReport {
         if violations > 0 { throw ExitCode(1) }
     }
 
-    private static func spread(_ milliseconds: [UInt64]) -> String {
+    static func spread(_ milliseconds: [UInt64]) -> String {
         let sorted = milliseconds.sorted()
         guard let worst = sorted.last else { return "in no run" }
         return "median \(sorted[sorted.count / 2] / 1_000) s, worst \(worst / 1_000) s"

@@ -63,6 +63,9 @@ struct Simulate: ParsableCommand {
     @Option(help: "Let so many nodes find each other from one address, without a chain.")
     var peers: Int?
 
+    @Flag(help: "Let a node join by a snapshot, among peers that lie.")
+    var joins = false
+
     @Option(help: "Switch on deliberate bugs, `all` or one by its name, until each is found.")
     var mutants: String?
 
@@ -108,6 +111,7 @@ struct Simulate: ParsableCommand {
         if let peers {
             return try PeersReport.run(nodes: peers, seeds: from..<from + seeds, seconds: seconds)
         }
+        if joins { return try JoinsReport.run(seeds: from..<from + seeds, seconds: seconds) }
         if scenario == "list" { return list() }
         if scenario == "all" { return try runAll() }
         guard let chosen = ScenarioTable.named(scenario) else { return list() }

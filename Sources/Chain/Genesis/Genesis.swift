@@ -111,6 +111,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public var treasury: [AssetBalance]
     public var validators: [GenesisEntry]
     public var delegations: [GenesisDelegation]
+    /// Nil for a chain that begins with nothing but this file.
+    public var continuation: Continuation?
 
     public init(
         chainID: ChainID, revision: Revision, time: Timestamp, prefix: String,
@@ -143,10 +145,11 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         revision = .one
         guard reader.remaining > 0 else { return }
         let name = try reader.readString(limit: UpgradePlan.nameBytesMax)
-        guard let named = Revision(name: name), named > .one else {
+        guard let named = Revision(name: name), named > .one || reader.remaining > 0 else {
             throw .invalidValue(type: "Revision")
         }
         revision = named
+        if reader.remaining > 0 { continuation = try Continuation(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -157,7 +160,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         writer.writeList(treasury)
         writer.writeList(validators)
         writer.writeList(delegations)
-        if revision > .one { writer.writeString(revision.name) }
+        if revision > .one || continuation != nil { writer.writeString(revision.name) }
+        continuation?.encode(into: &writer)
     }
 
     /// What everybody compares.
@@ -168,7 +172,18 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
 
     /// The block that the first block builds on.
     public var summary: BlockSummary {
-        BlockSummary(hash: hash, height: .genesis, view: .zero, timestamp: time)
+        BlockSummary(hash: hash, height: height, view: .zero, timestamp: time)
+    }
+
+    /// That of `summary`, without the work of its hash.
+    public var height: Height { continuation?.height.advanced(by: 1) ?? .genesis }
+
+    /// The epoch of the first block.
+    public var firstEpoch: Epoch { continuation?.firstEpoch ?? .zero }
+
+    /// Where the first validators listen, or nothing for one that tells nobody.
+    public var endpoints: [String] {
+        continuation?.seats.map(\.endpoint) ?? validators.map(\.endpoint)
     }
 
     public var facts: ChainFacts {
@@ -203,10 +218,11 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         return bonds
     }
 
-    /// The validators of epochs 0 and 1: power is self-bond and delegations.
+    /// The first validators, of epochs 0 and 1: power is self-bond and delegations.
     ///
     /// - Throws: what `check` reports too.
     public func validatorSet() throws(ValidatorSetError) -> ValidatorSet {
+        if let continuation { return try ValidatorSet(continuation.seats.map(\.validator)) }
         guard let bonds else { throw .powerOverflow(limit: Limits.totalPowerMax) }
         return try ValidatorSet(
             zip(validators, bonds).map { Validator(key: $0.consensusKey, power: $1.value) })

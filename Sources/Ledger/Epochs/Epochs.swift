@@ -32,6 +32,20 @@ enum Epochs {
         state.write(.currentEpoch, Epoch.zero)
     }
 
+    /// Makes a block the last one of its epoch, and gives the next epoch other validators.
+    static func cutShort(at block: BlockContext, next set: ValidatorSet, in state: inout State) {
+        let next = block.epoch.advanced(by: 1)
+        guard let record: EpochRecord = state.read(.epoch(block.epoch)),
+            let planned: EpochRecord = state.read(.epoch(next))
+        else { preconditionFailure("a state has this epoch's record and the next one's") }
+        state.write(
+            .epoch(block.epoch),
+            EpochRecord(first: record.first, last: block.height, start: record.start))
+        let length = planned.last.value - planned.first.value + 1
+        state.write(.epoch(next), EpochRecord(after: block.height, length: length))
+        write(set, of: next, into: &state)
+    }
+
     private static func write(_ set: ValidatorSet, of epoch: Epoch, into state: inout State) {
         state.write(.validatorSet(epoch), set)
         state.write(.validatorSetHash(epoch), set.hash)

@@ -106,14 +106,18 @@ public struct Trial: Sendable {
         PeerWorld(PeerPlan(seed: seed)).run().violations
     }
 
+    static let joins = Trial("joins", seeds: 8) { seed, _ in
+        JoinWorld.run(JoinPlan(seed: seed)).violations
+    }
+
     /// Everything, from cheap to dear: what each mutant goes through until it is found.
     public static let all: [Trial] =
         scripts + [twins(60), sharedGuard(20)] + directed
-        + [peers, swarm(40), twins(1_000), swarm(1_000)]
+        + [peers, joins, swarm(40), twins(1_000), swarm(1_000)]
 
     /// What sound code must pass before a mutant's failing means anything.
     public static let baseline: [Trial] =
-        scripts + [twins(60), sharedGuard(20)] + directed + [peers, swarm(6)]
+        scripts + [twins(60), sharedGuard(20)] + directed + [peers, joins, swarm(6)]
 
     public static func named(_ name: String) -> Trial? { all.first { $0.name == name } }
 }

@@ -32,6 +32,7 @@ extension Trial {
         case .amplifies, .callsOneNetwork, .takesAnyAddress, .keepsSilentPeers, .believesHearsay,
             .trustsRecords:
             "peers"
+        case .trustsChunks, .trustsSnapshots, .waitsForChunks, .prunesAboveSnapshots: "joins"
         case .finalizesAfterNullify, .finalizesOther, .notarizesTwice, .ignoresNullifications,
             .buildsOnUnnotarized, .certifiesUnexecuted, .nullifyStopsCertify, .neverTimesOut,
             .countsSigners, .takesTwoThirds, .countsVotesTwice, .mixesCandidates,

@@ -53,6 +53,8 @@ final class NodeDisk: Files, Tables {
         return File(disk: self, path: path)
     }
 
+    func store(_ bytes: [UInt8], at path: String) { memory.replace(path, by: bytes) }
+
     func remove(_ path: String) { memory.remove(path) }
 
     // A name has its folders in it.

@@ -3,6 +3,7 @@ import Codec
 import Cryptography
 import Host
 import LightClient
+import StateTree
 
 /// The rows of the state and of the signer's record, and the parts of actions and receipts: what a
 /// proof or an answer may hold by itself.
@@ -38,6 +39,16 @@ extension FuzzTarget {
         Decoder(EpochProof.self),
         Decoder(EpochProofs.self),
         Decoder(LightClient.self),
+        Decoder(Chunk.self, [Chunk(index: 0, bytes: [1, 7, 1, 9], proof: [])]) {
+            _ = StateChunk(bytes: $0.bytes, proof: $0.proof, at: .whole, under: .zero)
+        },
+        Decoder(ChunkBitmap.self, [ChunkBitmap([0, 9])]),
+        Decoder(
+            ChunkMessage.self,
+            [.question(ChunkQuestion(set: .zero, index: 3)), .held(set: .zero, ChunkBitmap([1]))]),
+        Decoder(SnapshotManifest.self),
+        Decoder(Continuation.self),
+        Decoder(Continuation.Seat.self),
         Decoder(ChainClock.self, [ChainClock(stood: 86_400_000)]),
         Decoder(ChainKind.self),
         Decoder(ProtocolVersion.self),

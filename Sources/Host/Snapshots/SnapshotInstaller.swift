@@ -1,0 +1,104 @@
+import Chain
+import Codec
+import Cryptography
+import Ledger
+import StateTree
+
+/// Makes an empty database that of a snapshot. Nothing says that it has a state before the last
+/// write, so one that was cut short is thrown away and begun again.
+public struct SnapshotInstaller<Rows: Tables> {
+    private let manifest: SnapshotManifest
+    private let blocks: BlockStore<Rows>
+    private var builder: TreeBuilder
+    /// The chunk that comes next.
+    public private(set) var next = 0
+
+    /// - Precondition: the manifest's block is known to be final.
+    public init(_ manifest: SnapshotManifest, into blocks: BlockStore<Rows>) {
+        precondition(blocks.tables.state() == nil, "the database is empty")
+        self.manifest = manifest
+        self.blocks = blocks
+        builder = TreeBuilder(version: manifest.height.value)
+    }
+
+    /// Keeps the proofs of epochs before the snapshot's, for those who join after this node.
+    public func add(_ proofs: [EpochProof]) {
+        var writes: [RowWrite] = []
+        for proof in proofs { blocks.put(proof, in: &writes) }
+        blocks.tables.write(writes)
+    }
+
+    /// - Returns: false unless it is the next chunk of the snapshot.
+    public mutating func add(_ chunk: Chunk) -> Bool {
+        guard chunk.index == next, let part = manifest.open(chunk) else { return false }
+        var writes = part.entries.map { RowWrite.put(.flat, $0.key, $0.value) }
+        writes += builder.add(part).map { .put(.nodes, $0.key.bytes, $0.bytes) }
+        blocks.tables.write(writes)
+        next += 1
+        return true
+    }
+
+    /// Commits the state as that of the snapshot's own chain.
+    ///
+    /// - Precondition: all chunks were added.
+    public mutating func finish() {
+        var writes: [RowWrite] = []
+        blocks.putGenesisHash(manifest.header.genesisHash, in: &writes)
+        blocks.putBase(manifest.header, manifest.finalization, in: &writes)
+        let state = commit(with: writes)
+        // After an epoch's last block that epoch is over too.
+        if Queries.epoch(over: state) > manifest.header.epoch {
+            blocks.keepProof(of: manifest.header.epoch, over: state)
+        }
+        blocks.tables.sync()
+    }
+
+    /// Commits the state, and what a genesis does that continues it.
+    ///
+    /// - Precondition: all chunks were added.
+    public mutating func finish(founding genesis: Genesis) throws(ContinuationProblem) {
+        let changes = try Ledger.found(genesis, after: manifest.header, over: commit(with: []))
+        var writes: [RowWrite] = []
+        blocks.putGenesisHash(genesis.hash, in: &writes)
+        blocks.putLowest(genesis.height.advanced(by: 1), in: &writes)
+        blocks.tables.commit(changes, with: writes)
+        blocks.tables.sync()
+    }
+
+    private mutating func commit(with writes: [RowWrite]) -> Rows.State {
+        precondition(next == manifest.prefixes.count, "all chunks were added")
+        blocks.tables.commit(builder.finish(), with: writes)
+        guard let state = blocks.tables.state() else {
+            preconditionFailure("a state was committed")
+        }
+        return state
+    }
+}
+
+extension SnapshotFolder {
+    /// Makes an empty database that of the snapshot that was fetched.
+    ///
+    /// - Returns: false if a file is damaged. It is removed then, and fetched again.
+    public func install(
+        _ manifest: SnapshotManifest, of genesis: Genesis, into blocks: BlockStore<some Tables>
+    ) throws(StorageError) -> Bool {
+        var installer = SnapshotInstaller(manifest, into: blocks)
+        var (portion, epoch) = (0, genesis.firstEpoch)
+        while epoch < manifest.header.epoch {
+            guard let proofs = epochs(portion) else {
+                try remove()
+                return false
+            }
+            installer.add(proofs)
+            (portion, epoch) = (portion + 1, epoch.advanced(by: UInt64(proofs.count)))
+        }
+        for index in manifest.prefixes.indices {
+            guard let chunk = chunk(index), installer.add(chunk) else {
+                for name in ["manifest", "\(index)"] { try disk.remove("\(path)/\(name)") }
+                return false
+            }
+        }
+        installer.finish()
+        return true
+    }
+}

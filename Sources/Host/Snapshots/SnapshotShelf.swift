@@ -1,0 +1,119 @@
+import Chain
+import Codec
+import Cryptography
+
+/// The folder of one snapshot: a file for each chunk, and `manifest` once all of them are there.
+///
+/// One that is being fetched has its manifest as `wanted`, and the proofs of the epochs before it,
+/// until a database is made of it. Every file is written whole or not at all, behind a checksum.
+public struct SnapshotFolder<Disk: Files> {
+    public let path: String
+    let disk: Disk
+
+    public init(path: String, on disk: Disk) {
+        self.path = path
+        self.disk = disk
+    }
+
+    /// Nil until the snapshot is whole.
+    public var manifest: SnapshotManifest? { read("manifest") }
+
+    /// Of a snapshot that was found to be final, and has not become this node's state yet.
+    public var wanted: SnapshotManifest? { read("wanted") }
+
+    /// Nil for one that is missing or damaged.
+    public func chunk(_ index: Int) -> Chunk? { read("\(index)") }
+
+    /// The proofs of epochs, in the portions in which they came.
+    public func epochs(_ portion: Int) -> [EpochProof]? {
+        let proofs: EpochProofs? = read("epochs-\(portion)")
+        return proofs?.items
+    }
+
+    /// The chunks that have a file.
+    func held(of count: Int) throws(StorageError) -> ChunkBitmap {
+        ChunkBitmap(try disk.names(in: path).compactMap { Int($0) }.filter((0..<count).contains))
+    }
+
+    private func read<Value: CanonicalCodable>(_ name: String) -> Value? {
+        guard let file = try? disk.read("\(path)/\(name)"), file.count >= 32 else { return nil }
+        let bytes = Array(file[32...])
+        guard Digest(.snapshot, bytes).bytes.elementsEqual(file[..<32]) else { return nil }
+        return try? Value(decoding: bytes)
+    }
+
+    func write(_ value: some CanonicalCodable, as name: String) throws(StorageError) {
+        let bytes = value.encoded()
+        try disk.store(Digest(.snapshot, bytes).bytes + bytes, at: "\(path)/\(name)")
+    }
+
+    /// The snapshot has become the node's state, or never will. It stays, to be served.
+    public func settle() throws(StorageError) {
+        try disk.remove("\(path)/wanted")
+        for name in try disk.names(in: path) where name.hasPrefix("epochs-") {
+            try disk.remove("\(path)/\(name)")
+        }
+    }
+
+    /// Removes it with all that is in it.
+    public func remove() throws(StorageError) {
+        // What a crash leaves of it must not pass for a snapshot.
+        for name in ["manifest", "wanted"] + (try disk.names(in: path)) {
+            try disk.remove("\(path)/\(name)")
+        }
+        try disk.removeFolder(path)
+    }
+
+    /// Makes it anew, empty.
+    func clear() throws(StorageError) {
+        try remove()
+        try disk.makeFolder(path)
+    }
+}
+
+extension SnapshotFolder: Sendable where Disk: Sendable {}
+
+/// The snapshots of a node: those that it made, and the one that it fetched.
+public struct SnapshotShelf<Disk: Files> {
+    public typealias Entry = (manifest: SnapshotManifest, folder: SnapshotFolder<Disk>)
+
+    private let root: String
+    private let disk: Disk
+
+    public init(root: String, on disk: Disk) {
+        self.root = root
+        self.disk = disk
+    }
+
+    /// Where the snapshot of a height is made.
+    public func made(at height: Height) -> SnapshotFolder<Disk> { folder("made-\(height)") }
+
+    /// Where a snapshot is fetched to.
+    public var fetched: SnapshotFolder<Disk> { folder("fetched") }
+
+    private func folder(_ name: String) -> SnapshotFolder<Disk> {
+        SnapshotFolder(path: "\(root)/\(name)", on: disk)
+    }
+
+    private var folders: [SnapshotFolder<Disk>] { ((try? disk.names(in: root)) ?? []).map(folder) }
+
+    /// The whole ones, the newest first.
+    public func all() -> [Entry] {
+        folders.compactMap { folder in folder.manifest.map { ($0, folder) } }
+            .sorted { $0.manifest.height > $1.manifest.height }
+    }
+
+    /// Removes what was left half made, what is of another chain, and all but the newest ones.
+    public func tidy(for genesisHash: Digest) throws(StorageError) {
+        let kept = all().filter { $0.manifest.header.genesisHash == genesisHash }
+            .prefix(SnapshotManifest.keptCount).map(\.folder.path)
+        for folder in folders where !kept.contains(folder.path) {
+            // Another thread may be fetching into it, and clears it itself.
+            let isAtWork = folder.manifest == nil || folder.wanted != nil
+            guard folder.path != fetched.path || !isAtWork else { continue }
+            try folder.remove()
+        }
+    }
+}
+
+extension SnapshotShelf: Sendable where Disk: Sendable {}

@@ -1,0 +1,79 @@
+import Chain
+import Cryptography
+import StateTree
+
+/// Why a genesis does not continue a state: what of the genesis differs from it.
+public struct ContinuationProblem: Error, Hashable, Sendable {
+    /// As in `GenesisProblem`.
+    public let path: String
+}
+
+// A chain that is founded anew (<doc:Recovery#Founding-the-chain-anew>).
+extension Ledger {
+    /// The genesis that goes on from a final state without some validators. The seats are those of
+    /// the next epoch, whose keys every node has by now.
+    ///
+    /// - Parameter header: of the block that the state is after.
+    public static func genesis(
+        after header: Header, without absent: [Address], at time: Timestamp,
+        over reader: some StateReader
+    ) -> Genesis {
+        let facts = Queries.chainFacts(over: reader)
+        let first = Queries.epoch(over: reader).advanced(by: 1)
+        let seats = Queries.seats(of: first, over: reader)
+            .filter { !absent.contains($0.record.operatorAddress) }
+            .map {
+                Continuation.Seat(
+                    moniker: $0.record.moniker, endpoint: $0.record.endpoint,
+                    validator: Validator(key: $0.key, power: $0.power))
+            }
+        guard let asset = Queries.asset(.native, over: reader) else {
+            preconditionFailure("a state has its native asset")
+        }
+        var genesis = Genesis(
+            chainID: facts.chainID, revision: Rules(over: reader).revision, time: time,
+            prefix: facts.prefix, nativeAsset: asset, parameters: Queries.parameters(over: reader))
+        genesis.continuation = Continuation(
+            genesisHash: facts.genesisHash, height: header.height, blockHash: header.hash,
+            stateRoot: header.stateRoot, firstEpoch: first, seats: seats, absent: absent.sorted())
+        return genesis
+    }
+
+    /// What a genesis with a continuation does to the old chain's last state: an empty block that
+    /// ends the epoch, with the absent in jail and the others in the seats of the next one.
+    ///
+    /// - Parameter header: of the block that the state is after.
+    /// - Throws: unless the genesis is the one that follows from the state, its time and its
+    ///   absent validators.
+    public static func found(
+        _ genesis: Genesis, after header: Header, over reader: some StateReader
+    ) throws(ContinuationProblem) -> StateChanges {
+        guard let continuation = genesis.continuation, continuation.follows(header),
+            reader.root.hash == header.stateRoot, let validators = try? genesis.validatorSet()
+        else { throw ContinuationProblem(path: "continues") }
+        guard genesis.time > header.timestamp else { throw ContinuationProblem(path: "time") }
+        let own = self.genesis(
+            after: header, without: continuation.absent, at: genesis.time, over: reader)
+        guard genesis == own else {
+            let isSame = genesis.continuation == own.continuation
+            throw ContinuationProblem(path: isSame ? "parameters" : "continues")
+        }
+        let context = BlockContext(
+            height: genesis.height, epoch: Queries.epoch(over: reader), view: .zero,
+            parentView: .zero, headerTime: genesis.time, parentTimestamp: header.timestamp,
+            parentHash: header.hash, proposer: 0, gasLimit: genesis.parameters.blockGasLimit)
+        var run = BlockRun(context, over: reader)
+        run.change { state, block in
+            state.write(.chainFacts, genesis.facts)
+            Epochs.cutShort(at: block, next: validators, in: &state)
+            for account in continuation.absent {
+                guard let record: ValidatorRecord = state.read(.validator(account)),
+                    record.jail == nil
+                else { continue }
+                Staking.jail(record, for: .downtime, until: block.now, in: &state)
+            }
+        }
+        run.begin()
+        return run.finish(.byStake, sets: []).changes
+    }
+}

@@ -1,0 +1,69 @@
+import Codec
+import Cryptography
+import Mutants
+
+/// All entries of one part of a state, which were checked against its root.
+///
+/// The entries give the hash of their subtree, and the proof has the other side of each level above
+/// it. So an entry that is missing shows as one that is changed does.
+public struct StateChunk: Sendable {
+    /// In the order of their key hashes.
+    public let entries: [StateEntry]
+    let leaves: [TreeLeaf]
+
+    /// Nil unless the state with `root` has exactly these entries under the prefix.
+    ///
+    /// - Parameters:
+    ///   - bytes: entries as `StateEntry.append(to:)` writes them.
+    ///   - proof: as `StateTree.prove(_:in:)` gives it for the prefix.
+    public init?(bytes: [UInt8], proof: [UInt8], at prefix: KeyPrefix, under root: Digest) {
+        guard proof.count == 32 * prefix.bits, let entries = try? StateEntry.all(in: bytes) else {
+            return nil
+        }
+        let leaves = entries.map { HashedEntry($0).leaf }
+        guard leaves.allSatisfy({ prefix.contains($0.key) }),
+            zip(leaves, leaves.dropFirst()).allSatisfy({ $0.key < $1.key })
+        else { return nil }
+        var hash = StateTree.subtree(leaves, leaves.indices, depth: prefix.bits).hash
+        for depth in (0..<prefix.bits).reversed() {
+            let sibling = Digest(Array(proof[32 * depth..<32 * depth + 32]))
+            hash =
+                prefix.firstHash.bit(at: depth)
+                ? Digest(.treeNode, sibling, hash) : Digest(.treeNode, hash, sibling)
+        }
+        guard hash == root || Mutant.isActive(.trustsChunks) else { return nil }
+        self.entries = entries
+        self.leaves = leaves
+    }
+}
+
+extension StateEntry {
+    /// Key and value, each behind its length.
+    public func append(to writer: inout ByteWriter) {
+        writer.writeByteVector(key)
+        writer.writeByteVector(value)
+    }
+
+    /// The entries that were appended one after the other.
+    public static func all(in bytes: [UInt8]) throws(DecodeError) -> [StateEntry] {
+        var reader = ByteReader(bytes.span.bytes)
+        var entries: [StateEntry] = []
+        while reader.remaining > 0 {
+            let key = try reader.readByteVector(limit: StateLimits.keyBytesMax)
+            let value = try reader.readByteVector(limit: StateLimits.valueBytesMax)
+            entries.append(StateEntry(key: key, value: value))
+        }
+        return entries
+    }
+}
+
+extension StateTree {
+    /// The hashes beside the way from the root to a prefix, the highest first.
+    ///
+    /// - Precondition: two entries or more share all of the prefix but its last bit.
+    public static func prove(_ prefix: KeyPrefix, in reader: some TreeReader) -> [UInt8] {
+        let siblings = prove(keyHash: prefix.firstHash, in: reader).siblings
+        precondition(siblings.count >= prefix.bits, "a node stands above the prefix")
+        return siblings.prefix(prefix.bits).flatMap(\.bytes)
+    }
+}
