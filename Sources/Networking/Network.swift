@@ -224,6 +224,11 @@ public final class Network: Sendable {
         }
     }
 
+    /// Whether a peer is a validator of this epoch or the next, or one that the operator has named.
+    public func isReserved(_ peer: PeerID) -> Bool {
+        state.withLock { $0.table.reserved.contains(peer) }
+    }
+
     public var statistics: NetworkStatistics { counters.statistics }
 
     /// Keeps a connection to one more address from now on.

@@ -22,7 +22,7 @@ struct OpenedData: ~Copyable {
 enum DataFolder {
     /// Opens the data of a home, or makes it from the genesis.
     static func open(
-        _ home: HomeFolder, genesis: Genesis
+        _ home: HomeFolder, genesis: Genesis, software: SoftwareVersions = SoftwareVersions()
     ) throws(NodeError) -> OpenedData {
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
@@ -41,6 +41,7 @@ enum DataFolder {
         let database: Database
         do throws(StorageError) {
             try checkSpace(at: home.data)
+            try home.takeFetchedSnapshot(of: genesis)
             database = try Database(path: home.database)
         } catch {
             throw .storage(error)
@@ -51,10 +52,16 @@ enum DataFolder {
                 throw .genesisMismatch(path: home.database, expected: genesis.hash, found: found)
             }
         } else {
+            guard genesis.continuation == nil else { throw .noState }
             var writes: [RowWrite] = []
             blocks.putGenesisHash(genesis.hash, in: &writes)
             blocks.tables.commit(Ledger.genesis(genesis).changes, with: writes)
             blocks.tables.sync()
+        }
+        do {
+            try blocks.executeAbove(genesis, software: software)
+        } catch {
+            throw .inconsistentData(path: home.database, detail: error.text)
         }
         do throws(OpeningError) {
             let chain = try OpenedChain(
@@ -89,6 +96,20 @@ enum DataFolder {
                 path: path,
                 detail: "the disk is full: \(free / 1024) KiB are free, a start needs "
                     + "\(startBytesMin / 1024)")
+        }
+    }
+}
+
+extension BlockFault {
+    /// For people.
+    public var text: String {
+        switch self {
+        case .missing(let height): "block \(height) is missing"
+        case .changed(let height): "block \(height) is not the one that its hash names"
+        case .wrongReceipts(let height): "the receipts of block \(height) are not its own"
+        case .wrongFinalization(let height): "the finalization of block \(height) names another"
+        case .unlistedTransaction(let height): "the index lacks a transaction of block \(height)"
+        case .otherState(let height): "the state after block \(height) has another root than it"
         }
     }
 }

@@ -115,14 +115,14 @@ public struct DiscoverySettings: Equatable, Sendable {
         # The private ranges, like 10.0.0.0/8, in which peers and the chain may name addresses.
         # auto: all on a development chain and on one that was founded at private addresses.
         \(line(Self.privateKey))
-        # How many peers the node chooses and calls; with 0 only those above, and a validator the
-        # other validators.
+        # How many peers the node chooses and calls; with 0 only those of `peers`, and a validator
+        # the other validators.
         \(line(Self.connectionsKey))
         """
     }
 
     func configuration(for genesis: Genesis) -> DiscoveryConfiguration {
-        let founders = genesis.validators.compactMap { NodeConfiguration.Endpoint($0.endpoint) }
+        let founders = genesis.endpoints.compactMap { NodeConfiguration.Endpoint($0) }
         let isPrivate = genesis.kind == .development || Self.arePrivate(founders.map(\.host))
         let implied = followsGenesis && isPrivate ? IPRange.loopbackAndPrivate : []
         var configuration = DiscoveryConfiguration(
@@ -135,9 +135,14 @@ public struct DiscoverySettings: Equatable, Sendable {
         return configuration
     }
 
+    /// Whether a host is an address of the open internet.
+    public static func isPublic(_ host: String) -> Bool {
+        IPAddress(text: host).map { AddressScope(of: $0) == .global } ?? false
+    }
+
     /// Whether most founders are at private addresses. One of many must not open every node's own
     /// network to strangers.
-    static func arePrivate(_ hosts: [String]) -> Bool {
+    public static func arePrivate(_ hosts: [String]) -> Bool {
         let inside = hosts.count { host in
             host == "localhost"
                 || IPAddress(text: host).map { AddressScope(of: $0) < .global } == true

@@ -1,4 +1,6 @@
 import Foundation
+import Host
+import Storage
 
 /// Where a node keeps what is its own.
 public struct HomeFolder: Equatable, Sendable {
@@ -27,4 +29,7 @@ public struct HomeFolder: Equatable, Sendable {
     public var divergence: String { data + "/divergence" }
     public var database: String { data + "/db" }
     public var voteLog: String { data + "/log" }
+    public var snapshots: SnapshotShelf<SystemFiles> {
+        SnapshotShelf(root: data + "/snapshots", on: SystemFiles())
+    }
 }

@@ -29,6 +29,8 @@ public final class Node: Service {
     private let blockDisk: BlockDisk
     private let voteDisk: VoteDisk
     private let peerServer: PeerServer
+    private let desk: ChunkDesk
+    private let housekeeper: Housekeeper
     private let access: NodeAccess
     private let parts: AccessParts
     private let surroundings: Surroundings
@@ -66,8 +68,8 @@ public final class Node: Service {
         Limits.check()
         let files = OpenFiles.raiseLimit()
         surroundings = try Surroundings(configuration, genesis, logger)
-        let clock = surroundings.clock
-        let data = try DataFolder.open(home, genesis: genesis)
+        let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
+        let data = try DataFolder.open(home, genesis: genesis, software: software)
         let current = data.view
         let keys = Node.keys(consensusKey, next: nextKey)
         let missing = data.chain.missingRecord(
@@ -75,9 +77,8 @@ public final class Node: Service {
         var signer: VoteSigner<SystemFiles>?
         signerLock = try Node.open(&signer, of: keys, home: home, missing: missing)
         let epochs = EpochSource(
-            blocks: data.blocks, keys: keys.map { OwnKeys($0) },
-            networkKey: networkKey.publicKey, silentSince: signer?.silentSince,
-            software: try Node.software(configuration, genesis))
+            blocks: data.blocks, keys: keys.map { OwnKeys($0) }, networkKey: networkKey.publicKey,
+            silentSince: signer?.silentSince, software: software)
         let recovery =
             signer?.complete(data.chain.recovery, of: current.instance) ?? data.chain.recovery
         self.logger = logger
@@ -97,8 +98,7 @@ public final class Node: Service {
         peerServer = PeerServer(
             questions: questions, disk: PeerAnswers(data.blocks.forOthers()), view: view,
             answers: PeerServer.Answers(over: network))
-        starts = StartCount(path: home.starts)
-        divergence = DivergenceFile(path: home.divergence)
+        (starts, divergence) = (StartCount(path: home.starts), .init(path: home.divergence))
         let lost = Node.lostBlocks(
             keys, at: current, recovery, data.blocks, isSilent: signer?.silentSince != nil)
         let halt = Node.halt(data.chain.halt, divergence, lost, at: current, inputs, logger)
@@ -116,6 +116,8 @@ public final class Node: Service {
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
             machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt)
         access = NodeAccess(parts: parts)
+        desk = ChunkDesk(parts, configuration.disk, home: home)
+        housekeeper = Housekeeper(parts, configuration.disk, home: home, desk: desk.inputs)
         server = Server(
             configuration: Node.serverConfiguration(configuration, files, logger),
             node: access, feed: feed, logger: logger, onListening: onListening)
@@ -282,9 +284,12 @@ public final class Node: Service {
 
     // MARK: Running
 
+    public var fetching: FetchProgress { parts.fetching }
+
     /// Runs until the service group stops gracefully, the task is cancelled, or something fails.
     ///
-    /// - Throws: `NodeFailure`, `NetworkError` or the server's error.
+    /// - Throws: `NodeFailure`, `NetworkError` or the server's error; `SnapshotFetched` if a new
+    ///   node is to be made of the same home.
     public func run() async throws {
         surroundings.place(network)
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -300,13 +305,8 @@ public final class Node: Service {
             group.addTask { [server] in try await server.run() }
             group.addTask { [access, logger] in await ProgressLog.run(access, logger) }
             group.addTask { [access, logger] in await AbsenceLog.run(access, logger) }
-            group.addTask(priority: .background) { [parts, logger] in
-                await AccountLister.run(AccountIndex(parts.blocks), logger)
-            }
-            group.addTask { [parts] in
-                await cancelWhenGracefulShutdown { await parts.keepEpochProofs() }
-                try? await gracefulShutdown()
-            }
+            group.addTask { [desk] in try await desk.run() }
+            group.addTask { [housekeeper] in await housekeeper.run() }
             group.addTask { [surroundings, network] in
                 await surroundings.follow(network)
                 try? await gracefulShutdown()
@@ -342,12 +342,14 @@ public final class Node: Service {
         voteJobs.close()
         blockJobs.close()
         questions.close()
+        desk.inputs.close()
         tickets.closeAll()
     }
 
     // MARK: The network's events
 
     private func receive(_ event: NetworkEvent) {
+        desk.receive(event)
         switch event {
         case .listening:
             break

@@ -22,6 +22,7 @@ struct AccessParts: Sendable {
     let dataPath: String
     /// What keeps the node from going on since an earlier run.
     let halt: EarlierHalt?
+    let fetching = FetchProgress()
 
     var network: Network { machinery.network }
     var clock: WallClock { machinery.clock }
@@ -69,7 +70,12 @@ struct AccessParts: Sendable {
             isOutdated: isOutdated,
             halt: notice)
         status.finalityTime = values.finalityTime
-        status.checkpoint = current.instance.checkpoint
+        // The epoch that a genesis ends has no last block, and so no proof.
+        let isFirst = current.instance.epoch == genesis.firstEpoch
+        status.checkpoint = isFirst ? nil : current.instance.checkpoint
+        status.peerPort = network.boundPort.map { UInt16(truncatingIfNeeded: $0) }
+        status.oldestHeight = blocks.lowest
+        status.snapshot = fetching.current
         return status
     }
 
@@ -108,7 +114,7 @@ struct AccessParts: Sendable {
     }
 
     /// Why the node takes part in nothing, if so.
-    fileprivate var abstention: NodeFailure? {
+    var abstention: NodeFailure? {
         if case .safety(let halt)? = halt { return .safetyHalt(halt) }
         return epochs.unknownVersion(over: view.current.snapshot).map { .outdated($0) }
     }
@@ -166,6 +172,7 @@ extension NodeAccess {
             })
         block = { parts.block(at: $0) }
         blockHead = { parts.blockHead(at: $0) }
+        oldestHeight = { parts.blocks.lowest }
         heightOfBlock = { parts.heightOfBlock($0) }
         transactionPlace = { id in
             // A client that hears of the end asks for a balance next, so the state must be there.

@@ -33,6 +33,7 @@ public struct NodeConfiguration: Equatable, Sendable {
     /// What the names of all metrics begin with: dashboards that were made for another program may
     /// want its name.
     public var metricsNamespace = "althing"
+    public var disk = DiskSettings()
     public var logLevel = "info"
     public var logFormat: LogFormat = .text
     /// How long a validator listens after its start whether somebody else votes with its key; nil
@@ -130,7 +131,7 @@ extension NodeConfiguration {
         ["node.moniker", "p2p.listen", "p2p.peers"] + DiscoverySettings.keys + [
             hostKey, subnetKey, "api.listen", "api.hosts", "api.proxies", metricsKey, "log.level",
             "log.format", watchKey, knownKey, readyKey, clockKey, conditionsKey,
-        ]
+        ] + DiskSettings.keys
 
     private static let metricsKey = "metrics.namespace"
     private static let hostKey = "p2p.connectionsPerHost"
@@ -186,7 +187,7 @@ extension NodeConfiguration {
         case NodeConfiguration.readyKey: String(signalsReadiness)
         case NodeConfiguration.clockKey: String(clockOffsetMilliseconds)
         case NodeConfiguration.conditionsKey: conditions
-        default: discovery.value(of: key)
+        default: discovery.value(of: key) ?? disk.value(of: key)
         }
     }
 
@@ -255,6 +256,7 @@ extension NodeConfiguration {
             }
             clockOffsetMilliseconds = offset
         case NodeConfiguration.conditionsKey: conditions = text
+        case _ where DiskSettings.keys.contains(key): return disk.set(key, to: text)
         default: return discovery.set(key, to: text, items: items)
         }
         return nil
@@ -407,6 +409,8 @@ extension NodeConfiguration {
             # of its own: addresses, networks like 10.0.0.0/8, and local for all addresses of this
             # machine. Each must write that header itself. An empty list believes nobody.
             proxies = \(list(apiProxies))
+
+            \(disk.toml)
 
             [log]
             # trace, debug, info, notice, warning, error or critical

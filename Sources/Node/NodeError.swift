@@ -14,6 +14,8 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
     /// The record is there, but its bytes are not what was written.
     case signerRecordDamaged(StorageError)
     case inconsistentData(path: String, detail: String)
+    /// The genesis continues another chain, and the home has no state of it yet.
+    case noState
     /// A setting that only a development chain accepts.
     case developmentOnly(setting: String)
     /// The file that says how a development chain's nodes are placed cannot be followed.
@@ -31,6 +33,7 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
         case .signerRecordDamaged(let error):
             "the signer's record: \(error)"
         case .inconsistentData(let path, let detail): "\(path): \(detail)"
+        case .noState: "the genesis continues another chain, whose state is not here"
         case .developmentOnly(let setting):
             "\(setting): only a development chain accepts this setting"
         case .invalidConditions(let problem): "the conditions of the chain: \(problem)"

@@ -17,6 +17,10 @@ extension AccessParts {
         }
         let last = min(blocks.lastFinalization?.height ?? .genesis, newest)
         let height = height ?? last
+        let lowest = blocks.lowest
+        guard height == .genesis || height.advanced(by: 1) >= lowest else {
+            throw .pruned(oldest: max(lowest, Height(snapshot.status.oldest)))
+        }
         guard height <= last, let proof = blocks.proof(of: height) else {
             throw .notFinal(newest: last)
         }
@@ -42,7 +46,7 @@ extension AccessParts {
     /// far as the state still knows their validators, and the rest by executing their blocks again.
     func keepEpochProofs() async {
         var epoch = Queries.epoch(over: view.current.snapshot)
-        while epoch > .zero, !Task.isCancelled {
+        while epoch > genesis.firstEpoch, !Task.isCancelled {
             epoch = epoch.lowered(by: 1)
             guard blocks.keepProof(of: epoch, over: view.current.snapshot.forOthers()) else {
                 return await replayEpochs(through: epoch)
@@ -53,6 +57,7 @@ extension AccessParts {
     }
 
     private func replayEpochs(through last: Epoch) async {
+        guard genesis.continuation == nil else { return }
         var replay = EpochReplay(genesis, blocks, through: last)
         guard await Chore.run(step: { replay.step() }) else { return }
         if blocks.epochProof(last) == nil {

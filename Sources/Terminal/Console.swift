@@ -57,6 +57,14 @@ public enum Console {
         _ = writeAll(printable(line, keeping: ["\n", "\t"]) + "\n", to: STDERR_FILENO)
     }
 
+    /// Shows a line on a terminal in the place of the one that was shown so before; an empty one
+    /// makes room for others.
+    public static func showInPlace(_ line: String) {
+        guard isErrorTerminal else { return }
+        let fitted = printable(line).prefix(max(1, errorWidth ?? 80) - 1)
+        _ = writeAll("\r\u{1B}[K\(fitted)", to: STDERR_FILENO)
+    }
+
     /// Writes `error[code]: message` and the hint.
     public static func report(_ error: CommandError) {
         // Who closed its end knows why, and wants no more.

@@ -12,7 +12,8 @@ import Terminal
         abstract: "A chain that its holders govern.",
         version: Version.text,
         subcommands: [
-            InitCommand.self, GenesisCommand.self, KeysCommand.self, NodeCommand.self,
+            InitCommand.self, GenesisCommands.self, KeysCommand.self, NodeCommand.self,
+            SnapshotCommand.self, DatabaseCommand.self, BackupCommand.self,
             ValidatorCommand.self, SendCommand.self, AccountCommand.self, StakeCommand.self,
             GovernanceCommand.self, StreamCommand.self, AssetCommand.self, TokenCommand.self,
             ContractCommand.self,

@@ -39,6 +39,9 @@ struct InitCommand: ParsableCommand {
     @Option(help: "Of a genesis with published keys: whose, by moniker; the first if not given.")
     var validator: String?
 
+    @Option(help: "Which blocks the node keeps: archive, default or small.")
+    var keep = "default"
+
     @Flag(name: .shortAndLong, help: "Print nothing.")
     var quiet = false
 
@@ -107,7 +110,7 @@ struct InitCommand: ParsableCommand {
         let values = [
             ("node.moniker", moniker),
             ("p2p.listen", peerAddress ?? told ?? "0.0.0.0:26656"),
-            ("api.listen", apiAddress),
+            ("api.listen", apiAddress), (DiskSettings.keepKey, keep),
         ]
         for (key, value) in values {
             if let problem = settings.set(key, to: value) {

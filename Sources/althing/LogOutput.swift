@@ -11,6 +11,8 @@ struct LogOutput: LogHandler {
     let format: NodeConfiguration.LogFormat
     var logLevel: Logger.Level
     var metadata: Logger.Metadata = [:]
+    /// Asked before each line: a command that shows something else meanwhile holds some back.
+    var admits: @Sendable (Logger.Level) -> Bool = { _ in true }
 
     subscript(metadataKey key: String) -> Logger.Metadata.Value? {
         get { metadata[key] }
@@ -18,6 +20,7 @@ struct LogOutput: LogHandler {
     }
 
     func log(event: LogEvent) {
+        guard admits(event.level) else { return }
         let fields = metadata.merging(event.metadata ?? [:]) { $1 }
             .sorted { $0.key < $1.key }.map { ($0.key, printable($0.value.description)) }
         let time = TimeText.print(.now)

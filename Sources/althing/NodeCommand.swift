@@ -1,5 +1,6 @@
 import API
 import ArgumentParser
+import Chain
 import Cryptography
 import Terminal
 
@@ -8,7 +9,8 @@ struct NodeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node", abstract: "Run a node, or ask one how it is.",
         subcommands: [
-            Start.self, Status.self, Peers.self, Config.self, Alerts.self, Dashboard.self,
+            Start.self, Join.self, Status.self, Peers.self, Config.self, Alerts.self,
+            Dashboard.self,
         ])
 
     struct Status: AsyncParsableCommand {
@@ -50,6 +52,14 @@ struct NodeCommand: ParsableCommand {
                 "node       \(printable(status.nodeID))",
             ]
             lines += status.checkpoint.map { ["checkpoint \($0)"] } ?? []
+            if let snapshot = status.snapshot {
+                lines.append(
+                    "snapshot   of block \(snapshot.height): \(snapshot.fetched.value) of "
+                        + "\(snapshot.chunks.value) chunks are here")
+            }
+            if let oldest = status.oldestHeight, oldest > Height(1) {
+                lines.append("blocks     kept from \(oldest) on")
+            }
             // Why the node's validator is not elected.
             if let absence = status.validator.absence {
                 lines.append("elected    no: \(printable(absence.message))")

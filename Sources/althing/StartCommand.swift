@@ -4,12 +4,9 @@ import Foundation
 import GenesisTool
 import Host
 import KeyTool
-import Logging
 import Node
-import ServiceLifecycle
 import Storage
 import Terminal
-import UnixSignals
 
 extension NodeCommand {
     struct Start: AsyncParsableCommand {
@@ -45,97 +42,12 @@ extension NodeCommand {
 
         func run() async throws {
             let home = NodeHome(Home.nodePath(home))
-            let configuration = try settings(of: home)
-            guard home.exists(home.genesis) else {
-                throw CommandError(
-                    "home.no_genesis", "\(home.genesis) is missing",
-                    hint: Shell.command(["init", "--home", home.path, "--genesis", "FILE"]),
-                    exit: .notFound)
-            }
-            try home.checkPresent()
-            let genesis = try GenesisFile.readChecked(home.genesis)
-            let level = Logger.Level(rawValue: configuration.logLevel) ?? .info
-            let format = configuration.logFormat
-            let logger = Logger(label: "althing") { label in
-                LogOutput(label: label, format: format, logLevel: level)
-            }
-            for name in NodeConfiguration.unknownVariables(in: ProcessInfo.processInfo.environment)
-            {
-                let known = NodeConfiguration.keys.map(NodeConfiguration.environmentVariable)
-                logger.warning(
-                    "The variable \(name) is no setting, and has no effect.",
-                    metadata: didYouMean(name, in: known).map { ["advice": "\($0)"] })
-            }
-            let networkKey = try home.readKey(.network)
-            let folder = HomeFolder(path: home.path)
-            let onListening = Self.announcement(at: configuration.api.host, logger)
-            let node: Node
-            do {
-                if home.exists(home.file(of: .consensus)) {
-                    node = try Node(
-                        configuration: configuration, home: folder, genesis: genesis,
-                        consensusKey: try home.readKey(.consensus), networkKey: networkKey,
-                        logger: logger, lostSignerRecord: lostState,
-                        nextKey: try waitingKey(of: home), onListening: onListening)
-                } else {
-                    node = try Node(
-                        configuration: configuration, home: folder, genesis: genesis,
-                        consensusKey: nil, networkKey: networkKey, logger: logger,
-                        onListening: onListening)
-                }
-            } catch let error as NodeError {
-                throw StartCommandError.of(error, home: home)
-            }
-            // The key may have left before the folders were this process's.
-            try home.checkPresent()
-            try await run(node, home, logger) {
-                PortAdvice.hint(for: $0, configuration, home: home)
-            }
-        }
-
-        /// A node is ready for its service manager once it answers. It may wait for the start of
-        /// its chain, or catch up, for longer than any manager would.
-        private static func announcement(
-            at host: String, _ logger: Logger
-        ) -> @Sendable (_ port: Int) async -> Void {
-            let manager = ServiceManager(
-                socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])
-            return { port in
-                let line = "The API answers at http://\(host):\(port)."
-                logger.info("\(line)")
-                if manager?.sayReady(line) == false {
-                    logger.warning("The service manager does not listen at NOTIFY_SOCKET.")
-                }
-            }
-        }
-
-        /// Reads the key that a rotation gives the validator, which may come while the node runs.
-        private func waitingKey(of home: NodeHome) throws -> @Sendable () -> SigningKey? {
-            let file = home.file(of: .nextConsensus)
-            // One that is damaged is told now, and not by the votes that are missing later.
-            if home.exists(file) { _ = try home.readKey(.nextConsensus) }
-            return { home.exists(file) ? try? home.readKey(.nextConsensus) : nil }
+            try await NodeRun(home: home, configuration: settings(of: home), lostState: lostState)
+                .run()
         }
 
         private func settings(of home: NodeHome) throws -> NodeConfiguration {
-            guard access(home.path, X_OK) == 0 || errno != EACCES else {
-                throw CommandError(
-                    "home.denied", "\(home.path) belongs to another user",
-                    hint: "start the node as that user, or give the home with all that is in it to "
-                        + "this one with chown -R", exit: .refused)
-            }
-            guard home.exists(home.configuration) else {
-                let first = home.path + "/validator1"
-                guard !home.exists(first) else {
-                    throw CommandError(
-                        "home.network", "\(home.path) has the homes of a whole network",
-                        hint: Shell.command(["node", "start", "--home", first]), exit: .notFound)
-                }
-                throw CommandError(
-                    "home.missing", "\(home.path) is not the home of a node",
-                    hint: Shell.command(["init", "--home", home.path]), exit: .notFound)
-            }
-            var configuration = try NodeSettings.load(home.configuration)
+            var configuration = try home.settings()
             var changes = set
             changes += logLevel.map { ["log.level=\($0)"] } ?? []
             changes += logFormat.map { ["log.format=\($0)"] } ?? []
@@ -153,45 +65,6 @@ extension NodeCommand {
             }
             return configuration
         }
-
-        /// - Parameter advice: on a failure that has no type of its own here.
-        private func run(
-            _ node: Node, _ home: NodeHome, _ logger: Logger, advice: (any Error) -> String?
-        ) async throws {
-            // A node lives on when the terminal closes that it was started from.
-            signal(SIGHUP, SIG_IGN)
-            let group = ServiceGroup(
-                configuration: ServiceGroupConfiguration(
-                    services: [
-                        ServiceGroupConfiguration.ServiceConfiguration(
-                            service: node,
-                            successTerminationBehavior: .gracefullyShutdownGroup,
-                            failureTerminationBehavior: .cancelGroup)
-                    ],
-                    gracefulShutdownSignals: [.sigterm, .sigint], logger: logger))
-            do {
-                try await group.run()
-            } catch NodeFailure.storage(let error) {
-                throw CommandError(
-                    "node.storage", "the node stopped: \(error)",
-                    hint: StartCommandError.advice(on: error), exit: .storage)
-            } catch NodeFailure.outdated(let version) {
-                throw CommandError(
-                    "node.outdated",
-                    "the node had stopped voting: \(NodeFailure.outdated(version))",
-                    hint: "install a release that knows the version and start again",
-                    exit: .refused)
-            } catch NodeFailure.keyInUse(let vote) {
-                throw StartCommandError.of(vote, home: home.path)
-            } catch let failure as NodeFailure {
-                throw CommandError(
-                    "node.halted", "the node stopped: \(failure)",
-                    hint: failure.advice, exit: .halted)
-            } catch {
-                throw CommandError(
-                    "node.failed", "the node stopped: \(error)", hint: advice(error))
-            }
-        }
     }
 }
 
@@ -204,7 +77,7 @@ enum StartCommandError {
         case .inconsistentData(let path, _):
             CommandError(
                 "node.storage", error.description, hint: advice(toMove: path), exit: .storage)
-        case .invalidGenesis, .invalidConditions:
+        case .invalidGenesis, .invalidConditions, .noState:
             CommandError("node.start", error.description)
         case .developmentOnly:
             CommandError("node.development_only", error.description, exit: .refused)

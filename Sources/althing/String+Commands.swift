@@ -35,5 +35,6 @@ extension String {
 
 /// A size of memory or of a disk as people read it.
 func sizeText(bytes: some BinaryInteger) -> String {
-    bytes >= (10 << 30 as Int64) ? "\(bytes >> 30) GiB" : "\(bytes >> 20) MiB"
+    guard bytes >= 1 << 20 else { return "\(bytes >> 10) KiB" }
+    return bytes >= (10 << 30 as Int64) ? "\(bytes >> 30) GiB" : "\(bytes >> 20) MiB"
 }

@@ -39,6 +39,13 @@ public struct StatusJSON: Codable, Sendable {
         @Nullable public var missing: [Missing]?
     }
 
+    public struct Fetching: Codable, Sendable {
+        public let height: Height
+        /// How many of its chunks are here, and how many it has.
+        public let fetched: Number
+        public let chunks: Number
+    }
+
     public let chainID: String
     public let genesisHash: Digest
     public let version: String
@@ -73,6 +80,12 @@ public struct StatusJSON: Codable, Sendable {
     @Nullable public var standstill: Standing?
     public let nodeID: String
     public let uptimeSeconds: Number
+    /// The port at which the node takes peers.
+    @Nullable public var peerPort: UInt16?
+    /// The first block that the node keeps.
+    public let oldestHeight: Height?
+    /// The snapshot that the node is fetching.
+    @Nullable public var snapshot: Fetching?
 
     public init(
         _ status: NodeStatus, absence: AbsenceNotice?, _ chain: ChainDescription,
@@ -106,6 +119,11 @@ public struct StatusJSON: Codable, Sendable {
         standstill = status.standsStill.map { Standing($0, chain) }
         nodeID = status.nodeID
         self.uptimeSeconds = Number(uptimeSeconds)
+        peerPort = status.peerPort
+        oldestHeight = status.oldestHeight
+        snapshot = status.snapshot.map {
+            Fetching(height: $0.height, fetched: Number($0.fetched), chunks: Number($0.chunks))
+        }
     }
 }
 

@@ -23,7 +23,7 @@ public struct ChainDescription: Sendable {
             chainID: genesis.chainID, genesisHash: genesis.hash, kind: genesis.kind.name,
             addressPrefix: genesis.prefix, symbol: genesis.nativeAsset.symbol,
             decimals: genesis.nativeAsset.decimals, genesisTime: genesis.time,
-            validatorCount: genesis.validators.count)
+            validatorCount: genesis.endpoints.count)
     }
 
     /// As the state says it, which does not know how many validators the genesis had.

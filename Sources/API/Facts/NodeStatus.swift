@@ -53,6 +53,11 @@ public struct NodeStatus: Sendable {
     public var isOutdated: Bool
     /// Why it stopped by itself in an earlier run or cannot go on, as long as that stands.
     public var halt: HaltNotice?
+    /// The port at which it takes peers.
+    public var peerPort: UInt16?
+    /// The first block that it keeps.
+    public var oldestHeight = Height(1)
+    public var snapshot: SnapshotProgress?
 
     public init(
         version: String, nodeID: String, isStarted: Bool, isSyncing: Bool, networkHeight: Height,
@@ -100,6 +105,19 @@ public struct NodeStatus: Sendable {
     public var progress: String {
         let percent = UInt128(height.value) * 100 / UInt128(max(1, networkHeight.value))
         return "\(height) of \(networkHeight) blocks, \(min(percent, 100)) %"
+    }
+}
+
+/// How much a node has of the snapshot that it fetches.
+public struct SnapshotProgress: Hashable, Sendable {
+    public let height: Height
+    public let fetched: Int
+    public let chunks: Int
+
+    public init(height: Height, fetched: Int, chunks: Int) {
+        self.height = height
+        self.fetched = fetched
+        self.chunks = chunks
     }
 }
 

@@ -1,7 +1,6 @@
 import Chain
 import Host
 import Logging
-import ServiceLifecycle
 import Storage
 
 /// Lists the older blocks of a home by account that a program without that index has made: beside
@@ -10,18 +9,12 @@ import Storage
 enum AccountLister {
     private static let blocksPerStep = 16
 
-    /// Returns when the node stops.
+    /// Returns when all are listed, or the task is cancelled.
     static func run(_ index: AccountIndex<NodeTables>, _ logger: Logger) async {
-        if let from = index.completeFrom, from > Height(1) {
-            logger.notice(
-                "Older blocks are being listed by account; until then histories are shorter.",
-                metadata: ["completeFrom": "\(from)"])
-            await cancelWhenGracefulShutdown { await list(index, logger) }
-        }
-        try? await gracefulShutdown()
-    }
-
-    private static func list(_ index: AccountIndex<NodeTables>, _ logger: Logger) async {
+        guard index.isShort, let from = index.completeFrom else { return }
+        logger.notice(
+            "Older blocks are being listed by account; until then histories are shorter.",
+            metadata: ["completeFrom": "\(from)"])
         guard await Chore.run(step: { index.extend(by: blocksPerStep) }) else { return }
         logger.notice("All blocks are listed by account.")
     }

@@ -15,8 +15,13 @@ final class StateView: Sendable {
 
     private let state: Mutex<Published>
 
+    /// The state after the last block of each epoch; a reader that is busy finds only the newest.
+    let boundaries: AsyncStream<Snapshot>
+    private let boundary: AsyncStream<Snapshot>.Continuation
+
     init(_ published: Published) {
         state = Mutex(published)
+        (boundaries, boundary) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
     var current: Published { state.withLock { $0 } }
@@ -32,5 +37,6 @@ final class StateView: Sendable {
                 head: state.head, snapshot: state.snapshot, rules: state.rules,
                 instance: instance)
         }
+        boundary.yield(current.snapshot)
     }
 }

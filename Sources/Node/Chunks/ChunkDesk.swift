@@ -1,0 +1,227 @@
+import API
+import Chain
+import Codec
+import Consensus
+import Cryptography
+import Host
+import LightClient
+import Logging
+import Networking
+import Replica
+import Storage
+import Synchronization
+
+/// Ends a node's run: a snapshot is whole, and the next start makes its database of it.
+public struct SnapshotFetched: Error, Sendable {}
+
+/// How far the fetching of a snapshot is, for those who only look.
+public final class FetchProgress: Sendable {
+    private let value = Mutex<SnapshotProgress?>(nil)
+
+    public internal(set) var current: SnapshotProgress? {
+        get { value.withLock { $0 } }
+        set { value.withLock { $0 = newValue } }
+    }
+}
+
+/// The thread that fetches chunks and serves them (<doc:PeerMessages#Chunks>). Blocks are served by
+/// another one, so that nothing which agreement needs waits for a chunk.
+actor ChunkDesk {
+    enum Input: Sendable {
+        case peer(SnapshotSync<SystemFiles>.Input, credit: InboxCredit?)
+        /// A snapshot was made or removed.
+        case shelfChanged
+    }
+
+    /// What the desk knows of its node.
+    struct Surroundings: Sendable {
+        let network: Network
+        let clock: WallClock
+        /// The height of the node's state; nil where the node takes part in nothing.
+        let head: @Sendable () -> Height?
+        let progress: FetchProgress
+        let logger: Logger
+    }
+
+    /// After so long a disk that took nothing is tried again.
+    private static let pauseMilliseconds: UInt64 = 60_000
+
+    private let thread = DedicatedThread(name: "althing.chunks")
+    nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
+
+    nonisolated let inputs = Mailbox<Input>(capacity: .max)
+    private nonisolated let node: Surroundings
+    private var sync: SnapshotSync<SystemFiles>
+    private var snapshots: SnapshotAnswers<SystemFiles, NodeTables>
+    private var turns = ChunkTurns()
+    private var pausedUntil = Instant.zero
+
+    /// - Parameter blocks: nil for a node that has no state yet.
+    init(
+        _ configuration: SnapshotSync<SystemFiles>.Configuration, home: HomeFolder,
+        blocks: BlockStore<NodeTables>?, _ node: Surroundings
+    ) {
+        var configuration = configuration
+        configuration.seed = UInt64.random(in: 0...UInt64.max)
+        self.node = node
+        snapshots = SnapshotAnswers(home.snapshots, blocks)
+        sync = SnapshotSync(
+            configuration, into: home.snapshots.fetched, head: node.head() ?? Height(.max),
+            at: MonotonicClock.now())
+    }
+
+    /// Takes what of the network's events concerns it, on any thread.
+    nonisolated func receive(_ event: NetworkEvent) {
+        switch event {
+        case .listening: return
+        case .connected(let id, _): inputs.send(.peer(.connected(id.publicKey), credit: nil))
+        case .disconnected(let id): inputs.send(.peer(.disconnected(id.publicKey), credit: nil))
+        case .received(let id, let channel, let bytes, let credit):
+            guard channel == .snapshots else { return }
+            do throws(DecodeError) {
+                let message = try ChunkMessage(decoding: bytes)
+                inputs.send(.peer(.message(message, from: id.publicKey), credit: credit))
+            } catch {
+                // A later release may say more on this channel.
+                if case .unknownTag = error { return }
+                node.network.report(.malformed, by: id)
+            }
+        }
+    }
+
+    /// Works until the mailbox is closed.
+    func run() throws(SnapshotFetched) {
+        var wake = MonotonicClock.now()
+        while let batch = inputs.receive(until: wake) {
+            for input in batch { try take(input) }
+            if let head = node.head() { try fetch(.tick(head: head)) }
+            serve()
+            wake = MonotonicClock.now().advanced(byMilliseconds: sync.isAtWork ? 20 : 250)
+            wake = min(wake, turns.nextAt ?? wake)
+        }
+    }
+
+    private func take(_ input: Input) throws(SnapshotFetched) {
+        switch input {
+        case .shelfChanged: snapshots.refresh()
+        case .peer(.message(let message, let peer), let credit) where message.isQuestion:
+            let gives = node.network.isReserved(PeerID(peer)) || sync.hasGiven(peer)
+            turns.append(
+                ChunkTurns.Question(message: message, peer: peer, credit: credit), gives: gives)
+        case .peer(let input, let credit):
+            if node.head() != nil { try fetch(input) }
+            withExtendedLifetime(credit) {}
+        }
+    }
+
+    private func send(_ message: ChunkMessage, to peer: PublicKey) -> Int {
+        let bytes = message.encoded()
+        node.network.send(bytes, on: .snapshots, to: PeerID(peer))
+        return bytes.count
+    }
+
+    // MARK: Serving
+
+    private func serve() {
+        let now = MonotonicClock.now()
+        guard let question = turns.next(at: now),
+            node.network.hasRoom(on: .snapshots, for: PeerID(question.peer)),
+            let answer = answer(question.message)
+        else { return }
+        turns.charge(question.peer, bytes: send(answer, to: question.peer), at: now)
+    }
+
+    private func answer(_ message: ChunkMessage) -> ChunkMessage? {
+        if let answer = snapshots.answer(message) { return answer }
+        guard case .question(let question) = message else { return nil }
+        return .held(set: question.set, ChunkBitmap())
+    }
+
+    // MARK: Fetching a snapshot
+
+    private func fetch(_ input: SnapshotSync<SystemFiles>.Input) throws(SnapshotFetched) {
+        let now = Moment(monotonic: MonotonicClock.now(), wall: node.clock.now())
+        switch input {
+        case .connected, .disconnected: break
+        case .message, .tick: guard now.monotonic >= pausedUntil else { return }
+        }
+        var outputs: [SnapshotSync<SystemFiles>.Output] = []
+        do throws(StorageError) {
+            try sync.handle(input, at: now, into: &outputs)
+        } catch {
+            node.logger.error("A snapshot cannot be stored.", metadata: ["cause": "\(error)"])
+            pausedUntil = now.monotonic.advanced(byMilliseconds: Self.pauseMilliseconds)
+        }
+        for output in outputs { try perform(output) }
+    }
+
+    private func perform(_ output: SnapshotSync<SystemFiles>.Output) throws(SnapshotFetched) {
+        let (logger, progress) = (node.logger, node.progress)
+        switch output {
+        case .send(let message, let peer): _ = send(message, to: peer)
+        case .fetched(let count, let manifest):
+            let chunks = manifest.prefixes.count
+            if progress.current == nil {
+                // It takes the place of the one that was fetched before.
+                snapshots.refresh()
+                logger.notice(
+                    "A snapshot is being fetched.",
+                    metadata: ["height": "\(manifest.height)", "chunks": "\(chunks)"])
+            }
+            progress.current = .init(height: manifest.height, fetched: count, chunks: chunks)
+            guard count == chunks else { return }
+            logger.notice("The snapshot is whole; the node starts again with its state.")
+            throw SnapshotFetched()
+        case .abandoned:
+            progress.current = nil
+            logger.notice("The snapshot is given up: blocks were faster, or nobody serves it.")
+        case .unproven(let problem, let peer):
+            logger.warning(
+                "A peer's snapshot is not taken: \(problem.text).",
+                metadata: ["peer": "\(PeerID(peer).short)"])
+        case .wrongChunk(let peer):
+            logger.warning(
+                "A peer sent a wrong chunk; it is not asked for an hour.",
+                metadata: ["peer": "\(PeerID(peer).short)"])
+        case .stranded(let height):
+            logger.warning(
+                "No peer gives the next block, and an archive takes no snapshot.",
+                metadata: [
+                    "snapshot": "\(height)",
+                    "advice": "add an archive to p2p.peers, or set disk.keep to default",
+                ])
+        }
+    }
+}
+
+extension ChunkDesk {
+    /// The desk of a node that has a state.
+    init(_ parts: AccessParts, _ settings: DiskSettings, home: HomeFolder) {
+        var sync = SnapshotSync<SystemFiles>.Configuration(genesis: parts.genesis)
+        sync.checkpoints = [settings.checkpoint, parts.view.current.instance.checkpoint]
+            .compactMap(\.self)
+        sync.mayJump = settings.retention != .archive
+        self.init(
+            sync, home: home, blocks: parts.blocks,
+            Surroundings(
+                network: parts.network, clock: parts.clock,
+                head: { parts.abstention == nil ? parts.view.current.head.height : nil },
+                progress: parts.fetching, logger: parts.machinery.logger))
+    }
+}
+
+extension SnapshotTrust.Problem {
+    /// For people.
+    public var text: String {
+        switch self {
+        case .unproven(.otherChain(let hash)): "it is of the chain with the genesis \(hash)"
+        case .unproven(.fromFuture): "its block lies ahead of this machine's clock"
+        case .unproven: "the chain's validators have not signed it"
+        case .incomplete: "proofs of epochs are missing"
+        case .otherCheckpoint(let checkpoint):
+            "its history does not have the checkpoint \(checkpoint)"
+        case .tooOld(let checkpoint):
+            "it is so much older than the checkpoint \(checkpoint) that it could be forged"
+        }
+    }
+}

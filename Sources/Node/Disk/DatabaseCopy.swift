@@ -1,0 +1,79 @@
+import Foundation
+import Host
+import Storage
+
+/// A copy of a home's database as it is now, by hard links, whether its node runs or not.
+///
+/// Only the process that has a database open can copy it. So a command makes a folder `data/copy-…`
+/// with the file `wanted`, and the node puts the copy beside that and removes the file. The right
+/// to write into the home is all that it takes, and no port is open for it.
+public final class DatabaseCopy {
+    private static let prefix = "copy-"
+    private static let patience = Duration.seconds(60)
+
+    private let folder: String
+    /// Tells the node that somebody still uses the folder.
+    private let lock: DirectoryLock
+
+    /// The copy's own directory.
+    public var path: String { folder + "/db" }
+
+    public init(of home: HomeFolder) throws(StorageError) {
+        guard FileSystem.exists(home.database) else { throw .missing(path: home.database) }
+        folder = "\(home.data)/\(Self.prefix)\(UUID().uuidString.prefix(8))"
+        try FileSystem.makeDirectory(folder)
+        lock = try DirectoryLock(folder)
+        try SystemFiles().store([], at: folder + "/wanted")
+        let deadline = ContinuousClock.now + Self.patience
+        while FileSystem.exists(folder + "/wanted") {
+            do throws(StorageError) {
+                let stopped = try DirectoryLock(home.data)
+                let database = try Database(path: home.database, createIfMissing: false)
+                Self.copy(database, into: folder)
+                withExtendedLifetime(stopped) {}
+            } catch .locked where ContinuousClock.now < deadline {
+                usleep(50_000)
+            }
+        }
+        if let cause = try SystemFiles().read(folder + "/failed") {
+            throw .io(path: path, detail: String(decoding: cause, as: UTF8.self))
+        }
+    }
+
+    deinit {
+        try? FileManager.default.removeItem(atPath: folder)
+    }
+
+    /// Makes the copies that are wanted, and removes those whose commands were killed: they would
+    /// keep the room of every table that they link to.
+    static func serve(in home: HomeFolder, from database: Database) {
+        let names = (try? SystemFiles().names(in: home.data)) ?? []
+        for folder in names.filter({ $0.hasPrefix(prefix) }).map({ "\(home.data)/\($0)" }) {
+            if isAbandoned(folder) {
+                try? FileManager.default.removeItem(atPath: folder)
+            } else if FileSystem.exists(folder + "/wanted") {
+                copy(database, into: folder)
+            }
+        }
+    }
+
+    /// A command takes the lock before it puts anything into its folder.
+    private static func isAbandoned(_ folder: String) -> Bool {
+        guard (try? SystemFiles().names(in: folder))?.isEmpty == false else { return false }
+        do {
+            _ = try DirectoryLock(folder)
+            return true
+        } catch {
+            return false
+        }
+    }
+
+    private static func copy(_ database: Database, into folder: String) {
+        do {
+            if !FileSystem.exists(folder + "/db") { try database.checkpoint(at: folder + "/db") }
+        } catch {
+            try? SystemFiles().store(Array(error.description.utf8), at: folder + "/failed")
+        }
+        try? SystemFiles().remove(folder + "/wanted")
+    }
+}

@@ -1,0 +1,65 @@
+import Chain
+import Cryptography
+import Foundation
+import Host
+import Storage
+
+// Putting another database in the place of a home's. The caller holds the lock of `data`.
+extension HomeFolder {
+    /// Fills a new database beside the home's, and lets it take that one's place. A crash leaves
+    /// the old one, the new one or none, and never half of one.
+    ///
+    /// - Parameter fill: returns false if the old one is to stay.
+    @discardableResult
+    public func replaceDatabase(by fill: (BlockStore<NodeTables>) throws -> Bool) throws -> Bool {
+        try removeUnfinishedDatabases()
+        defer { try? removeUnfinishedDatabases() }
+        guard try Self.fill(database + ".new", by: fill) else { return false }
+        if FileSystem.exists(database) { try FileSystem.replace(database + ".old", by: database) }
+        try FileSystem.replace(database, by: database + ".new")
+        try FileSystem.syncDirectory(data)
+        return true
+    }
+
+    /// The database is closed when this returns.
+    private static func fill(
+        _ path: String, by fill: (BlockStore<NodeTables>) throws -> Bool
+    ) throws -> Bool {
+        try fill(BlockStore(NodeTables(database: try Database(path: path))))
+    }
+
+    private func removeUnfinishedDatabases() throws(StorageError) {
+        for path in [database + ".new", database + ".old"] where FileSystem.exists(path) {
+            do {
+                try FileManager.default.removeItem(atPath: path)
+            } catch {
+                throw .io(path: path, detail: error.localizedDescription)
+            }
+        }
+    }
+
+    /// Makes the snapshot that the last run has fetched the home's state, if it is ahead of that.
+    func takeFetchedSnapshot(of genesis: Genesis) throws(StorageError) {
+        try removeUnfinishedDatabases()
+        let folder = snapshots.fetched
+        guard let manifest = folder.wanted, folder.manifest != nil else { return }
+        if manifest.header.genesisHash == genesis.hash, try isBehind(manifest.header) {
+            do {
+                let isTaken = try replaceDatabase {
+                    try folder.install(manifest, of: genesis, into: $0)
+                }
+                guard isTaken else { return }
+            } catch {
+                throw error as? StorageError ?? .io(path: database, detail: "\(error)")
+            }
+        }
+        try folder.settle()
+    }
+
+    /// Whether the database is empty, or has the chain of a block and ends below it.
+    private func isBehind(_ header: Header) throws(StorageError) -> Bool {
+        let blocks = BlockStore(NodeTables(database: try Database(path: database)))
+        guard let genesisHash = blocks.genesisHash else { return true }
+        return genesisHash == header.genesisHash && blocks.last?.height ?? .genesis < header.height
+    }
+}

@@ -1,0 +1,109 @@
+import Chain
+import Consensus
+import Cryptography
+import Host
+import Logging
+import ServiceLifecycle
+import Storage
+
+/// The thread for the work on a node's disk that nothing waits for: it makes snapshots, prunes
+/// blocks, completes what older programs have stored, and makes copies for the operator's commands.
+actor Housekeeper {
+    /// A snapshot is not worth the room that the database needs to go on.
+    private static let freeBytesMin = 2 * AccessParts.diskBytesMin
+
+    private let thread = DedicatedThread(name: "althing.house")
+    nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
+
+    private let parts: AccessParts
+    private let settings: DiskSettings
+    private let home: HomeFolder
+    private let desk: Mailbox<ChunkDesk.Input>
+    private var logger: Logger { parts.machinery.logger }
+
+    init(
+        _ parts: AccessParts, _ settings: DiskSettings, home: HomeFolder,
+        desk: Mailbox<ChunkDesk.Input>
+    ) {
+        self.parts = parts
+        self.settings = settings
+        self.home = home
+        self.desk = desk
+    }
+
+    /// Returns when the node stops.
+    nonisolated func run() async {
+        await cancelWhenGracefulShutdown {
+            await withDiscardingTaskGroup { group in
+                group.addTask { await self.makeSnapshots() }
+                group.addTask { await self.makeCopies() }
+                group.addTask { await self.prune() }
+            }
+        }
+    }
+
+    private func makeCopies() async {
+        while (try? await Task.sleep(for: .milliseconds(250))) != nil {
+            DatabaseCopy.serve(in: home, from: parts.blocks.tables.database)
+        }
+    }
+
+    private func prune() async {
+        // Both read the oldest blocks.
+        await parts.keepEpochProofs()
+        await AccountLister.run(AccountIndex(parts.blocks), logger)
+        guard settings.retention != .archive else { return }
+        let pruner = BlockPruner(parts.blocks, keeping: settings.retention, settings.schedule)
+        while (try? await Task.sleep(for: .seconds(2))) != nil {
+            let oldest = home.snapshots.all().last?.manifest.height
+            _ = await Chore.run { pruner.step(oldestSnapshot: oldest) }
+        }
+    }
+
+    // MARK: Snapshots
+
+    private func makeSnapshots() async {
+        tidy()
+        for await boundary in parts.view.boundaries {
+            let newest = home.snapshots.all().first?.manifest.height
+            let height = boundary.height
+            guard settings.schedule.isDue(at: height, newest: newest, on: parts.genesis),
+                let head = parts.blocks.finalizedHead(at: height)
+            else { continue }
+            await make(boundary.forOthers(), after: head)
+            tidy()
+        }
+    }
+
+    private func make(_ state: Snapshot, after head: FinalizedHead) async {
+        let folder = home.snapshots.made(at: state.height)
+        var maker: SnapshotMaker<Snapshot, SystemFiles>?
+        _ = await Chore.run {
+            do throws(StorageError) {
+                guard DataFolder.diskBytes(at: home.data)?.free ?? .max >= Self.freeBytesMin else {
+                    throw .io(path: home.data, detail: "the disk is nearly full")
+                }
+                if maker == nil {
+                    maker = try SnapshotMaker(
+                        state, after: head.header, head.certificate.value, into: folder)
+                }
+                guard let manifest = try maker?.step() else { return true }
+                logger.info(
+                    "A snapshot is made.",
+                    metadata: ["height": "\(state.height)", "chunks": "\(manifest.prefixes.count)"])
+            } catch {
+                logger.warning("No snapshot is made.", metadata: ["cause": "\(error)"])
+            }
+            return false
+        }
+    }
+
+    private func tidy() {
+        do {
+            try home.snapshots.tidy(for: parts.genesis.hash)
+        } catch {
+            logger.warning("Old snapshots cannot be removed.", metadata: ["cause": "\(error)"])
+        }
+        desk.send(.shelfChanged)
+    }
+}

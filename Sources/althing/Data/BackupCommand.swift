@@ -1,0 +1,201 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import GenesisTool
+import Node
+import Storage
+import Terminal
+
+/// `althing backup`: a copy of a home, and the way back (<doc:Recovery#Backups>).
+///
+/// The record of signed votes is in no backup. It is out of date with the next vote, and a home
+/// without it cannot be started by mistake.
+struct BackupCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "backup", abstract: "Save a node's home while it runs, and bring it back.",
+        subcommands: [Create.self, Restore.self])
+
+    private static let database = "data/db"
+
+    /// The files of a home that a backup has, from the home's folder on.
+    private static func files(in home: NodeHome) -> [String] {
+        let inner = ["keys", "signer"].flatMap { folder in
+            let names = try? FileManager.default.contentsOfDirectory(
+                atPath: "\(home.path)/\(folder)")
+            return (names ?? []).filter { $0.hasSuffix(".json") }.sorted().map { "\(folder)/\($0)" }
+        }
+        return ["althing.toml", "genesis.json", "network.json", "client.toml"]
+            .filter { home.exists("\(home.path)/\($0)") } + inner
+    }
+
+    /// Gives a file or a folder another name, once all of it is on the disk.
+    private static func publish(_ part: String, as path: String) throws {
+        let inner = FileManager.default.enumerator(atPath: part)?.compactMap { $0 as? String }
+        for file in (inner ?? []).map({ "\(part)/\($0)" }) + [part] {
+            let descriptor = open(file, O_RDONLY | O_CLOEXEC)
+            defer { close(descriptor) }
+            guard fsync(descriptor) == 0 else { throw CocoaError(.fileWriteUnknown) }
+        }
+        try FileSystem.replace(path, by: part)
+        try FileSystem.syncDirectory((path as NSString).deletingLastPathComponent)
+    }
+
+    private static func writing(to path: String, _ work: () throws -> Void) throws {
+        do {
+            try work()
+        } catch  where !(error is CommandError) {
+            let cause = (error as? CocoaError)?.localizedDescription ?? "\(error)"
+            throw CommandError("file.write", "\(path) cannot be written: \(cause)", exit: .storage)
+        }
+    }
+
+    struct Create: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Copy settings, keys and database into a new folder; the node runs on.",
+            discussion: """
+                On the same disk the database's files are hard links, which take no time and no \
+                room: copy the folder to another machine then. It has the node's secret keys.
+
+                Example:
+                  althing backup create saved --home node
+                """)
+
+        @Argument(help: "The folder to make.")
+        var folder: String
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let target = NodeHome(folder)
+            let names = try? FileManager.default.contentsOfDirectory(atPath: target.path)
+            guard !target.exists(target.path) || names == [] else {
+                throw CommandError(
+                    "file.exists", "\(target.path) is there already",
+                    hint: "each backup needs a folder of its own", exit: .refused)
+            }
+            let part = NodeHome("\(target.path).part-\(getpid())")
+            defer { try? FileManager.default.removeItem(atPath: part.path) }
+            try part.makeFolders()
+            let height = try save(home, to: part)
+            try writing(to: target.path) { try publish(part.path, as: target.path) }
+            let size = bytes(below: target.path)
+            let json = JSON.object([
+                "folder": .string(target.path), "height": height.map { .string("\($0)") } ?? .null,
+                "bytes": .number(size),
+            ])
+            options.output.show(json, id: target.path) {
+                [
+                    "backup  \(target.path)", "height  \(height?.description ?? "no database yet")",
+                    "size    \(sizeText(bytes: size))",
+                ]
+            }
+        }
+
+        /// - Returns: the height of the database, if there is one.
+        private func save(_ home: StoredHome, to part: NodeHome) throws -> Height? {
+            try writing(to: folder) {
+                for name in files(in: home.files) {
+                    try FileManager.default.copyItem(
+                        atPath: "\(home.files.path)/\(name)", toPath: "\(part.path)/\(name)")
+                }
+            }
+            guard home.files.exists(home.folder.database) else { return nil }
+            return try home.withCopy { copy in
+                let height = try home.open(copy.path) { $1.height }
+                try writing(to: folder) {
+                    try FileManager.default.moveItem(
+                        atPath: copy.path, toPath: "\(part.path)/\(database)")
+                }
+                return height
+            }
+        }
+    }
+
+    struct Restore: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Bring back from a backup what a home lacks; nothing in it is replaced.",
+            discussion: "Example:\n  althing backup restore saved --home node")
+
+        @Argument(help: "What `backup create` has made.")
+        var folder: String
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let (backup, home) = (NodeHome(folder), options.files)
+            guard backup.exists(backup.configuration), backup.exists(backup.genesis) else {
+                throw CommandError("backup.missing", "\(backup.path) is no backup", exit: .notFound)
+            }
+            try checkSame(backup, home)
+            if home.exists(home.path) { try home.checkOwner() }
+            try home.checkPresent()
+            try home.makeFolders()
+            let missing = (files(in: backup) + [database]).filter {
+                backup.exists("\(backup.path)/\($0)") && !home.exists("\(home.path)/\($0)")
+                    && !isReplaced($0, backup, home)
+            }
+            try home.whileStopped {
+                for name in missing {
+                    let path = "\(home.path)/\(name)"
+                    try? FileManager.default.removeItem(atPath: path + ".part")
+                    try writing(to: path) {
+                        try FileManager.default.copyItem(
+                            atPath: "\(backup.path)/\(name)", toPath: path + ".part")
+                        try publish(path + ".part", as: path)
+                    }
+                }
+            }
+            report(missing, home)
+        }
+
+        /// A key that waited at the backup may vote by now.
+        private func isReplaced(_ name: String, _ backup: NodeHome, _ home: NodeHome) -> Bool {
+            guard "\(backup.path)/\(name)" == backup.file(of: .nextConsensus) else { return false }
+            return (try? backup.readKey(.nextConsensus).publicKey)
+                == (try? home.readKey(.consensus).publicKey)
+        }
+
+        /// Half of one node and half of another would be neither.
+        private func checkSame(_ backup: NodeHome, _ home: NodeHome) throws {
+            let genesis = try GenesisFile.read(backup.genesis)
+            let own = (try? home.readKey(.network).publicKey)
+            let isOtherChain =
+                try home.exists(home.genesis) && GenesisFile.read(home.genesis).hash != genesis.hash
+            guard isOtherChain || own != nil && own != (try? backup.readKey(.network).publicKey)
+            else { return }
+            throw CommandError(
+                "backup.other_home",
+                "the backup is of another \(isOtherChain ? "chain" : "node") than \(home.path)",
+                hint: "name a folder that is not there yet; it needs no `init`", exit: .refused)
+        }
+
+        private func report(_ restored: [String], _ home: NodeHome) {
+            let lacksRecord =
+                home.exists(home.file(of: .consensus)) && !home.exists(home.signedVotes)
+            let json = JSON.object([
+                "restored": .array(restored.map(JSON.string)), "lacksRecord": .bool(lacksRecord),
+            ])
+            let start = ["node", "start", "--home", home.path]
+            options.output.show(json, id: home.path) {
+                restored.isEmpty
+                    ? ["The home lacks nothing; put a damaged part away to get the backup's."]
+                    : ["Brought back: " + restored.joined(separator: ", ")]
+            }
+            guard lacksRecord else {
+                return options.output.note(["start: " + Shell.command(start)])
+            }
+            options.output.note([
+                "The record of what the key has signed is lost. See that no other node has the "
+                    + "key. Then, with the API of another validator's node for URL:",
+                "  "
+                    + Shell.command([
+                        "validator", "resume", "--node-home", home.path, "--node", "URL",
+                    ]),
+                "A node that is no validator, or the chain's only one, needs nobody:",
+                "  " + Shell.command(start + ["--i-lost-state"]),
+            ])
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import KeyTool
+import Ledger
+import Node
+import StateTree
+import Storage
+import Terminal
+
+/// `althing genesis`: the commands of the tools package, and one that needs a database.
+struct GenesisCommands: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "genesis", abstract: GenesisCommand.configuration.abstract,
+        subcommands: GenesisCommand.configuration.subcommands + [ContinueCommand.self])
+}
+
+/// `althing genesis continue` (<doc:Recovery#Founding-the-chain-anew>).
+struct ContinueCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "continue",
+        abstract: "Found a chain anew from its last final state, without validators that are gone.",
+        discussion: """
+            For a chain that has lost a third of its power or more for ever. All who give the same \
+            block and names get the same genesis, and compare its hash.
+
+            Example:
+              althing genesis continue last.snapshot --without v3,v4 --write-to new.json
+            """)
+
+    @Argument(help: "The last final state, as `snapshot create` has written it.")
+    var snapshot: String
+
+    @Option(help: "The genesis of the chain that stands still.")
+    var genesis = "genesis.json"
+
+    @Option(help: "The validators that are gone, by moniker or operator, with commas between.")
+    var without: [String]
+
+    @Option(help: "The new genesis file.")
+    var writeTo: String
+
+    @OptionGroup var output: OutputOptions
+
+    func run() throws {
+        guard !FileManager.default.fileExists(atPath: writeTo) else {
+            throw CommandError("file.exists", "\(writeTo) is there already", exit: .refused)
+        }
+        let old = try GenesisFile.readChecked(genesis)
+        let file = try SnapshotFile(snapshot)
+        // Beside the new file, since the folder for temporary files may be small.
+        let path = "\(writeTo).state-\(getpid())"
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        guard let database = try? Database(path: path) else {
+            throw CommandError("file.write", "\(writeTo) cannot be written")
+        }
+        let blocks = BlockStore(NodeTables(database: database))
+        try file.install(of: old, checkpoint: nil, into: blocks)
+        guard let state = blocks.tables.state(), state.height == file.manifest.height else {
+            throw CommandError(
+                "snapshot.unproven", "\(genesis) continues \(snapshot) already",
+                hint: "name the genesis of the snapshot's own chain: --genesis FILE", exit: .refused
+            )
+        }
+        guard Queries.unknownVersion(to: SoftwareVersions(), over: state) == nil else {
+            throw CommandError(
+                "node.outdated", "the chain follows rules that this program does not know",
+                exit: .refused)
+        }
+        let header = file.manifest.header
+        let absent = try operators(over: state, prefix: old.prefix)
+        // The time that the chain has stood still counts as that, with its first new block.
+        let new = Ledger.genesis(
+            after: header, without: absent, at: header.timestamp.advanced(by: 1), over: state)
+        guard let seats = new.continuation?.seats, !seats.isEmpty else {
+            throw CommandError("genesis.no_validator", "no elected validator is left", exit: .usage)
+        }
+        try GenesisFile.write(new, to: writeTo)
+        report(new, seats, after: header)
+    }
+
+    private func operators(over state: Snapshot, prefix: String) throws -> [Address] {
+        let records = Queries.validators(over: state, limit: .max)
+        let names = without.flatMap { $0.split(separator: ",") }
+            .map { $0.trimmingCharacters(in: .whitespaces) }
+        let found = try names.map { name in
+            let address = Address(given: name, prefix: prefix)
+            let named = records.filter { $0.moniker == name || $0.operatorAddress == address }
+            guard named.count == 1, let record = named.first else {
+                throw CommandError(
+                    "validator.not_found",
+                    "\(named.isEmpty ? "no" : "more than one") validator is `\(printable(name))`",
+                    hint: named.isEmpty
+                        ? didYouMean(name, in: records.map(\.moniker)) : "name its operator",
+                    exit: .notFound)
+            }
+            return record.operatorAddress
+        }
+        guard !found.isEmpty, found.count <= Continuation.absentMax else {
+            throw ValidationError("--without names 1 to \(Continuation.absentMax) validators")
+        }
+        return Array(Set(found))
+    }
+
+    private func report(_ new: Genesis, _ seats: [Continuation.Seat], after header: Header) {
+        let total = seats.reduce(UInt128(0)) { $0 + UInt128($1.validator.power) }
+        let json = JSON.object([
+            "hash": .string(new.hash.hex), "height": .string("\(header.height)"),
+            "blockHash": .string(header.hash.hex), "stateRoot": .string(header.stateRoot.hex),
+            "validators": .array(seats.map { .string($0.moniker) }),
+        ])
+        output.show(json, id: new.hash.hex) {
+            let names = seats.map {
+                "\(printable($0.moniker)) \(UInt128($0.validator.power) * 100 / total) %"
+            }
+            return [
+                "after       block \(header.height)", "block       \(header.hash)",
+                "validators  " + names.joined(separator: ", "), "hash        \(new.hash)",
+            ]
+        }
+        let restore = ["snapshot", "restore", snapshot, "--genesis", writeTo, "--home", "HOME"]
+        output.note([
+            "Compare the hash with the others. Then each stops its node, and goes over:",
+            "  " + Shell.command(restore),
+        ])
+    }
+}

@@ -1,0 +1,179 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import GenesisTool
+import Host
+import Node
+import StateTree
+import Storage
+import Terminal
+
+/// `althing db`: looks into a node's database, and makes it smaller.
+struct DatabaseCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "db", abstract: "Measure, check, prune and roll back a node's database.",
+        subcommands: [Stats.self, Check.self, Prune.self, Rollback.self])
+
+    struct Stats: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Show what a home keeps, and what room it takes; its node may run.",
+            discussion: "Example:\n  althing db stats --home node")
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let (lowest, last, status, sizes) = try home.read { blocks, state in
+                let sizes = Column.allCases.map { ("\($0)", blocks.tables.database.size(of: $0)) }
+                return (blocks.lowest, blocks.last?.height ?? state.height, state.status, sizes)
+            }
+            let keep = home.settings.retention.rawValue
+            let total = bytes(below: home.files.data)
+            let snapshots = home.folder.snapshots.all().map { bytes(below: $0.folder.path) }
+                .reduce(0, +)
+            let columns = sizes.map { name, size in
+                JSON.Member(
+                    name, .object(["bytes": .number(size.bytes), "rows": .number(size.rows)]))
+            }
+            let json = JSON.object([
+                "keep": .string(keep), "height": .string("\(status.height)"),
+                "oldestBlock": .string("\(lowest)"), "oldestState": .string("\(status.oldest)"),
+                "bytes": .number(total), "snapshotBytes": .number(snapshots),
+                "columns": .object(columns),
+            ])
+            options.output.show(json, id: "\(total)") {
+                let rows = sizes.map { [$0, sizeText(bytes: $1.bytes), "\($1.rows)"] }
+                return [
+                    "keep       \(keep)",
+                    "blocks     " + (lowest <= last ? "\(lowest) to \(last)" : "none yet"),
+                    "states     \(status.oldest) to \(status.height)",
+                    "disk       \(sizeText(bytes: total)), of which snapshots "
+                        + sizeText(bytes: snapshots), "",
+                ] + TextTable(["column", "size", "rows, about"], rows: rows).lines
+            }
+        }
+    }
+
+    struct Check: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Hold the state and all blocks against their hashes; the node may run.",
+            discussion: "Example:\n  althing db check --home node")
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let (state, count) = try home.read { blocks, state in
+                do {
+                    return (try state.check(), try blocks.checkBlocks(of: home.genesis))
+                } catch {
+                    let detail =
+                        (error as? BlockFault)?.text
+                        ?? "the state after block \(state.height) does not give its root"
+                    throw StorageError.corrupt(path: home.folder.database, detail: detail)
+                }
+            }
+            let json = JSON.object([
+                "height": .string("\(state.status.height)"),
+                "stateRoot": .string(state.status.tree.hash.hex),
+                "entries": .number(state.entryCount), "blocks": .number(count),
+            ])
+            options.output.show(json, id: "\(state.status.height)") {
+                [
+                    "The state after block \(state.status.height) is sound: "
+                        + "\(state.entryCount) entries give its root.",
+                    "So are the \(count) blocks that are kept, with their receipts.",
+                ]
+            }
+        }
+    }
+
+    struct Prune: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Delete old blocks of a stopped node, and free their room at once.",
+            discussion: """
+                A node that runs does the same in small steps.
+
+                Example:
+                  althing db prune --keep small --yes --home node
+                """)
+
+        @Option(help: "default or small, for this once; else what disk.keep says.")
+        var keep: String?
+
+        @Flag(name: .shortAndLong, help: "Do not ask before more is deleted than the home says.")
+        var yes = false
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            guard let retention = keep.map(Retention.init) ?? home.settings.retention,
+                retention != .archive
+            else {
+                throw CommandError(
+                    "db.keep", keep == nil ? "the home keeps all blocks" : "--keep prunes nothing",
+                    hint: "say what is to stay: --keep default, or --keep small", exit: .usage)
+            }
+            if retention != home.settings.retention, home.settings.retention != .small {
+                try confirmLoss(
+                    "Delete blocks that the home's disk.keep would keep?", isConfirmed: yes)
+            }
+            let before = bytes(below: home.folder.database)
+            let snapshot = home.folder.snapshots.all().last?.manifest.height
+            let (first, lowest) = try home.change { blocks, _ in
+                let first = blocks.lowest
+                let pruner = BlockPruner(blocks, keeping: retention, home.settings.schedule)
+                while pruner.step(oldestSnapshot: snapshot) {}
+                return (first, blocks.lowest)
+            }
+            // Tables keep every row that a state which is open could still read.
+            try home.files.whileStopped {
+                try home.mapped { try Database(path: home.folder.database).compact() }
+            }
+            let after = bytes(below: home.folder.database)
+            let json = JSON.object([
+                "pruned": .number(lowest.value - first.value), "oldestBlock": .string("\(lowest)"),
+                "bytesBefore": .number(before), "bytes": .number(after),
+            ])
+            options.output.show(json, id: "\(lowest)") {
+                [
+                    "\(lowest.value - first.value) blocks are deleted; the first is \(lowest) now.",
+                    "The database took \(sizeText(bytes: before)), and takes "
+                        + "\(sizeText(bytes: after)).",
+                ]
+            }
+            guard snapshot == nil, home.settings.schedule.interval > 0 else { return }
+            options.output.note(["Nothing is pruned before the node has made its first snapshot."])
+        }
+    }
+
+    struct Rollback: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Put the state of a stopped node back by some blocks.",
+            discussion: """
+                The blocks stay, since they are final. The next start executes them again and \
+                compares each root, so that no validator can vote twice by this.
+
+                Example:
+                  althing db rollback --blocks 2 --home node
+                """)
+
+        @Option(help: "By how many, at most 1,000.")
+        var blocks: UInt64 = 1
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let height = try home.change { store, state in
+                let height = state.height.lowered(by: blocks)
+                try home.rollBack(store, state, to: height)
+                return height
+            }
+            options.output.show(JSON.object(["height": .string("\(height)")]), id: "\(height)") {
+                ["The state is that after block \(height).", "start: " + home.start]
+            }
+        }
+    }
+}

@@ -1,0 +1,240 @@
+import ArgumentParser
+import Chain
+import Consensus
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import Ledger
+import Node
+import Storage
+import Terminal
+import Texts
+
+/// `althing snapshot`: states as files, for machines that have no peers and for a new genesis.
+struct SnapshotCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "snapshot", abstract: "Carry a node's state to another machine as a file.",
+        subcommands: [Create.self, List.self, Verify.self, Restore.self])
+
+    struct Create: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Write a home's newest state to a file; its node may run meanwhile.",
+            discussion: "Example:\n  althing snapshot create state.snapshot --home node")
+
+        @Argument(help: "The file to make.")
+        var file: String
+
+        @Option(help: "The state after this one of the last 1,000 blocks instead.")
+        var height: UInt64?
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            guard !home.files.exists(file) else {
+                throw CommandError("file.exists", "\(file) is there already", exit: .refused)
+            }
+            let manifest = try home.withCopy { copy in
+                try home.open(copy.path) { blocks, state in
+                    let head = try head(in: blocks, below: state.height)
+                    try home.rollBack(blocks, state, to: head.header.height)
+                    let folder = SnapshotFolder(path: copy.path + "-chunks", on: SystemFiles())
+                    return try write(head, blocks, of: home.genesis, through: folder)
+                }
+            }
+            manifest.show(of: file, options.output)
+        }
+
+        /// The block that was asked for, or the newest that shows by itself that it is final.
+        private func head(
+            in blocks: BlockStore<NodeTables>, below newest: Height
+        ) throws -> FinalizedHead {
+            let wanted = height.map { Height($0) } ?? newest
+            let nearest = (0...UInt64(BlockProof.descendantsMax)).lazy
+                .compactMap { blocks.finalizedHead(at: wanted.lowered(by: $0)) }.first
+            if let nearest, height == nil || nearest.header.height == wanted { return nearest }
+            throw CommandError(
+                "snapshot.no_block",
+                height == nil
+                    ? "the home has no final block yet"
+                    : "the home has no block \(wanted) with a finalization of its own",
+                hint: nearest.map { "the nearest one below is --height \($0.header.height)" },
+                exit: .notFound)
+        }
+
+        private func write(
+            _ head: FinalizedHead, _ blocks: BlockStore<NodeTables>, of genesis: Genesis,
+            through folder: SnapshotFolder<SystemFiles>
+        ) throws -> SnapshotManifest {
+            guard let state = blocks.tables.state() else { preconditionFailure("it had a state") }
+            let last = head.header.epoch
+            if Queries.epoch(over: state) > last { blocks.keepProof(of: last, over: state) }
+            var maker = try SnapshotMaker(
+                state, after: head.header, head.certificate.value, into: folder)
+            let manifest = try maker.finish()
+            try SnapshotFile.write(manifest, to: file) { add in
+                var epoch = genesis.firstEpoch
+                while epoch <= last {
+                    let limit = Int(min(last.value - epoch.value + 1, 32))
+                    let proofs = blocks.epochProofs(from: epoch, limit: limit, over: state)
+                    guard !proofs.isEmpty else {
+                        throw CommandError(
+                            "snapshot.no_proof", "the home has no proof of epoch \(epoch) yet",
+                            hint: "let its node run until it logs that all epochs have theirs")
+                    }
+                    try add(.epochs(from: epoch, EpochProofs(proofs)))
+                    epoch = epoch.advanced(by: UInt64(proofs.count))
+                }
+                for index in manifest.prefixes.indices {
+                    guard let chunk = folder.chunk(index) else {
+                        throw StorageError.io(path: folder.path, detail: "a chunk is damaged")
+                    }
+                    try add(.chunk(set: manifest.id, chunk))
+                }
+            }
+            return manifest
+        }
+    }
+
+    struct List: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List the snapshots that a node serves to its peers.",
+            discussion: "Example:\n  althing snapshot list --home node")
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let schedule = try options.files.settings().disk.schedule
+            let all = HomeFolder(path: options.files.path).snapshots.all().map {
+                $0.manifest.json(bytes: bytes(below: $0.folder.path))
+            }
+            options.output.show(
+                list: all, id: { $0["height"]?.text ?? "" },
+                header: ["height", "time", "chunks", "size"]
+            ) {
+                [
+                    $0["height"]?.text ?? "", $0["time"]?.text ?? "",
+                    "\($0["chunks"]?.integer ?? 0)", sizeText(bytes: $0["bytes"]?.integer ?? 0),
+                ]
+            }
+            guard all.isEmpty else { return }
+            options.output.note([
+                schedule.interval == 0
+                    ? "This node makes none: snapshots.interval is 0."
+                    : "The node makes one as an epoch ends, every \(schedule.interval) blocks."
+            ])
+        }
+    }
+
+    struct Verify: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Check that a file has a final state of a chain, whole.",
+            discussion: "Example:\n  althing snapshot verify state.snapshot --home node")
+
+        @Argument(help: "What `snapshot create` has written.")
+        var file: String
+
+        @Option(help: "The chain's genesis, where there is no home.")
+        var genesis: String?
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let snapshot = try SnapshotFile(file)
+            let checkpoint = genesis == nil ? try options.files.settings().disk.checkpoint : nil
+            let chain = try genesis.map(GenesisFile.readChecked) ?? options.files.checkedGenesis()
+            try snapshot.read(
+                of: chain, checkpoint: checkpoint, keep: { _ in },
+                take: { snapshot.manifest.open($0) != nil })
+            snapshot.manifest.show(
+                of: file, options.output, then: ["The block is final, and the state is whole."])
+        }
+    }
+
+    struct Restore: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Check a file, and make it the state of a home whose node is stopped.",
+            discussion: """
+                Keys, settings and the signer's record stay as they are.
+
+                Example:
+                  althing snapshot restore state.snapshot --home other
+                """)
+
+        @Argument(help: "What `snapshot create` has written.")
+        var file: String
+
+        @Option(help: "What `genesis continue` has written: the home goes over to that chain.")
+        var genesis: String?
+
+        @Flag(name: .shortAndLong, help: "Do not ask before the home's blocks are deleted.")
+        var yes = false
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let snapshot = try SnapshotFile(file)
+            let chain = try genesis.map(GenesisFile.readChecked) ?? home.genesis
+            let isOther = chain.hash != home.genesis.hash
+            guard !isOther || chain.continuation?.genesisHash == home.genesis.hash else {
+                throw CommandError(
+                    "genesis.other_chain", "\(genesis ?? "") does not continue the home's chain",
+                    hint: "another chain needs a home of its own", exit: .refused)
+            }
+            try home.files.makeFolders()
+            try home.files.whileStopped {
+                if !isOther { try checkGain(of: snapshot.manifest, for: home) }
+                // The old chain's data stay until the new ones are whole, and for good.
+                let target = isOther ? HomeFolder(path: home.files.path + "/next") : home.folder
+                defer { if isOther { try? FileManager.default.removeItem(atPath: target.path) } }
+                try home.mapped {
+                    try FileSystem.makeDirectory(target.data)
+                    try target.replaceDatabase {
+                        try snapshot.install(
+                            of: chain, checkpoint: home.settings.checkpoint, into: $0)
+                        return true
+                    }
+                    if isOther { try move(home, to: chain, withData: target.data) }
+                }
+            }
+            let new = chain.continuation.map { _ in ["chain    \(chain.hash)"] } ?? []
+            snapshot.manifest.show(of: file, options.output, then: new + ["start    " + home.start])
+        }
+
+        private func checkGain(of manifest: SnapshotManifest, for home: StoredHome) throws {
+            guard home.files.exists(home.folder.database) else { return }
+            let height: Height
+            do {
+                height = try home.open(home.folder.database) { $0.last?.height ?? $1.height }
+            } catch let error as CommandError where error.code == "home.no_data" {
+                return
+            }
+            guard height > home.genesis.height else { return }
+            // A validator would have signed blocks that it does not have any more.
+            guard height < manifest.height else {
+                throw CommandError(
+                    "snapshot.behind",
+                    "the home has block \(height), and the snapshot ends at \(manifest.height)",
+                    hint: "if its database is damaged, put that away first: "
+                        + Shell.move(home.folder.database, to: home.folder.database + "-damaged"),
+                    exit: .refused)
+            }
+            try confirmLoss("Delete the home's blocks up to \(height)?", isConfirmed: yes)
+        }
+
+        /// The genesis comes last: until then the same command can be repeated.
+        private func move(_ home: StoredHome, to chain: Genesis, withData data: String) throws {
+            let name = home.genesis.hash.hex.prefix(8)
+            var kept = "\(home.files.data)-\(name)"
+            while home.files.exists(kept) { kept += "+" }
+            try FileSystem.replace(kept, by: home.files.data)
+            try FileSystem.replace(home.files.data, by: data)
+            try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
+            try GenesisFile.write(chain, to: home.files.genesis)
+            try FileSystem.syncDirectory(home.files.path)
+            options.output.note(["The old chain's data are kept in \(kept)."])
+        }
+    }
+}

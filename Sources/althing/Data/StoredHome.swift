@@ -1,0 +1,153 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import KeyTool
+import Node
+import Storage
+import Terminal
+
+/// The flags of the commands that work on the data of a node's home.
+struct HomeOptions: ParsableArguments {
+    @Option(help: "The node's home; $ALTHING_HOME or ~/.althing/default.")
+    var home: String?
+
+    @OptionGroup var output: OutputOptions
+
+    var files: NodeHome { NodeHome(Home.nodePath(home)) }
+}
+
+/// The data of a node's home, for the operator's commands.
+struct StoredHome {
+    let files: NodeHome
+    let settings: DiskSettings
+    let genesis: Genesis
+
+    var folder: HomeFolder { HomeFolder(path: files.path) }
+
+    init(_ files: NodeHome) throws {
+        self.files = files
+        settings = try files.settings().disk
+        genesis = try files.checkedGenesis()
+        try files.checkOwner()
+    }
+
+    /// Works on a copy of the database, which is gone afterwards; the node may run meanwhile.
+    func withCopy<Result>(_ work: (DatabaseCopy) throws -> Result) throws -> Result {
+        try mapped {
+            guard files.exists(folder.database) else { throw noData }
+            do throws(StorageError) {
+                let copy = try DatabaseCopy(of: folder)
+                return Swift.Result { try withExtendedLifetime(copy) { try work(copy) } }
+            } catch .locked {
+                throw CommandError(
+                    "node.no_copy", "the node that runs in this home makes no copy of its database",
+                    hint: "one of release 0.1 cannot: stop it, and repeat the command",
+                    exit: .timedOut)
+            }
+        }.get()
+    }
+
+    /// Reads such a copy.
+    func read<Result>(_ work: (BlockStore<NodeTables>, Snapshot) throws -> Result) throws -> Result
+    {
+        try withCopy { try open($0.path, work) }
+    }
+
+    /// Works on the database itself, while no node runs.
+    func change<Result>(
+        _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
+    ) throws -> Result {
+        guard files.exists(folder.database) else { throw noData }
+        return try files.whileStopped { try open(folder.database, work) }
+    }
+
+    func open<Result>(
+        _ path: String, _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
+    ) throws -> Result {
+        try mapped {
+            let database = try Database(path: path, createIfMissing: false)
+            let blocks = BlockStore(NodeTables(database: database))
+            guard let found = blocks.genesisHash, let state = blocks.tables.state() else {
+                throw noData
+            }
+            guard found == genesis.hash else {
+                throw StartCommandError.of(
+                    .genesisMismatch(path: folder.database, expected: genesis.hash, found: found),
+                    home: files)
+            }
+            return try work(blocks, state)
+        }
+    }
+
+    /// Says what a start would say of a disk's failure.
+    func mapped<Result>(_ work: () throws -> Result) throws -> Result {
+        do {
+            return try work()
+        } catch let error as StorageError {
+            throw StartCommandError.of(.storage(error), home: files)
+        }
+    }
+
+    /// Makes the state of an earlier block the newest.
+    func rollBack(_ blocks: BlockStore<NodeTables>, _ state: Snapshot, to height: Height) throws {
+        let oldest = max(Height(state.status.oldest), blocks.lowest, genesis.height)
+        guard height >= min(oldest, state.height), height <= state.height,
+            (try? blocks.tables.rollBack(to: height)) != nil
+        else {
+            throw CommandError(
+                "state.not_kept", "the state after block \(height) is not kept here",
+                hint: "the home has those from \(min(oldest, state.height)) to \(state.height)",
+                exit: .notFound)
+        }
+    }
+
+    var start: String { Shell.command(["node", "start", "--home", files.path]) }
+
+    private var noData: CommandError {
+        CommandError(
+            "home.no_data", "\(files.path) has no database yet", hint: "start the node: " + start,
+            exit: .notFound)
+    }
+}
+
+extension NodeHome {
+    /// Files that another user makes in a home, above all root, its node could not open.
+    func checkOwner() throws {
+        let facts = try? FileManager.default.attributesOfItem(atPath: path)
+        guard let owner = facts?[.ownerAccountID] as? NSNumber, owner.uint32Value != geteuid()
+        else { return }
+        let name = facts?[.ownerAccountName] as? String ?? "#\(owner)"
+        let words = Array(CommandLine.arguments.dropFirst())
+        throw CommandError(
+            "home.denied", "\(path) belongs to another user",
+            hint: "sudo --user=\(Shell.quoted(name)) " + Shell.command(words), exit: .refused)
+    }
+}
+
+/// Asks before something is deleted.
+///
+/// - Parameter isConfirmed: whether `--yes` was given.
+func confirmLoss(_ question: String, isConfirmed: Bool) throws {
+    guard !isConfirmed else { return }
+    guard Console.isInputTerminal else {
+        throw CommandError(
+            "confirm.needed", question, hint: "say so with --yes; nothing was changed",
+            exit: .refused)
+    }
+    guard Console.confirm(question) else {
+        throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
+    }
+}
+
+/// What all files below a folder take.
+func bytes(below folder: String) -> UInt64 {
+    let names = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
+    return names.reduce(0) { sum, name in
+        let facts = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(name)")
+        guard facts?[.type] as? FileAttributeType == .typeRegular else { return sum }
+        return sum + ((facts?[.size] as? NSNumber)?.uint64Value ?? 0)
+    }
+}

@@ -1,0 +1,192 @@
+import API
+import ArgumentParser
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import GenesisTool
+import KeyTool
+import Node
+import Terminal
+import Texts
+
+extension NodeCommand {
+    struct Join: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Make a home for the chain of another node, and run it.",
+            discussion: """
+                The node fetches a snapshot and the blocks behind it, shows how far it is, and \
+                runs on as with `node start`. After a stop the same command goes on.
+
+                Example:
+                  althing node join https://node.example.org --home node --genesis-hash HASH
+                """)
+
+        @Argument(help: "The API of any node of the chain.")
+        var url: String
+
+        @Option(help: "The folder to make; $ALTHING_HOME or ~/.althing/default.")
+        var home: String?
+
+        @Option(help: "The hash of the chain's genesis, as somebody whom you trust has told it.")
+        var genesisHash: String?
+
+        @Option(help: "EPOCH:HASH of a node that you trust; else that of the node at the URL.")
+        var checkpoint: String?
+
+        @Option(help: "The name that logs show.")
+        var moniker = "node"
+
+        @Option(help: "Where the node listens for peers, host:port; 0.0.0.0:26656 if not given.")
+        var peerAddress: String?
+
+        @Option(help: "Where the node serves its API, host:port; 127.0.0.1:7070 if not given.")
+        var apiAddress: String?
+
+        @Option(help: "Which blocks it keeps: archive, which executes all, default or small.")
+        var keep: String?
+
+        @Flag(name: .shortAndLong, help: "Take the genesis that the node at the URL names.")
+        var yes = false
+
+        @Flag(name: .customLong("exit"), help: "Stop once the node is ready, as for a service.")
+        var exits = false
+
+        func validate() throws {
+            guard genesisHash.map({ Digest(hex: $0.lowercased()) != nil }) ?? true else {
+                throw ValidationError("--genesis-hash has 64 hexadecimal digits")
+            }
+            guard checkpoint.map({ Checkpoint($0) != nil }) ?? true else {
+                throw ValidationError("--checkpoint is like 12:3f0c…, an epoch and 64 digits")
+            }
+        }
+
+        func run() async throws {
+            let home = NodeHome(Home.nodePath(home))
+            let client = try Client(base: url)
+            let status = try await client.get(Routes.status).value
+            let isNew = !home.exists(home.genesis)
+            let genesis = isNew ? try await genesis(client, status) : try home.checkedGenesis()
+            try compare(genesis, status, isNew: isNew, home)
+            if !home.exists(home.configuration) {
+                var words = ["--home", home.path, "--moniker=\(moniker)", "--quiet"]
+                words += given.flatMap { [$0.flag, $0.value] }
+                try InitCommand.parse(words).run()
+            }
+            try await configure(home, genesis, client, status, isNew: isNew)
+            // It comes last: a home that has it is whole.
+            if isNew { try GenesisFile.write(genesis, to: home.genesis) }
+            let configuration = try home.settings()
+            let watch = JoinWatch(api: configuration.api, goal: status.height)
+            let run = NodeRun(home: home, configuration: configuration, observer: watch.observer)
+            try await watch.follow(run, exits: exits)
+        }
+
+        /// The settings that flags name.
+        private var given: [(flag: String, key: String, value: String)] {
+            [
+                ("--peer-address", "p2p.listen", peerAddress),
+                ("--api-address", "api.listen", apiAddress), ("--keep", DiskSettings.keepKey, keep),
+            ].compactMap { flag, key, value in value.map { (flag, key, $0) } }
+        }
+
+        private func genesis(_ client: Client, _ status: StatusJSON) async throws -> Genesis {
+            // Only a node of 0.1 does not say it.
+            guard status.oldestHeight != nil else {
+                throw CommandError(
+                    "node.outdated", "the node at \(client.base) is too old to be joined by",
+                    hint: "name another, or take the genesis file and `althing init`",
+                    exit: .refused)
+            }
+            let bytes = try await client.bytes(Routes.genesis)
+            guard let genesis = try? Genesis(decoding: bytes), genesis.check().isEmpty,
+                (try? Genesis(parsing: genesis.json.compact)) == genesis
+            else {
+                throw CommandError(
+                    "genesis.invalid",
+                    "the node's genesis is none that this program can start from",
+                    hint: "the node is of version \(printable(status.version)), this program of "
+                        + Version.text)
+            }
+            return genesis
+        }
+
+        /// The hash is all that tells the chain from one that a stranger has made to look like it.
+        private func compare(
+            _ genesis: Genesis, _ status: StatusJSON, isNew: Bool, _ home: NodeHome
+        ) throws {
+            let hash = genesis.hash
+            Console.note(
+                "chain    \(genesis.chainID) (\(genesis.kind.name)), block \(status.height)")
+            Console.note("genesis  \(hash)")
+            guard status.genesisHash == hash else {
+                throw CommandError(
+                    "genesis.other_chain", "the node's chain has the genesis \(status.genesisHash)",
+                    hint: isNew ? nil : "\(home.path) is of another chain: name a new --home",
+                    exit: .refused)
+            }
+            if let genesisHash {
+                guard genesisHash.lowercased() != hash.hex else { return }
+                throw CommandError(
+                    "genesis.other_chain", "that is not the genesis that you were told",
+                    hint: "ask for another node; nothing was changed", exit: .refused)
+            }
+            guard isNew, !yes else { return }
+            guard Console.isInputTerminal else {
+                throw CommandError(
+                    "confirm.needed", "nobody has compared the hash of the genesis",
+                    hint: "give --genesis-hash with the one that you were told, or --yes",
+                    exit: .refused)
+            }
+            guard Console.confirm("Is that the hash that you were told?") else {
+                throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
+            }
+        }
+
+        private func configure(
+            _ home: NodeHome, _ genesis: Genesis, _ client: Client, _ status: StatusJSON,
+            isNew: Bool
+        ) async throws {
+            var changes = given.map { ($0.key, $0.value) }
+            let known = try home.settings().value(of: "p2p.known")?.split(separator: ",") ?? []
+            let more = await Self.addresses(client, status).filter { !known.contains($0[...]) }
+            changes.append(("p2p.known", (known.map(String.init) + more).joined(separator: ",")))
+            if let text = checkpoint ?? (isNew ? status.checkpoint?.description : nil) {
+                changes.append((DiskSettings.checkpointKey, text))
+            }
+            let age = Timestamp.now.lowered(by: genesis.time.value).value
+            if isNew, checkpoint == nil, genesis.kind != .development,
+                age > genesis.parameters.unbonding / 3 * 2, let told = status.checkpoint
+            {
+                Console.note(
+                    "Former validators of so old a chain could sign another history. This node "
+                        + "follows the one with the checkpoint \(told); compare it with "
+                        + "`althing node status` of somebody whom you trust.")
+            }
+            var toml = try GivenText.read(file: home.configuration)
+            for (key, value) in changes {
+                do throws(ConfigurationError) {
+                    toml = try NodeConfiguration.changing(toml: toml, key, to: value)
+                } catch {
+                    throw CommandError("config.invalid", error.description, exit: .usage)
+                }
+            }
+            try toml.save(as: home.configuration)
+        }
+
+        /// Where peers may be: at the node itself, which may stand behind a proxy, and where it
+        /// has called others. A node in the open sends nobody into a private network.
+        private static func addresses(_ client: Client, _ status: StatusJSON) async -> [String] {
+            guard let host = URL(string: client.base)?.host else { return [] }
+            let own = status.peerPort.map { NodeConfiguration.Endpoint(host: host, port: Int($0)) }
+            let peers = (try? await client.list(Routes.peers, limit: 100)) ?? []
+            let isInside = DiscoverySettings.arePrivate([host])
+            let called = peers.filter { $0.direction == "outbound" }
+                .compactMap { NodeConfiguration.Endpoint($0.address) }
+                .filter { isInside || DiscoverySettings.isPublic($0.host) }
+            var trial = NodeConfiguration()
+            return ([own].compactMap(\.self) + called.prefix(4)).map(\.description)
+                .filter { trial.set("p2p.known", to: $0) == nil }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+import Chain
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import Logging
+import Node
+import ServiceLifecycle
+import Storage
+import Terminal
+import UnixSignals
+
+/// Runs the node of a home in this process until a signal stops it. A node that has fetched a
+/// snapshot ends, and the next one begins with that state.
+struct NodeRun {
+    /// What a command hears that shows how far the node is.
+    struct Observer: Sendable {
+        var admits: @Sendable (Logger.Level) -> Bool = { _ in true }
+        var fetches: @Sendable (FetchProgress) -> Void = { _ in }
+        var listens: @Sendable (_ port: Int) -> Void = { _ in }
+    }
+
+    let home: NodeHome
+    let configuration: NodeConfiguration
+    var lostState = false
+    var observer = Observer()
+
+    func run() async throws {
+        let genesis = try home.checkedGenesis()
+        try home.checkPresent()
+        let level = Logger.Level(rawValue: configuration.logLevel) ?? .info
+        let logger = Logger(label: "althing") { [configuration, observer] label in
+            LogOutput(
+                label: label, format: configuration.logFormat, logLevel: level,
+                admits: observer.admits)
+        }
+        for name in NodeConfiguration.unknownVariables(in: ProcessInfo.processInfo.environment) {
+            let known = NodeConfiguration.keys.map(NodeConfiguration.environmentVariable)
+            logger.warning(
+                "The variable \(name) is no setting, and has no effect.",
+                metadata: didYouMean(name, in: known).map { ["advice": "\($0)"] })
+        }
+        // A node lives on when the terminal closes that it was started from.
+        signal(SIGHUP, SIG_IGN)
+        var patience = ContinuousClock.now
+        while true {
+            do {
+                return try await run(service(genesis, logger), logger)
+            } catch is SnapshotFetched {
+                // Nobody listens for them while the database is made, which a stop does not harm.
+                for number in [SIGTERM, SIGINT] { signal(number, SIG_DFL) }
+                patience = .now + .seconds(10)
+            } catch NodeError.storage(.locked) where ContinuousClock.now < patience {
+                // A job of the node before is still at work, and has its database.
+                try await Task.sleep(for: .milliseconds(50))
+            } catch let error as NodeError {
+                throw StartCommandError.of(error, home: home)
+            }
+        }
+    }
+
+    private func service(_ genesis: Genesis, _ logger: Logger) throws -> any Service {
+        let folder = HomeFolder(path: home.path)
+        let announce = Self.announcement(at: configuration.api.host, logger)
+        let isValidator = home.exists(home.file(of: .consensus))
+        do {
+            let node = try Node(
+                configuration: configuration, home: folder, genesis: genesis,
+                consensusKey: isValidator ? try home.readKey(.consensus) : nil,
+                networkKey: try home.readKey(.network), logger: logger,
+                lostSignerRecord: lostState, nextKey: try waitingKey(of: home)
+            ) { [observer] port in
+                observer.listens(port)
+                await announce(port)
+            }
+            // The key may have left before the folders were this process's.
+            try home.checkPresent()
+            observer.fetches(node.fetching)
+            return node
+        } catch NodeError.noState {
+            let restore = Shell.command(["snapshot", "restore", "FILE", "--home", home.path])
+            logger.warning(
+                "The genesis continues another chain: the node waits for a snapshot from a peer.",
+                metadata: ["advice": "if the chain has not begun, it needs its file: \(restore)"])
+            let first = try FirstState(
+                configuration: configuration, home: folder, genesis: genesis,
+                networkKey: try home.readKey(.network), logger: logger)
+            observer.fetches(first.fetching)
+            return first
+        }
+    }
+
+    /// A node is ready for its service manager once it answers. It may wait for the start of
+    /// its chain, or catch up, for longer than any manager would.
+    private static func announcement(
+        at host: String, _ logger: Logger
+    ) -> @Sendable (_ port: Int) async -> Void {
+        let manager = ServiceManager(
+            socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])
+        return { port in
+            let line = "The API answers at http://\(host):\(port)."
+            logger.info("\(line)")
+            if manager?.sayReady(line) == false {
+                logger.warning("The service manager does not listen at NOTIFY_SOCKET.")
+            }
+        }
+    }
+
+    /// Reads the key that a rotation gives the validator, which may come while the node runs.
+    private func waitingKey(of home: NodeHome) throws -> @Sendable () -> SigningKey? {
+        let file = home.file(of: .nextConsensus)
+        // One that is damaged is told now, and not by the votes that are missing later.
+        if home.exists(file) { _ = try home.readKey(.nextConsensus) }
+        return { home.exists(file) ? try? home.readKey(.nextConsensus) : nil }
+    }
+
+    private func run(_ service: any Service, _ logger: Logger) async throws {
+        let group = ServiceGroup(
+            configuration: ServiceGroupConfiguration(
+                services: [
+                    ServiceGroupConfiguration.ServiceConfiguration(
+                        service: service, successTerminationBehavior: .gracefullyShutdownGroup,
+                        failureTerminationBehavior: .cancelGroup)
+                ],
+                gracefulShutdownSignals: [.sigterm, .sigint], logger: logger))
+        do {
+            try await group.run()
+        } catch NodeFailure.storage(let error) {
+            throw CommandError(
+                "node.storage", "the node stopped: \(error)",
+                hint: StartCommandError.advice(on: error), exit: .storage)
+        } catch NodeFailure.outdated(let version) {
+            throw CommandError(
+                "node.outdated",
+                "the node had stopped voting: \(NodeFailure.outdated(version))",
+                hint: "install a release that knows the version and start again",
+                exit: .refused)
+        } catch NodeFailure.keyInUse(let vote) {
+            throw StartCommandError.of(vote, home: home.path)
+        } catch let failure as NodeFailure {
+            throw CommandError(
+                "node.halted", "the node stopped: \(failure)",
+                hint: failure.advice, exit: .halted)
+        } catch  where !(error is SnapshotFetched) {
+            throw CommandError(
+                "node.failed", "the node stopped: \(error)",
+                hint: PortAdvice.hint(for: error, configuration, home: home))
+        }
+    }
+}
+
+extension NodeHome {
+    /// What its file and the environment say.
+    func settings() throws -> NodeConfiguration {
+        guard access(path, X_OK) == 0 || errno != EACCES else {
+            throw CommandError(
+                "home.denied", "\(path) belongs to another user",
+                hint: "start the node as that user, or give the home with all that is in it to "
+                    + "this one with chown -R", exit: .refused)
+        }
+        guard exists(configuration) else {
+            let first = path + "/validator1"
+            guard !exists(first) else {
+                throw CommandError(
+                    "home.network", "\(path) has the homes of a whole network",
+                    hint: Shell.command(["node", "start", "--home", first]), exit: .notFound)
+            }
+            throw CommandError(
+                "home.missing", "\(path) is not the home of a node",
+                hint: Shell.command(["init", "--home", path]), exit: .notFound)
+        }
+        return try NodeSettings.load(configuration)
+    }
+
+    func checkedGenesis() throws -> Genesis {
+        guard exists(genesis) else {
+            throw CommandError(
+                "home.no_genesis", "\(genesis) is missing",
+                hint: Shell.command(["init", "--home", path, "--genesis", "FILE"]), exit: .notFound)
+        }
+        return try GenesisFile.readChecked(genesis)
+    }
+}
