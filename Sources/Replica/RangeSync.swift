@@ -3,7 +3,7 @@ import Consensus
 import Cryptography
 import OrderedCollections
 
-/// Getting final blocks by ranges, one after the other, up to a head that is proven final.
+/// Getting final blocks by ranges, in order, up to a head that is proven final.
 ///
 /// What a peer claims about its height is never believed: only a verified finalization starts this,
 /// and each range proves itself by the finalization that comes with it. So any peer may serve one,
@@ -24,7 +24,7 @@ struct RangeSync: Sendable {
         case idle
         /// Whom to ask. Legal next: `working` (a range came), `asking` (the next peer), `idle`.
         case asking(target: FinalizedHead, peer: PublicKey, Question?)
-        /// The range is being checked, executed and committed. Legal next: `asking`, `idle`.
+        /// The range is being checked. Legal next: `asking`, `idle`.
         case working(target: FinalizedHead, peer: PublicKey)
     }
 
@@ -42,6 +42,7 @@ struct RangeSync: Sendable {
     static let strikesMax = 256
 
     private(set) var state = State.idle
+    var pipeline = RangePipeline()
     /// How often in a row a peer served badly. It outlives a sync, so that nobody is met anew.
     private var strikes: OrderedDictionary<PublicKey, Int> = [:]
     /// Who had its turn since the last range that was taken.
@@ -65,6 +66,14 @@ struct RangeSync: Sendable {
     var askedPeer: PublicKey? {
         switch state {
         case .asking(_, let peer, _): peer
+        case .idle, .working: nil
+        }
+    }
+
+    /// The question whose answer is awaited.
+    var request: RangeRequest? {
+        switch state {
+        case .asking(_, _, let question): question?.request
         case .idle, .working: nil
         }
     }
@@ -114,13 +123,14 @@ struct RangeSync: Sendable {
         guard case .asking(let target, let peer, let question?) = state else { return }
         if isGood(question, blocks: blocks, bytes: bytes, at: now) {
             strikes[peer] = nil
+            pipeline.served(bytes: bytes, by: peer)
         } else {
             strike(peer)
         }
         state = .working(target: target, peer: peer)
     }
 
-    /// A range is committed; who served it well is asked for the next one, or who does better.
+    /// A range is checked; who served it well is asked for the next one, or who does better.
     mutating func advance(of peers: [PublicKey]) {
         guard case .working(let target, let peer) = state else { return }
         tried = []
@@ -139,6 +149,7 @@ struct RangeSync: Sendable {
         }
         strike(peer)
         tried.append(peer)
+        pipeline.forgetEarly()
         guard let next = best(of: peers.filter { !tried.contains($0) }, after: peer, in: peers)
         else {
             state = .idle
@@ -165,6 +176,7 @@ struct RangeSync: Sendable {
     mutating func finish() {
         state = .idle
         tried = []
+        pipeline = RangePipeline()
     }
 
     // MARK: Strikes

@@ -272,10 +272,14 @@ extension Replica {
             give(block, into: &effects)
         case .range(let blocks, let head):
             // Its server failed in the meantime: another one has been asked.
-            guard range.servingPeer == peer.key, !blocks.isEmpty else { return }
+            guard range.servingPeer == peer.key, range.askedPeer == nil, let last = blocks.last
+            else { return }
             look(at: blocks.map(\.header), into: &effects)
             look(at: [head.certificate], into: &effects)
             effects.append(.replay(blocks, head: head))
+            range.pipeline.execute(through: last.header.summary)
+            range.advance(of: peers.keys)
+            askRange(at: now, into: &effects)
         case .blockTransactions(let response):
             accept(response, from: peer, at: now, into: &effects)
         case .evidence:
@@ -298,84 +302,5 @@ extension Replica {
         for certificate in justification {
             step(.certificate(certificate, header: nil, from: seat), at: now, into: &effects)
         }
-    }
-
-    // MARK: Ranges
-
-    /// What is asked for next: from above the committed block, and never beyond the boundary, since
-    /// a finalization of the next epoch cannot be checked in this one.
-    private var wantedRange: RangeRequest? {
-        guard let target = range.target, committed.height < target.header.height else { return nil }
-        let first = committed.height.advanced(by: 1)
-        let last = min(
-            target.header.height, instance.boundary,
-            first.advanced(by: Limits.rangeBlocksMax - 1))
-        return RangeRequest(first: first, last: last)
-    }
-
-    mutating func askRange(at now: Moment, into effects: inout [ReplicaEffect]) {
-        guard let peer = range.askedPeer else { return }
-        guard let request = wantedRange else { return finishRange(at: now, into: &effects) }
-        range.asked(request, at: now.monotonic)
-        effects.append(.send(.rangeRequest(request), to: .peer(peer)))
-        effects.append(
-            .setTimer(
-                .range,
-                now.monotonic.advanced(byMilliseconds: RangeSync.timeoutMilliseconds)))
-    }
-
-    private mutating func receiveRange(
-        _ response: RangeResponse, from peer: Peer, at now: Moment,
-        into effects: inout [ReplicaEffect]
-    ) {
-        guard range.askedPeer == peer.key, let request = wantedRange else { return }
-        let first = request.first
-        let count = request.last.value - first.value + 1
-        guard response.first == first, !response.blocks.isEmpty, response.finalization != nil,
-            UInt64(response.blocks.count) <= count
-        else {
-            return rangeFailed(at: now, into: &effects)
-        }
-        range.beginWork(
-            blocks: response.blocks.count,
-            bytes: response.blocks.reduce(0) { $0 + $1.count }, at: now.monotonic)
-        effects.append(.cancelTimer(.range))
-        effects.append(
-            .verify(
-                .range(response, first: first, parent: committed.hash), in: instance,
-                from: peer))
-    }
-
-    /// The peer that serves ranges failed; the next one is asked, or nobody is left.
-    mutating func rangeFailed(at now: Moment, into effects: inout [ReplicaEffect]) {
-        guard range.isActive else { return }
-        if range.failed(nextOf: peers.keys) {
-            askRange(at: now, into: &effects)
-        } else {
-            effects.append(.cancelTimer(.range))
-            step(.syncFailed, at: now, into: &effects)
-        }
-    }
-
-    mutating func takeReplayed(
-        _ blocks: [Block], at now: Moment, into effects: inout [ReplicaEffect]
-    ) {
-        // P22: a new epoch begins from its own base.
-        guard let last = blocks.last, last.header.epoch == instance.epoch else { return }
-        restraint.blockCame()
-        for block in blocks {
-            settle(block.body, height: block.header.height, isWritten: true)
-        }
-        if tip.replay(through: last.header) { isWorkStale = true }
-        tree.prune(through: committed.height)
-        range.advance(of: peers.keys)
-        askRange(at: now, into: &effects)
-    }
-
-    private mutating func finishRange(at now: Moment, into effects: inout [ReplicaEffect]) {
-        guard let target = range.target else { return }
-        range.finish()
-        effects.append(.cancelTimer(.range))
-        step(.synced(target), at: now, into: &effects)
     }
 }

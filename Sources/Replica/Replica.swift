@@ -116,6 +116,7 @@ public struct Replica: Sendable {
         case .replayed(let blocks):
             takeReplayed(blocks, at: now, into: &effects)
         case .replayFailed:
+            range.pipeline = RangePipeline()
             rangeFailed(at: now, into: &effects)
         case .timer(let timer):
             fire(timer, at: now, into: &effects)

@@ -161,6 +161,35 @@ import Testing
         #expect(Set(asked.prefix(3)).count == 3)
     }
 
+    @Test func `a far server is asked for several ranges at once`() {
+        let network = ReplicaNetwork(count: 6, length: 1_000) { _ in [0, 1, 2, 3] }
+        network.start([0, 1, 2, 3, 4])
+        network.run(milliseconds: 600_000) { network.nodes[4].height >= 290 }
+        var asked: [Height] = []
+        network.delay = { from, _, message in
+            guard from == 5, case .rangeRequest(let request) = message else { return 10 }
+            asked.append(request.first)
+            return 400
+        }
+        network.start([5])
+        // Nine ranges, one after the other, would take 3.6 s.
+        #expect(network.run(milliseconds: 1_800) { network.nodes[5].height >= 288 })
+        #expect(Set(asked).count == asked.count)
+    }
+
+    @Test func `a range that ends early leaves a gap, which is asked for alone`() throws {
+        var pipeline = RangePipeline()
+        let (peer, last) = (Self.peers[0], Height(1_000))
+        pipeline.served(bytes: 100, by: peer)
+        let early = pipeline.more(behind: try Self.range(), through: last)
+        #expect(early.map(\.first) == [Height(33), Height(65), Height(97)])
+        let gap = pipeline.next(from: Height(21), through: last, of: peer)
+        #expect(gap?.question.request == RangeRequest(first: Height(21), last: Height(32)))
+        #expect(gap?.isNew == true)
+        #expect(pipeline.next(from: Height(33), through: last, of: peer)?.isNew == false)
+        #expect(pipeline.next(from: Height(65), through: last, of: Self.peers[1])?.isNew == true)
+    }
+
     @Test func `a follower leaves a slow server after one range`() {
         let network = ReplicaNetwork(count: 6, length: 400) { _ in [0, 1, 2, 3] }
         network.start([0, 1, 2, 3, 4])
