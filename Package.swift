@@ -155,8 +155,8 @@ let package = Package(
             name: "benchmark",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit", "Harness",
-                argumentParser,
+                "Host", "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
+                "Harness", argumentParser,
             ],
             path: "Tools/benchmark"),
 
@@ -186,7 +186,7 @@ let package = Package(
             name: "HostTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Simulator",
+                "Host", "LightClient", "Simulator",
             ]),
         .testTarget(
             name: "LightClientTests",

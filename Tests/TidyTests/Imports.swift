@@ -66,7 +66,7 @@ enum Imports {
         "Tools/benchmark": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Dispatch", "FoundationNetworking",
             "GenesisTool", "KeyTool", "Ledger", "Node", "Replica", "StateTree", "Storage",
-            "Terminal", "ContractKit", "Harness",
+            "Terminal", "ContractKit", "Harness", "Host",
         ]),
     ]
 

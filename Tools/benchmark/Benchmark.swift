@@ -25,7 +25,7 @@ struct Benchmark: AsyncParsableCommand {
             """)
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
-        case core, state, stake, governance, contracts, gas, latency, throughput, restart
+        case core, state, stake, governance, contracts, gas, latency, throughput, restart, join
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -114,6 +114,10 @@ struct Benchmark: AsyncParsableCommand {
         }
         if parts.contains(.restart), !quick || only.contains(.restart) {
             try await RestartFigures(program: program, blocks: quick ? 1_000 : 10_000)
+                .measure(into: &report)
+        }
+        if only.contains(.join) {
+            try await JoinFigures(program: program, accounts: quick ? 50_000 : 1_000_000)
                 .measure(into: &report)
         }
     }

@@ -14,8 +14,8 @@ final class Cluster {
     let accounts: Accounts
     let client: HTTPClient
     private let program: String
-    private let folder: String
-    private let homes: [NodeHome]
+    let folder: String
+    let homes: [NodeHome]
     /// The bases of the APIs.
     let addresses: [String]
     private var processes: [Process?]
@@ -64,7 +64,8 @@ final class Cluster {
 
     // MARK: Processes
 
-    func start(_ index: Int) throws {
+    /// - Parameter settings: each KEY=VALUE, for this run.
+    func start(_ index: Int, settings: [String] = []) throws {
         let home = homes[index]
         let log = home.path + "/log"
         guard
@@ -77,7 +78,7 @@ final class Cluster {
         try output.seekToEnd()
         let process = Process()
         process.executableURL = URL(fileURLWithPath: program)
-        process.arguments = ["node", "start", "--home", home.path]
+        process.arguments = ["node", "start", "--home", home.path] + settings.map { "--set=\($0)" }
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output
         process.standardError = output
@@ -86,9 +87,9 @@ final class Cluster {
         processes[index] = process
     }
 
-    func startAll() throws {
+    func startAll(settings: [String] = []) throws {
         for index in homes.indices {
-            try start(index)
+            try start(index, settings: settings)
         }
     }
 

@@ -1,0 +1,160 @@
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import GenesisTool
+import Harness
+import Host
+import Ledger
+import Node
+import StateTree
+import Storage
+import Terminal
+
+/// How long `althing node join` takes on a chain with a large state: beside idle validators, beside
+/// a full load of transfers, and when it is killed again and again.
+struct JoinFigures {
+    let program: String
+    let accounts: Int
+
+    private static let kills = 50
+
+    func measure(into report: inout Report) async throws {
+        let cluster = try Cluster(program: program, blockInterval: 100, idleInterval: 100)
+        try writeState(of: cluster)
+        try await prune(cluster)
+        let idle = try await join(cluster, as: "idle")
+        report.add(
+            "join", thousandths: idle / 1_000, digits: 1, "s",
+            "\(accounts) accounts, from the start of the process until it is ready")
+        try await joinUnderKills(cluster, into: &report)
+        try await joinUnderLoad(cluster, into: &report)
+        try await cluster.remove()
+    }
+
+    // MARK: The chain
+
+    /// Gives the validators a first state with more accounts than a genesis holds. Each has signed
+    /// once, and so has two records.
+    private func writeState(of cluster: Cluster) throws {
+        var overlay = Overlay(base: MemoryState())
+        for write in Ledger.genesis(cluster.genesis).changes.writes {
+            if let value = write.value { overlay.set(write.key, to: value) }
+        }
+        for number in 0..<UInt64(accounts) {
+            let key = PublicKey(Digest(.address, encoding: number).bytes)
+            let account = Account(sequence: 1, authority: .key(key))
+            overlay.set(StateKey.account(Address(key)).bytes, to: account.encoded())
+            overlay.set(
+                StateKey.balance(Address(key), .native).bytes, to: Transfers.amount.encoded())
+        }
+        let supply =
+            (cluster.genesis.supply?.value ?? 0) + Transfers.amount.value * UInt64(accounts)
+        overlay.set(StateKey.supply(.native).bytes, to: Amount(supply).encoded())
+        let paths = cluster.homes.map { HomeFolder(path: $0.path).database }
+        let blocks = BlockStore(NodeTables(database: try Database(path: paths[0])))
+        var writes: [RowWrite] = []
+        blocks.putGenesisHash(cluster.genesis.hash, in: &writes)
+        blocks.tables.commit(
+            StateTree.apply(overlay.takeWrites(), version: 0, over: MemoryState()), with: writes)
+        for path in paths.dropFirst() { try blocks.tables.database.checkpoint(at: path) }
+    }
+
+    /// Runs the chain until all have a snapshot, and none the first block, which the genesis alone
+    /// does not lead to. No later snapshot takes their time then.
+    private func prune(_ cluster: Cluster) async throws {
+        let interval = cluster.genesis.parameters.epochLength
+        try cluster.startAll(settings: ["disk.keep=small", "snapshots.interval=\(interval)"])
+        let watch = Stopwatch()
+        for address in cluster.addresses {
+            while (try? await cluster.client.json(address, "/v1/status"))?["oldestHeight"]?.integer
+                ?? 1 == 1
+            {
+                try cluster.checkRunning()
+                guard watch.microseconds < 900_000_000 else {
+                    throw CommandError("benchmark.stalled", "\(address) has made no snapshot")
+                }
+                try await Task.sleep(for: .milliseconds(200))
+            }
+        }
+        for index in cluster.homes.indices { try await cluster.stop(index) }
+        try cluster.startAll(settings: ["snapshots.interval=0"])
+        try await cluster.wait(for: interval)
+    }
+
+    // MARK: Joining
+
+    private func run(_ words: [String]) throws -> Process {
+        let process = Process()
+        process.executableURL = URL(fileURLWithPath: program)
+        process.arguments = words
+        process.standardInput = FileHandle.nullDevice
+        process.standardOutput = FileHandle.standardError
+        try process.run()
+        Cleanup.shared.add(process: process.processIdentifier)
+        return process
+    }
+
+    private func begin(_ cluster: Cluster, as name: String) throws -> Process {
+        try run([
+            "node", "join", cluster.addresses[0], "--home", "\(cluster.folder)/\(name)", "--exit",
+            "--genesis-hash", cluster.genesis.hash.hex, "--peer-address", "127.0.0.1:0",
+            "--api-address", "127.0.0.1:0",
+        ])
+    }
+
+    /// - Returns: whether it has ended well.
+    private func end(of process: Process) async throws -> Bool {
+        let watch = Stopwatch()
+        while process.isRunning {
+            if watch.microseconds > 600_000_000 { kill(process.processIdentifier, SIGKILL) }
+            try await Task.sleep(for: .milliseconds(10))
+        }
+        Cleanup.shared.remove(process: process.processIdentifier)
+        return process.terminationStatus == 0
+    }
+
+    /// - Returns: how long it took, in microseconds.
+    private func join(_ cluster: Cluster, as name: String) async throws -> Int64 {
+        let watch = Stopwatch()
+        guard try await end(of: begin(cluster, as: name)) else {
+            throw CommandError("benchmark.not_ready", "the node has not joined")
+        }
+        return watch.microseconds
+    }
+
+    private func joinUnderKills(_ cluster: Cluster, into report: inout Report) async throws {
+        var random = SplitMix(seed: 1)
+        for _ in 0..<Self.kills {
+            let process = try begin(cluster, as: "killed")
+            try await Task.sleep(for: .milliseconds(Int.random(in: 100...2_000, using: &random)))
+            if process.isRunning { kill(process.processIdentifier, SIGKILL) }
+            _ = try await end(of: process)
+        }
+        let time = try await join(cluster, as: "killed")
+        guard try await end(of: run(["db", "check", "--home", cluster.folder + "/killed"])) else {
+            throw CommandError("benchmark.damaged", "the node that was killed has a wrong state")
+        }
+        report.add(
+            "join after kills", thousandths: time / 1_000, digits: 1, "s",
+            "the run after \(Self.kills) that were killed within 2 s; `db check` passes")
+    }
+
+    private func joinUnderLoad(_ cluster: Cluster, into report: inout Report) async throws {
+        var plan = cluster.transfers
+        let queues = await plan.queues(of: accounts / 5, nodes: cluster.addresses.count, size: 250)
+        let load = Load(
+            client: cluster.client, addresses: cluster.addresses, window: 6_000,
+            microsecondsMax: 90_000_000)
+        let watch = Stopwatch()
+        let process = try begin(cluster, as: "loaded")
+        let result = try await load.run(queues, cluster: cluster)
+        guard try await end(of: process) else {
+            throw CommandError("benchmark.not_ready", "the node has not joined under load")
+        }
+        report.add(
+            "join under load", thousandths: watch.microseconds / 1_000, digits: 1, "s",
+            "at most; \(result.accepted) transfers at full speed took "
+                + "\(result.last.microseconds / 1_000_000) s of it, on the same cores")
+    }
+}
