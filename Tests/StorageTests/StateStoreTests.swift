@@ -41,6 +41,31 @@ import Testing
         store.commit(StateTree.apply(writes, version: version, over: snapshot), sync: false)
     }
 
+    @Test func `a state that was rolled back is the earlier one, and goes another way`() throws {
+        var random = XorShift(seed: 5)
+        var states = [MemoryState()]
+        let store = try open()
+        func grow(to last: UInt64) {
+            for version in UInt64(states.count - 1)...last {
+                var state = states[states.count - 1]
+                let writes = Self.randomWrites(&random)
+                commit(writes, version: version, to: store)
+                state.apply(StateTree.apply(writes, version: version, over: state))
+                states.append(state)
+            }
+        }
+        grow(to: 20)
+        #expect(throws: StateStoreError.pruned(height: 9, oldest: 10)) {
+            try store.rollBack(to: Height(9))
+        }
+        try store.rollBack(to: Height(12))
+        states.removeLast(8)
+        Self.compare(try #require(store.snapshot()), states[13], &random)
+        grow(to: 40)
+        Self.compare(try #require(store.snapshot()), states[41], &random)
+        #expect(try store.check()?.status.tree == states[41].root)
+    }
+
     @Test func `a state is the same on disk and in memory, and after reopening`() throws {
         var random = XorShift(seed: 11)
         var memory = MemoryState()

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Chain
-import Consensus
 import Cryptography
 import Foundation
 import GenesisTool
@@ -49,10 +48,11 @@ struct SnapshotCommand: ParsableCommand {
         /// The block that was asked for, or the newest that shows by itself that it is final.
         private func head(
             in blocks: BlockStore<NodeTables>, below newest: Height
-        ) throws -> FinalizedHead {
+        ) throws -> BlockProof {
             let wanted = height.map { Height($0) } ?? newest
             let nearest = (0...UInt64(BlockProof.descendantsMax)).lazy
-                .compactMap { blocks.finalizedHead(at: wanted.lowered(by: $0)) }.first
+                .compactMap { blocks.proof(of: wanted.lowered(by: $0)) }
+                .first { $0.descendants.isEmpty }
             if let nearest, height == nil || nearest.header.height == wanted { return nearest }
             throw CommandError(
                 "snapshot.no_block",
@@ -64,14 +64,14 @@ struct SnapshotCommand: ParsableCommand {
         }
 
         private func write(
-            _ head: FinalizedHead, _ blocks: BlockStore<NodeTables>, of genesis: Genesis,
+            _ head: BlockProof, _ blocks: BlockStore<NodeTables>, of genesis: Genesis,
             through folder: SnapshotFolder<SystemFiles>
         ) throws -> SnapshotManifest {
             guard let state = blocks.tables.state() else { preconditionFailure("it had a state") }
             let last = head.header.epoch
             if Queries.epoch(over: state) > last { blocks.keepProof(of: last, over: state) }
             var maker = try SnapshotMaker(
-                state, after: head.header, head.certificate.value, into: folder)
+                state, after: head.header, head.finalization, into: folder)
             let manifest = try maker.finish()
             try SnapshotFile.write(manifest, to: file) { add in
                 var epoch = genesis.firstEpoch

@@ -1,0 +1,173 @@
+import Chain
+import Codec
+import Consensus
+import Cryptography
+import Ledger
+import LightClient
+import StateTree
+import Testing
+
+@testable import Host
+@testable import Simulator
+
+extension ServedChain {
+    /// Makes blocks that each pay a new account.
+    mutating func grow(to height: UInt64) throws {
+        while head.value < height {
+            let account = Address(Digest(.address, encoding: head).bytes)
+            let payment = Action.transfer(to: account, asset: .native, amount: Amount(1 << 20))
+            try makeBlock(of: [(0, payment)], isSigned: true)
+        }
+    }
+
+    /// Of the newest state, in a folder of its own.
+    func snapshot(chunkBytes: Int = 1_024) throws -> SnapshotShelf<NodeDisk>.Entry {
+        let head = try #require(blocks.finalizedHead(at: head))
+        let folder = SnapshotFolder(path: "made", on: NodeDisk())
+        var maker = try SnapshotMaker(
+            state, after: head.header, head.certificate.value, into: folder,
+            chunkBytesMax: chunkBytes)
+        return (try maker.finish(), folder)
+    }
+
+    var proofs: [EpochProof] {
+        blocks.epochProofs(from: genesis.firstEpoch, limit: 100, over: state)
+    }
+
+    /// Has all chunks of the newest state, and has not finished.
+    func installer(on disk: NodeDisk) throws -> SnapshotInstaller<NodeDisk> {
+        let (manifest, folder) = try snapshot()
+        var installer = SnapshotInstaller(manifest, into: BlockStore(disk))
+        for index in manifest.prefixes.indices {
+            let isTaken = installer.add(try #require(folder.chunk(index)))
+            #expect(isTaken)
+        }
+        return installer
+    }
+}
+
+@Suite struct SnapshotTests {
+    private static let now = Timestamp(Cast.originMilliseconds + 1_000_000)
+
+    private static func chain(height: UInt64) throws -> ServedChain {
+        var chain = try ServedChain(epochLength: 16)
+        try chain.grow(to: height)
+        return chain
+    }
+
+    @Test(arguments: [5, 32, 37] as [UInt64])
+    func `a node goes on from a snapshot, within an epoch and at its end`(height: UInt64) throws {
+        var chain = try Self.chain(height: height)
+        let disk = NodeDisk(isServed: true)
+        var installer = try chain.installer(on: disk)
+        installer.add(Array(chain.proofs.prefix(Int(height - 1) / 16)))
+        #expect(disk.state() == nil)
+        installer.finish()
+        var new = try ServedChain(chain.cast, disk).crashed()
+        #expect(new.blocks.lowest == Height(height + 1))
+        #expect(new.index.completeFrom == Height(height + 1))
+        #expect(!new.index.isShort)
+        try chain.grow(to: 50)
+        try new.grow(to: 50)
+        #expect(new.blocks.hash(at: Height(50)) == chain.blocks.hash(at: Height(50)))
+        #expect(new.proofs == chain.proofs)
+        #expect(try new.blocks.checkBlocks(of: new.genesis) == 50 - height)
+    }
+
+    @Test func `piles that go to files give the same entries, and leave no file behind`() throws {
+        let chain = try Self.chain(height: 80)
+        let (manifest, folder) = try chain.snapshot(chunkBytes: 100)
+        let chunks = manifest.prefixes.indices.compactMap(folder.chunk).compactMap(manifest.open)
+        let all = chain.state.entries(from: [], to: [.max], limit: .max)
+        #expect(all.reduce(0) { $0 + $1.key.count } > 32 * 100)
+        #expect(Set(chunks.flatMap(\.entries)) == Set(all))
+        #expect(folder.disk.names(in: folder.path).count == manifest.prefixes.count + 1)
+    }
+
+    @Test func `a state whose values do not give its root makes no snapshot`() throws {
+        let chain = try Self.chain(height: 3)
+        chain.disk.write([.put(.flat, [9, 9], [1])])
+        #expect(throws: StorageError.self) { try ServedChain(chain.cast, chain.disk).snapshot() }
+    }
+
+    @Test func `a damaged chunk is not served, and its snapshot is offered no more`() throws {
+        let chain = try Self.chain(height: 16)
+        let (manifest, folder) = try chain.snapshot()
+        let disk = NodeDisk()
+        for name in folder.disk.names(in: "made") {
+            disk.store(folder.disk.read("made/\(name)") ?? [], at: "all/made-16/\(name)")
+        }
+        var answers = SnapshotAnswers(SnapshotShelf(root: "all", on: disk), chain.blocks)
+        let question = ChunkMessage.question(ChunkQuestion(set: manifest.id, index: 1))
+        #expect(answers.answer(question) == folder.chunk(1).map { .chunk(set: manifest.id, $0) })
+        #expect(answers.answer(.snapshotsQuestion(above: Height(15))) == .snapshots([manifest]))
+        #expect(answers.answer(.snapshotsQuestion(above: Height(16))) == .snapshots([]))
+        disk.memory.damage("all/made-16/1", bit: 300)
+        #expect(answers.answer(question) == nil)
+        #expect(answers.answer(.snapshotsQuestion(above: .genesis)) == .snapshots([]))
+    }
+
+    // MARK: Trust
+
+    private static func trust(
+        _ manifest: SnapshotManifest, _ chain: ServedChain, _ checkpoints: [Checkpoint] = []
+    ) throws -> SnapshotTrust {
+        try SnapshotTrust(
+            manifest, of: chain.genesis, checkpoints: checkpoints, signatures: ToySignature.check)
+    }
+
+    @Test func `a snapshot is final once the epochs up to its own and its checkpoint are followed`()
+        throws
+    {
+        var chain = try Self.chain(height: 32)
+        let manifest = try chain.snapshot().manifest
+        try chain.grow(to: 70)
+        let proofs = chain.proofs
+        let hash = try #require(chain.blocks.hash(at: Height(64)))
+        var trust = try Self.trust(manifest, chain, [Checkpoint(epoch: Epoch(3), hash: hash)])
+        #expect(try trust.follow(Array(proofs[..<3]), at: Self.now) == [proofs[0]])
+        #expect(trust.nextEpoch == Epoch(3))
+        #expect(try trust.follow(Array(proofs[3...]), at: Self.now) == [])
+        #expect(trust.nextEpoch == nil)
+    }
+
+    @Test(arguments: [(0, false), (3, false), (4, true)] as [(UInt64, Bool)])
+    func `a history without the checkpoint is refused`(epoch: UInt64, isAhead: Bool) throws {
+        var chain = try Self.chain(height: 32)
+        let checkpoint = Checkpoint(epoch: Epoch(epoch), hash: .zero)
+        var trust = try Self.trust(try chain.snapshot().manifest, chain, [checkpoint])
+        try chain.grow(to: 70)
+        #expect(throws: isAhead ? SnapshotTrust.Problem.incomplete : .otherCheckpoint(checkpoint)) {
+            try trust.follow(chain.proofs, at: Self.now)
+        }
+    }
+
+    @Test func `a header that the finalization does not name is refused`() throws {
+        let chain = try Self.chain(height: 32)
+        let real = try chain.snapshot().manifest
+        var header = real.header
+        header.stateRoot = .zero
+        var trust = try Self.trust(
+            SnapshotManifest(header: header, finalization: real.finalization, prefixes: [.whole]),
+            chain)
+        #expect(throws: SnapshotTrust.Problem.unproven(.otherFinalization(header))) {
+            try trust.follow(chain.proofs, at: Self.now)
+        }
+    }
+
+    @Test(
+        arguments: [
+            (96, nil, false), (112, nil, true), (128, 112, false), (208, 112, true),
+            (224, 96, true),
+        ] as [(UInt64, UInt64?, Bool)])
+    func `a snapshot is due at the first end of an epoch behind each multiple`(
+        boundary: UInt64, newest: UInt64?, isDue: Bool
+    ) {
+        let genesis = Cast(WorldPlan(seed: 1, validators: 1)).genesis
+        let (boundary, newest) = (Height(boundary), newest.map { Height($0) })
+        #expect(
+            SnapshotSchedule(interval: 100).isDue(at: boundary, newest: newest, on: genesis)
+                == isDue)
+        #expect(!SnapshotSchedule(interval: 0).isDue(at: boundary, newest: newest, on: genesis))
+    }
+}

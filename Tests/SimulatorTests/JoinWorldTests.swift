@@ -1,0 +1,16 @@
+import Testing
+
+@testable import Simulator
+
+@Suite struct JoinWorldTests {
+    @Test func `J1 to J6 a node joins among liars, and finds them out`() {
+        let outcomes = (1...8).map { JoinWorld.run(JoinPlan(seed: $0)) }
+        #expect(outcomes.flatMap(\.violations) == [])
+        #expect(outcomes.contains { $0.lies > 0 })
+        #expect(outcomes.contains { $0.crashes > 0 })
+    }
+
+    @Test func `a seed of a join replays exactly`() {
+        #expect(JoinWorld.run(JoinPlan(seed: 9)) == JoinWorld.run(JoinPlan(seed: 9)))
+    }
+}
