@@ -48,7 +48,7 @@ extension FuzzTarget {
             [.question(ChunkQuestion(set: .zero, index: 3)), .held(set: .zero, ChunkBitmap([1]))]),
         Decoder(SnapshotManifest.self),
         Decoder(Continuation.self),
-        Decoder(Continuation.Seat.self),
+        Decoder(Seat.self),
         Decoder(ChainClock.self, [ChainClock(stood: 86_400_000)]),
         Decoder(ChainKind.self),
         Decoder(ProtocolVersion.self),
@@ -164,3 +164,5 @@ extension FuzzTarget {
         Decoder(ShareKey.self),
     ]
 }
+
+private typealias Seat = Continuation.Seat
