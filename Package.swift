@@ -6,7 +6,12 @@ import PackageDescription
 let package = Package(
     name: "Althing",
     products: [
-        .executable(name: "althing", targets: ["althing"])
+        .executable(name: "althing", targets: ["althing"]),
+        .library(
+            name: "AlthingClient",
+            targets: [
+                "AlthingClient", "API", "Chain", "Codec", "Cryptography", "LightClient", "Texts",
+            ]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
@@ -66,6 +71,11 @@ let package = Package(
         .target(
             name: "API",
             dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger"]),
+
+        // A program's way to a node, for the commands and for strangers' packages.
+        .target(
+            name: "AlthingClient",
+            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API"]),
 
         // The page for people that every node serves, as part of the program.
         .target(name: "PageFiles", exclude: ["www"]),
@@ -140,7 +150,8 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LightClient",
                 "API", "APIServer", "Node", "Host", "Storage", "Simulator", "Terminal", "KeyTool",
-                "GenesisTool", "Machine", "ContractKit", argumentParser, log, lifecycle,
+                "GenesisTool", "Machine", "ContractKit", "AlthingClient", argumentParser, log,
+                lifecycle,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
                 .product(name: "TOMLKit", package: "TOMLKit"),
             ]),
@@ -233,7 +244,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
-                "Sockets", log,
+                "Sockets", "AlthingClient", "LightClient", log,
             ]),
         .testTarget(
             name: "SimulatorTests",
@@ -254,7 +265,7 @@ let package = Package(
             name: "althingTests",
             dependencies: [
                 "Cryptography", "Chain", "Texts", "API", "Node", "Terminal", "KeyTool",
-                "GenesisTool", "althing", argumentParser,
+                "GenesisTool", "AlthingClient", "althing", argumentParser,
             ], exclude: ["Examples"]),
         .testTarget(
             name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
@@ -304,7 +315,7 @@ if isFuzzer {
 let isChecked = Context.environment["ALTHING_CHECKED"] == "1"
 let asserting: Set = ["Consensus", "Node"]
 // Command lines spend their time in other targets, or waiting.
-let unhurried: Set = ["althing", "Harness", "faults", "benchmark"]
+let unhurried: Set = ["althing", "AlthingClient", "Harness", "faults", "benchmark"]
 
 // Deliberate bugs for the mutation check are known in debug builds of the core alone.
 let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]

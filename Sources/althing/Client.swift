@@ -1,5 +1,6 @@
 import API
 import APIServer
+import AlthingClient
 import Chain
 import Codec
 import Foundation
@@ -8,9 +9,7 @@ import Terminal
 
 /// Speaks to a node's API: one request, one JSON value or one error that the exit code tells.
 struct Client: Sendable {
-    /// `http://127.0.0.1:7070`, without a slash at the end.
-    let base: String
-    private let session: URLSession
+    private let connection: NodeConnection
     /// Finds out what answers about the state should be; nil where the node's word is enough.
     private var check: AnswerCheck?
 
@@ -19,21 +18,17 @@ struct Client: Sendable {
     ///   - check: nil to take the node's word.
     /// - Throws: `node.address` if the text is no address of an API.
     init(base: String, patience: Int = 30, check: AnswerCheck? = nil) throws {
-        let text = base.contains("://") ? base : "http://" + base
-        guard let url = URL(string: text), let scheme = url.scheme, let host = url.host,
-            !host.isEmpty, ["http", "https"].contains(scheme)
-        else {
+        guard let connection = NodeConnection(base, patience: patience) else {
             throw CommandError(
                 "node.address", "`\(base)` is not the address of a node's API",
                 hint: "write it as http://127.0.0.1:7070", exit: .usage)
         }
-        self.base = text.hasSuffix("/") ? String(text.dropLast()) : text
-        ProxyExemption.apply(to: host)
-        let configuration = URLSessionConfiguration.ephemeral
-        configuration.timeoutIntervalForRequest = TimeInterval(patience)
-        session = URLSession(configuration: configuration)
+        self.connection = connection
         self.check = check
     }
+
+    /// `http://127.0.0.1:7070`, without a slash at the end.
+    var base: String { connection.base }
 
     var isChecked: Bool { check != nil }
 
@@ -134,16 +129,9 @@ struct Client: Sendable {
         _ route: Route<Answer>, _ names: [any CustomStringConvertible] = [],
         _ query: [(String, String)] = [], carrying transaction: SignedTransaction? = nil
     ) throws -> URLRequest {
-        var components = URLComponents(string: base)
-        components?.path += route.path(names.map(\.description))
-        if !query.isEmpty {
-            components?.queryItems = query.map { URLQueryItem(name: $0.0, value: $0.1) }
-        }
-        guard let url = components?.url else {
+        guard var request = try? connection.request(route, names, query) else {
             throw CommandError("node.address", "`\(base)` is not an address", exit: .usage)
         }
-        var request = URLRequest(url: url)
-        request.setValue("application/json", forHTTPHeaderField: "Accept")
         if let transaction { request.post(transaction.encoded(), as: "application/octet-stream") }
         return request
     }
@@ -163,7 +151,7 @@ struct Client: Sendable {
             return try await call(plain)
         }
         let proving = try request(route, names, query + [("proof", "1")])
-        let (status, data) = try await reached { try await reply(to: proving) }
+        let (status, data) = try await reached { try await connection.reply(to: proving) }
         // That there is nothing is proven, too.
         guard (200..<300).contains(status) || status == 404 else {
             throw Client.error(status: status, body: data)
@@ -200,7 +188,7 @@ struct Client: Sendable {
     }
 
     private func success(_ request: URLRequest) async throws -> Data {
-        let (status, data) = try await reply(to: request)
+        let (status, data) = try await connection.reply(to: request)
         return try Client.success(status, data)
     }
 
@@ -216,34 +204,6 @@ struct Client: Sendable {
                 hint: "is this the API of a node?", exit: .notReached)
         }
         return body
-    }
-
-    /// The last answer to a request that a node may have had no time for.
-    private func reply(to request: URLRequest) async throws -> (status: Int, body: Data) {
-        var attempt = 1
-        var (data, response) = try await answer(to: request)
-        while let seconds = Client.pause(
-            status: response?.statusCode ?? 0,
-            retryAfter: response?.value(forHTTPHeaderField: "Retry-After"), attempt: attempt)
-        {
-            try await Task.sleep(for: .seconds(seconds))
-            attempt += 1
-            (data, response) = try await answer(to: request)
-        }
-        return (response?.statusCode ?? 0, data)
-    }
-
-    private func answer(to request: URLRequest) async throws -> (Data, HTTPURLResponse?) {
-        if let plain = PlainRequest(request) { return try await plain.answer() }
-        let (data, response) = try await session.data(for: request)
-        return (data, response as? HTTPURLResponse)
-    }
-
-    /// For how many seconds to wait before the same request goes out again: a node that was asked
-    /// too often has done nothing with it. nil: the answer stands.
-    static func pause(status: Int, retryAfter: String?, attempt: Int) -> Int? {
-        guard status == 429, attempt < 5 else { return nil }
-        return min(5, max(1, retryAfter.flatMap { Int($0) } ?? 1))
     }
 
     /// What an answer that is no success says (RFC 9457); a proxy's may say less than a node's.
@@ -269,20 +229,5 @@ struct Client: Sendable {
             printable(problem.code ?? "http.\(status)"),
             printable(problem.detail ?? problem.title ?? "the node answers \(status)"),
             hint: problem.hint.map(printable), exit: exit)
-    }
-}
-
-extension URLRequest {
-    /// Path and query, as they stand in a request.
-    var target: String {
-        let components = url.flatMap { URLComponents(url: $0, resolvingAgainstBaseURL: true) }
-        let query = components?.percentEncodedQuery.map { "?" + $0 } ?? ""
-        return (components?.percentEncodedPath ?? "") + query
-    }
-
-    fileprivate mutating func post(_ body: [UInt8], as type: String) {
-        httpMethod = "POST"
-        httpBody = Data(body)
-        setValue(type, forHTTPHeaderField: "Content-Type")
     }
 }

@@ -1,3 +1,4 @@
+import AlthingClient
 import ArgumentParser
 import Chain
 import Cryptography

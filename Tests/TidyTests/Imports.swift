@@ -38,6 +38,9 @@ enum Imports {
             "Chain", "CRocksDB", "Host", "StateTree",
         ]),
         "Sources/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
+        "Sources/AlthingClient": pure.union(system).union([
+            "API", "Chain", "FoundationNetworking", "LightClient", "StateTree",
+        ]),
         "Sources/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "Hummingbird", "HummingbirdCore", "Ledger", "Logging",
             "NIOCore", "NIOHTTP1", "PageFiles", "ServiceLifecycle", "Sockets", "StateTree", "Texts",
@@ -51,7 +54,7 @@ enum Imports {
             "API", "APIServer", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",
             "Host", "KeyTool", "Ledger", "LightClient", "Logging", "Node", "ServiceLifecycle",
             "Simulator", "StateTree", "Storage", "TOMLKit", "Terminal", "Texts", "UnixSignals",
-            "ContractKit", "Machine",
+            "ContractKit", "Machine", "AlthingClient",
         ]),
         "Sources/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
         "Tools/keys": pure.union(system).union(["ArgumentParser", "Terminal"]),

@@ -3,6 +3,7 @@ import FoundationNetworking
 import Terminal
 import Testing
 
+@testable import AlthingClient
 @testable import althing
 
 @Suite struct ClientTests {
@@ -22,13 +23,13 @@ import Testing
     }
 
     @Test func `who asks too often waits and asks again, four times`() {
-        #expect(Client.pause(status: 429, retryAfter: "2", attempt: 1) == 2)
-        #expect(Client.pause(status: 429, retryAfter: nil, attempt: 4) == 1)
-        #expect(Client.pause(status: 429, retryAfter: "-7", attempt: 1) == 1)
-        #expect(Client.pause(status: 429, retryAfter: "86400", attempt: 1) == 5)
-        #expect(Client.pause(status: 429, retryAfter: "1", attempt: 5) == nil)
+        #expect(NodeConnection.pause(status: 429, retryAfter: "2", attempt: 1) == 2)
+        #expect(NodeConnection.pause(status: 429, retryAfter: nil, attempt: 4) == 1)
+        #expect(NodeConnection.pause(status: 429, retryAfter: "-7", attempt: 1) == 1)
+        #expect(NodeConnection.pause(status: 429, retryAfter: "86400", attempt: 1) == 5)
+        #expect(NodeConnection.pause(status: 429, retryAfter: "1", attempt: 5) == nil)
         for status in [200, 404, 500, 503] {
-            #expect(Client.pause(status: status, retryAfter: "1", attempt: 1) == nil)
+            #expect(NodeConnection.pause(status: status, retryAfter: "1", attempt: 1) == nil)
         }
     }
 

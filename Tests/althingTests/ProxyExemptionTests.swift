@@ -1,6 +1,6 @@
 import Testing
 
-@testable import althing
+@testable import AlthingClient
 
 @Suite struct ProxyExemptionTests {
     @Test(arguments: [

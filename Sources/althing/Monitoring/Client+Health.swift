@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Foundation
 import FoundationNetworking
 import Terminal

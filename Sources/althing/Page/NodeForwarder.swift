@@ -1,4 +1,5 @@
 import APIServer
+import AlthingClient
 import Foundation
 import FoundationNetworking
 import Synchronization

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import Codec
 import Cryptography
@@ -74,25 +75,14 @@ struct FollowedChain {
         return try EpochProofs(decoding: bytes).items
     }
 
-    /// Checks that a block is final, and follows the validators as far as that needs. What was
-    /// followed is kept only if the block is right: it is what confirms the last epoch.
+    /// Checks that a block is final, and follows the validators as far as that needs.
     ///
     /// - Throws: `LightClientError`, `DecodeError`, or what the node refuses.
     mutating func check(
         _ block: BlockProof, through node: Client
     ) async throws -> CheckedBlock {
-        var next = client
-        var isComplete = false
-        while true {
-            do {
-                let checked = try next.check(block, at: .now)
-                client = next
-                return checked
-            } catch {
-                guard case .needsEpochs(let epoch) = error, !isComplete else { throw error }
-                let proofs = try await FollowedChain.proofs(from: epoch, through: node)
-                isComplete = try proofs.isEmpty || !next.follow(proofs)
-            }
+        try await client.check(block, at: .now) {
+            try await FollowedChain.proofs(from: $0, through: node)
         }
     }
 

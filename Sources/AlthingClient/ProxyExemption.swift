@@ -3,10 +3,10 @@ import Foundation
 /// Keeps requests to this machine away from the proxy that a shell names for the web
 /// (`http_proxy`): it could not reach a node that listens here. All others follow `no_proxy`, as
 /// with every other program.
-enum ProxyExemption {
+public enum ProxyExemption {
     /// Adds a host of this machine to this process's `no_proxy`, which the HTTP library reads with
     /// each request.
-    static func apply(to host: String) {
+    public static func apply(to host: String) {
         let environment = ProcessInfo.processInfo.environment
         let before = environment["no_proxy"] ?? environment["NO_PROXY"]
         guard isThisMachine(host), let after = value(before, with: host) else { return }
@@ -25,7 +25,7 @@ enum ProxyExemption {
 
     /// Whether a host in an address is this machine: its loopback, one of its own addresses, or its
     /// name. Nothing is looked up.
-    static func isThisMachine(_ host: String) -> Bool {
+    public static func isThisMachine(_ host: String) -> Bool {
         let name = bare(host).lowercased()
         let isLoopback =
             name == "localhost" || name.hasSuffix(".localhost") || name == "::1"

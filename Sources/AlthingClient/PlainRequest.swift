@@ -5,7 +5,7 @@ import Glibc
 /// One HTTP request to an IPv6 address, over a socket of its own. On Linux, the `URLSession` of
 /// Swift 6.3 refuses every URL that names such an address: it compares the host with libcurl's,
 /// which has the brackets.
-struct PlainRequest: Sendable {
+public struct PlainRequest: Sendable {
     private let request: URLRequest
     private let url: URL
     /// Without brackets.
@@ -16,7 +16,7 @@ struct PlainRequest: Sendable {
     private static let answerBytesMax = 64 << 20
 
     /// nil for a request that a session can send.
-    init?(_ request: URLRequest) {
+    public init?(_ request: URLRequest) {
         guard let url = request.url, url.scheme == "http", let host = url.host, host.contains(":")
         else { return nil }
         self.request = request
@@ -25,7 +25,7 @@ struct PlainRequest: Sendable {
     }
 
     /// - Throws: `URLError` if no whole answer comes.
-    func answer() async throws -> (Data, HTTPURLResponse?) {
+    public func answer() async throws -> (Data, HTTPURLResponse?) {
         try await withCheckedThrowingContinuation { continuation in
             // The calls block their thread.
             DispatchQueue.global().async {

@@ -1,0 +1,91 @@
+import API
+import Foundation
+import FoundationNetworking
+
+/// The way to a node's API: it makes requests of routes and brings their answers, of which it
+/// understands nothing but that a node was asked too often.
+public struct NodeConnection: Sendable {
+    /// `http://127.0.0.1:7070`, without a slash at the end.
+    public let base: String
+    private let components: URLComponents
+    private let session: URLSession
+
+    /// Nil if the text is no address of an API.
+    ///
+    /// - Parameter patience: for how many seconds a node may be silent.
+    public init?(_ address: String, patience: Int = 30) {
+        let text = address.contains("://") ? address : "http://" + address
+        base = text.hasSuffix("/") ? String(text.dropLast()) : text
+        guard let url = URL(string: text), let scheme = url.scheme, let host = url.host,
+            !host.isEmpty, ["http", "https"].contains(scheme),
+            let components = URLComponents(string: base)
+        else { return nil }
+        self.components = components
+        ProxyExemption.apply(to: host)
+        let configuration = URLSessionConfiguration.ephemeral
+        configuration.timeoutIntervalForRequest = TimeInterval(patience)
+        session = URLSession(configuration: configuration)
+    }
+
+    /// - Parameter names: what stands for each parameter of the path, in order.
+    public func request<Answer>(
+        _ route: Route<Answer>, _ names: [any CustomStringConvertible] = [],
+        _ query: [(String, String)] = []
+    ) throws(URLError) -> URLRequest {
+        var components = components
+        components.path += route.path(names.map(\.description))
+        if !query.isEmpty {
+            components.queryItems = query.map { URLQueryItem(name: $0.0, value: $0.1) }
+        }
+        guard let url = components.url else { throw URLError(.badURL) }
+        var request = URLRequest(url: url)
+        request.setValue("application/json", forHTTPHeaderField: "Accept")
+        return request
+    }
+
+    /// The last answer to a request that a node may have had no time for.
+    ///
+    /// - Throws: `URLError` if none comes.
+    public func reply(to request: URLRequest) async throws -> (status: Int, body: Data) {
+        var attempt = 1
+        var (data, response) = try await answer(to: request)
+        while let seconds = Self.pause(
+            status: response?.statusCode ?? 0,
+            retryAfter: response?.value(forHTTPHeaderField: "Retry-After"), attempt: attempt)
+        {
+            try await Task.sleep(for: .seconds(seconds))
+            attempt += 1
+            (data, response) = try await answer(to: request)
+        }
+        return (response?.statusCode ?? 0, data)
+    }
+
+    private func answer(to request: URLRequest) async throws -> (Data, HTTPURLResponse?) {
+        if let plain = PlainRequest(request) { return try await plain.answer() }
+        let (data, response) = try await session.data(for: request)
+        return (data, response as? HTTPURLResponse)
+    }
+
+    /// For how many seconds to wait before the same request goes out again: a node that was asked
+    /// too often has done nothing with it. nil: the answer stands.
+    static func pause(status: Int, retryAfter: String?, attempt: Int) -> Int? {
+        guard status == 429, attempt < 5 else { return nil }
+        return min(5, max(1, retryAfter.flatMap { Int($0) } ?? 1))
+    }
+}
+
+extension URLRequest {
+    /// Path and query, as they stand in a request.
+    public var target: String {
+        let components = url.flatMap { URLComponents(url: $0, resolvingAgainstBaseURL: true) }
+        let query = components?.percentEncodedQuery.map { "?" + $0 } ?? ""
+        return (components?.percentEncodedPath ?? "") + query
+    }
+
+    /// Makes it one that brings something to the node.
+    public mutating func post(_ body: [UInt8], as type: String) {
+        httpMethod = "POST"
+        httpBody = Data(body)
+        setValue(type, forHTTPHeaderField: "Content-Type")
+    }
+}
