@@ -235,8 +235,12 @@ struct BlockRoutesTests {
             let gone = try await client.get("/v1/events?since=2")
             #expect(gone.status == 410)
             #expect(gone.code == "events.pruned")
-            let kept = try await client.get("/v1/events?since=3")
-            #expect(kept.status == 200)
+            #expect(try await client.get("/v1/events?since=2.0").status == 410)
+            for query in ["?since=3", ""] {
+                let kept = try await client.get("/v1/events" + query)
+                #expect(kept.status == 200)
+                #expect(kept["cursor"] is String && !(kept["next"] is String))
+            }
         }
     }
 

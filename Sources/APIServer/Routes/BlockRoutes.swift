@@ -89,17 +89,18 @@ extension Handlers {
     private func events(_ request: Request) async throws -> EventPageJSON {
         let query = request.query
         let size = try query.pageSize()
-        let since = try query.cursor() ?? Cursor(endOf: .genesis)
         let head = await head()
-        let oldest = await node.oldestHeight()
-        guard since.height.advanced(by: 1) >= oldest else {
+        let oldest = max(await node.oldestHeight(), Height(1))
+        let start = Cursor(endOf: oldest.lowered(by: 1))
+        let since = try query.cursor() ?? start
+        guard since >= start || oldest == Height(1) else {
             throw Problem(
                 .eventsPruned, "The events behind \(since.text) are no longer kept.",
                 details: ["oldestHeight": oldest.description])
         }
         var items: [PlacedEventJSON] = []
         var seen = since
-        var height = max(since.height, Height(1))
+        var height = max(since.height, oldest)
         let last = min(head, height.advanced(by: Handlers.blocksPerPage - 1))
         while height <= last, items.count < size, let block = await finalizedBlock(height) {
             let dates = await dates(of: block)

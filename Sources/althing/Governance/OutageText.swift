@@ -15,7 +15,10 @@ enum OutageText {
         guard chain.kind == .development, let height = end(of: proposal)?.height,
             height > Height(1)
         else { return nil }
-        let block = try await client.get(Routes.block, height.lowered(by: 1))
+        // The node may have pruned it.
+        guard let block = try? await client.get(Routes.block, height.lowered(by: 1)) else {
+            return nil
+        }
         return line(proposal, after: block.timeMs, usual: chain.parameters.idleInterval)
     }
 
