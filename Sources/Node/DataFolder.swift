@@ -22,7 +22,8 @@ struct OpenedData: ~Copyable {
 enum DataFolder {
     /// Opens the data of a home, or makes it from the genesis.
     static func open(
-        _ home: HomeFolder, genesis: Genesis, software: SoftwareVersions = SoftwareVersions()
+        _ home: HomeFolder, _ settings: DiskSettings = DiskSettings(), genesis: Genesis,
+        _ software: SoftwareVersions = SoftwareVersions()
     ) throws(NodeError) -> OpenedData {
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
@@ -41,8 +42,11 @@ enum DataFolder {
         let database: Database
         do throws(StorageError) {
             try checkSpace(at: home.data)
-            try home.takeFetchedSnapshot(of: genesis)
-            database = try Database(path: home.database)
+            try home.takeFetchedSnapshot(of: genesis, settings)
+            database = try Database(
+                path: home.database, createIfMissing: genesis.continuation == nil)
+        } catch .missing where genesis.continuation != nil {
+            throw .noState
         } catch {
             throw .storage(error)
         }
@@ -83,6 +87,18 @@ enum DataFolder {
         guard statvfs(path, &facts) == 0 else { return nil }
         let unit = UInt64(facts.f_frsize)
         return (UInt64(facts.f_bavail) * unit, UInt64(facts.f_blocks) * unit)
+    }
+
+    /// A snapshot is not worth the room that the database needs to go on.
+    ///
+    /// - Parameter bytes: what is about to be written, if that is much.
+    static func checkRoom(at path: String, for bytes: UInt64 = 0) throws(StorageError) {
+        let needed = 2 * AccessParts.diskBytesMin + bytes
+        guard let free = diskBytes(at: path)?.free, free < needed else { return }
+        throw .io(
+            path: path,
+            detail: "the disk is full: \(free >> 20) MiB are free, a snapshot needs \(needed >> 20)"
+        )
     }
 
     /// What opening may write: the rows of the write-ahead log, as tables.

@@ -69,7 +69,7 @@ public final class Node: Service {
         let files = OpenFiles.raiseLimit()
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
-        let data = try DataFolder.open(home, genesis: genesis, software: software)
+        let data = try DataFolder.open(home, configuration.disk, genesis: genesis, software)
         let current = data.view
         let keys = Node.keys(consensusKey, next: nextKey)
         let missing = data.chain.missingRecord(

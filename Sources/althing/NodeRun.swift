@@ -43,13 +43,18 @@ struct NodeRun {
         // A node lives on when the terminal closes that it was started from.
         signal(SIGHUP, SIG_IGN)
         var patience = ContinuousClock.now
+        var lostState = lostState
         while true {
             do {
-                return try await run(service(genesis, logger), logger)
+                let service = try Self.whileSignalsKill {
+                    try self.service(genesis, logger, lostState: lostState)
+                }
+                return try await run(service, logger)
             } catch is SnapshotFetched {
-                // Nobody listens for them while the database is made, which a stop does not harm.
-                for number in [SIGTERM, SIGINT] { signal(number, SIG_DFL) }
                 patience = .now + .seconds(10)
+                // The operator has spoken of the data of then: a lone validator must not take a
+                // snapshot for the end of its chain.
+                lostState = false
             } catch NodeError.storage(.locked) where ContinuousClock.now < patience {
                 // A job of the node before is still at work, and has its database.
                 try await Task.sleep(for: .milliseconds(50))
@@ -59,7 +64,22 @@ struct NodeRun {
         }
     }
 
-    private func service(_ genesis: Genesis, _ logger: Logger) throws -> any Service {
+    /// Nobody listens for signals while a database is made, which may take a minute and which no
+    /// stop harms. Dispatch sets its handlers only once, so they are put back afterwards.
+    private static func whileSignalsKill<Result>(_ work: () throws -> Result) rethrows -> Result {
+        var (plain, term, interrupt) = (sigaction(), sigaction(), sigaction())
+        sigaction(SIGTERM, &plain, &term)
+        sigaction(SIGINT, &plain, &interrupt)
+        defer {
+            sigaction(SIGTERM, &term, nil)
+            sigaction(SIGINT, &interrupt, nil)
+        }
+        return try work()
+    }
+
+    private func service(_ genesis: Genesis, _ logger: Logger, lostState: Bool) throws
+        -> any Service
+    {
         let folder = HomeFolder(path: home.path)
         let announce = Self.announcement(at: configuration.api.host, logger)
         let isValidator = home.exists(home.file(of: .consensus))

@@ -84,10 +84,26 @@ import Testing
         #expect(fetcher.questions(at: Self.at(3_600_100)).count == 1)
     }
 
-    @Test func `a place that a slow peer frees goes to one that may be faster`() {
+    @Test func `peers that have given nothing get half of the places beside one that has`() {
+        var fetcher = Self.fetcher(peers: 6)
+        for (_, peer) in fetcher.questions(at: Self.at(100)).dropFirst() {
+            fetcher.disconnect(peer)
+            fetcher.connect(peer)
+        }
+        fetcher.took(from: Self.peers[0], at: Self.at(200))
+        for (question, peer) in fetcher.questions(at: Self.at(200)) where question.index == nil {
+            fetcher.told(Self.all, of: Self.set, by: peer, at: Self.at(200))
+        }
+        #expect(fetcher.questions(at: Self.at(300)).isEmpty)
+        fetcher.took(from: Self.peers[0], at: Self.at(400))
+        #expect(fetcher.questions(at: Self.at(400)).map(\.to) == [Self.peers[0]])
+    }
+
+    @Test func `the peer that answered fastest is asked first`() {
         var fetcher = Self.fetcher(peers: 5)
         _ = fetcher.questions(at: Self.at(100))
         fetcher.took(from: Self.peers[0], at: Self.at(9_000))
-        #expect(fetcher.questions(at: Self.at(9_000)).map(\.to) == [Self.peers[4]])
+        fetcher.took(from: Self.peers[1], at: Self.at(200))
+        #expect(fetcher.questions(at: Self.at(9_000)).map(\.to) == [Self.peers[1], Self.peers[0]])
     }
 }

@@ -142,6 +142,92 @@ extension ServedChain {
         }
     }
 
+    /// A finalization by the keys of an epoch whose stake is free.
+    private static func signed(
+        _ header: Header, by set: ValidatorSet, on base: Digest, of chain: ServedChain
+    ) -> Certificate {
+        let statement = Statement.finalize(header.candidate)
+        let instance = Instance.id(
+            of: chain.genesis.chainID, header.epoch, base: base, validators: set.hash)
+        let message = statement.signBytes(instance: instance, view: header.view)
+        var bitmap = SignerBitmap(count: 1)
+        bitmap.insert(0)
+        return Certificate(
+            epoch: header.epoch, view: header.view, statement: statement, isPartial: false,
+            bitmap: bitmap, signatures: [ToySignature.sign(message, with: set.validators[0].key)])
+    }
+
+    @Test func `former validators cannot give a block of their epoch a later time`() throws {
+        let chain = try Self.chain(height: 40)
+        var header = try #require(chain.blocks.header(at: Height(10)))
+        header.stateRoot = .zero
+        header.timestamp = Self.now
+        let finalization = Self.signed(
+            header, by: chain.proofs[0].validators.set, on: chain.genesis.hash, of: chain)
+        var trust = try Self.trust(
+            SnapshotManifest(header: header, finalization: finalization, prefixes: [.whole]), chain,
+            [try #require(chain.checkpoint)])
+        #expect(throws: SnapshotTrust.Problem.otherHistory(.zero)) {
+            try trust.follow(chain.proofs, at: Self.now)
+        }
+    }
+
+    @Test func `former validators cannot lead to the checkpoint through a set of their own`() throws
+    {
+        let chain = try Self.chain(height: 40)
+        let founders = chain.proofs[0].validators.set
+        let own = try ValidatorSet([Validator(key: chain.cast.clients[0].key, power: 1)])
+        var forged = try #require(chain.blocks.header(at: Height(16)))
+        (forged.stateRoot, forged.nextSetHash) = (.zero, own.hash)
+        let first = Self.signed(forged, by: founders, on: chain.genesis.hash, of: chain)
+        let real = try #require(chain.blocks.header(at: Height(32)))
+        let second = Self.signed(real, by: own, on: forged.hash, of: chain)
+        var trust = try Self.trust(
+            SnapshotManifest(header: forged, finalization: first, prefixes: [.whole]), chain,
+            [Checkpoint(epoch: Epoch(1), hash: real.hash)])
+        let proofs = [
+            EpochProof(validators: founders, end: .init(header: forged, finalization: first)),
+            EpochProof(validators: own, end: .init(header: real, finalization: second)),
+        ]
+        #expect(throws: SnapshotTrust.Problem.otherHistory(Epoch(1))) {
+            try trust.follow(proofs, at: Self.now)
+        }
+    }
+
+    @Test(arguments: [(23_000, true), (24_000, false)] as [(UInt64, Bool)])
+    func `a snapshot may be two thirds of the unbonding time older than the checkpoint`(
+        unbonding: UInt64, isTooOld: Bool
+    ) throws {
+        var chain = try Self.chain(height: 16)
+        let manifest = try chain.snapshot().manifest
+        try chain.grow(to: 40)
+        let checkpoint = try #require(chain.checkpoint)
+        var trust = try SnapshotTrust(
+            manifest, of: chain.genesis, checkpoints: [checkpoint], signatures: ToySignature.check)
+        trust.trustingMilliseconds = unbonding / 3 * 2
+        if isTooOld {
+            #expect(throws: SnapshotTrust.Problem.tooOld(checkpoint)) {
+                try trust.follow(chain.proofs, at: Self.now)
+            }
+        } else {
+            _ = try trust.follow(chain.proofs, at: Self.now)
+            #expect(trust.isForgeable(at: Self.now))
+            #expect(!trust.isForgeable(at: chain.genesis.time.advanced(by: 48_000)))
+        }
+    }
+
+    @Test func `what was fetched under one checkpoint is not wanted under another`() throws {
+        let chain = try Self.chain(height: 16)
+        let manifest = try chain.snapshot().manifest
+        let folder = SnapshotFolder(path: "fetched", on: NodeDisk())
+        try folder.begin(under: chain.checkpoint, isOfNewNode: true)
+        try folder.write(manifest, as: "wanted")
+        #expect(folder.wanted(under: chain.checkpoint) == manifest)
+        #expect(folder.wanted(under: nil) == nil)
+        _ = SnapshotSync(.init(genesis: chain.genesis), into: folder, head: .genesis, at: .zero)
+        #expect(folder.disk.names(in: "fetched").isEmpty)
+    }
+
     @Test func `a header that the finalization does not name is refused`() throws {
         let chain = try Self.chain(height: 32)
         let real = try chain.snapshot().manifest

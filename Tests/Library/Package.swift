@@ -2,7 +2,7 @@
 import PackageDescription
 
 // A stranger's program. `check` gives it the address and the commit of the repository.
-let package = Package(
+let pay = Package(
     name: "pay",
     dependencies: [
         .package(

@@ -7,7 +7,8 @@ import Mutants
 ///
 /// A peer has one question at a time. It is first asked what it holds, which takes none of the
 /// places for chunks: so peers that know nothing of chunks cost nothing. A free place goes to the
-/// peer that answered fastest, so that slow ones cannot hold them all.
+/// peer that answered fastest, and half of the places are kept for peers that have given, so that
+/// neither slow ones nor ever new ones can hold them all.
 public struct ChunkFetcher: Sendable {
     public static let questionsMax = 4
     static let patienceMilliseconds: UInt64 = 10_000
@@ -136,6 +137,11 @@ public struct ChunkFetcher: Sendable {
 
     private mutating func question(for source: Source, at now: Instant) -> ChunkQuestion? {
         let asked = sources.compactMap { $0.awaited?.question }.filter { $0.index != nil }
+        let ofStrangers = sources.count { !$0.hasGiven && $0.awaited?.question.index != nil }
+        let hasPlace =
+            asked.count < Self.questionsMax
+            && (source.hasGiven || ofStrangers < Self.questionsMax / 2
+                || !sources.contains { $0.isConnected && $0.hasGiven })
         draws = draws &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
         let draw = Int(draws >> 33)
         for entry in wanted where entry.held.count < entry.count {
@@ -147,7 +153,7 @@ public struct ChunkFetcher: Sendable {
                 if holding.askAt <= now { return ChunkQuestion(set: entry.set, index: nil) }
                 continue
             }
-            guard asked.count < Self.questionsMax else { continue }
+            guard hasPlace else { continue }
             if let question = useful.first(where: { !asked.contains($0) }) { return question }
         }
         return nil

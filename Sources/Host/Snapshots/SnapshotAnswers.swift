@@ -39,9 +39,11 @@ public struct SnapshotAnswers<Disk: Files, Rows: Tables> {
             return .held(set: question.set, ChunkBitmap(manifest.prefixes.indices))
         }
         if let chunk = folder.chunk(index) { return .chunk(set: question.set, chunk) }
-        // The disk has damaged it, and the node makes a new one at the end of the epoch.
-        if folder.wanted == nil { try? folder.remove() }
-        entries.removeAll { $0.folder.path == folder.path }
+        // The node makes a new one at the end of the epoch.
+        if folder.manifest == manifest, folder.wanted == nil, folder.isDamaged(index) {
+            try? folder.remove()
+        }
+        refresh()
         return nil
     }
 

@@ -21,6 +21,24 @@ public struct SnapshotFolder<Disk: Files> {
     /// Of a snapshot that was found to be final, and has not become this node's state yet.
     public var wanted: SnapshotManifest? { read("wanted") }
 
+    /// The same, unless the operator has named another checkpoint since it was found to be final.
+    public func wanted(under checkpoint: Checkpoint?) -> SnapshotManifest? {
+        read("checkpoint") == checkpoint ? wanted : nil
+    }
+
+    /// Whether it is fetched by a node that has no history to lose.
+    var isOfNewNode: Bool { read("new") == Presence() }
+
+    /// Whether the file of a chunk is gone or wrong, and not only unreadable for the moment.
+    func isDamaged(_ index: Int) -> Bool {
+        do {
+            _ = try disk.read("\(path)/\(index)")
+            return chunk(index) == nil
+        } catch {
+            return false
+        }
+    }
+
     /// Nil for one that is missing or damaged.
     public func chunk(_ index: Int) -> Chunk? { read("\(index)") }
 
@@ -49,8 +67,8 @@ public struct SnapshotFolder<Disk: Files> {
 
     /// The snapshot has become the node's state, or never will. It stays, to be served.
     public func settle() throws(StorageError) {
-        try disk.remove("\(path)/wanted")
-        for name in try disk.names(in: path) where name.hasPrefix("epochs-") {
+        let proofs = try disk.names(in: path).filter { $0.hasPrefix("epochs-") }
+        for name in ["new", "wanted", "checkpoint"] + proofs {
             try disk.remove("\(path)/\(name)")
         }
     }
@@ -68,6 +86,13 @@ public struct SnapshotFolder<Disk: Files> {
     func clear() throws(StorageError) {
         try remove()
         try disk.makeFolder(path)
+    }
+
+    /// Makes it anew for a snapshot that is to be fetched.
+    func begin(under checkpoint: Checkpoint?, isOfNewNode: Bool) throws(StorageError) {
+        try clear()
+        if let checkpoint { try write(checkpoint, as: "checkpoint") }
+        if isOfNewNode { try write(Presence(), as: "new") }
     }
 }
 

@@ -13,8 +13,8 @@ import StateTree
 public struct SnapshotSync<Disk: Files> {
     public struct Configuration: Sendable {
         public let genesis: Genesis
-        /// Ends of epochs that the node knows or was told.
-        public var checkpoints: [Checkpoint] = []
+        /// The end of an epoch that the operator vouches for.
+        public var checkpoint: Checkpoint?
         /// False for a node that must have every block: it only tells that it could go on.
         public var mayJump = true
         /// A new node executes so many blocks sooner than it has a snapshot.
@@ -33,8 +33,8 @@ public struct SnapshotSync<Disk: Files> {
         case connected(PublicKey)
         case disconnected(PublicKey)
         case message(ChunkMessage, from: PublicKey)
-        /// Time has passed; the node's state is that of this height.
-        case tick(head: Height)
+        /// Time has passed; the node's state is that of this height, behind this end of an epoch.
+        case tick(head: Height, Checkpoint?)
     }
 
     public enum Output: Sendable {
@@ -43,6 +43,8 @@ public struct SnapshotSync<Disk: Files> {
         case fetched(Int, of: SnapshotManifest)
         case abandoned
         case unproven(SnapshotTrust.Problem, by: PublicKey)
+        /// The snapshot is taken, though nothing recent vouches for its history.
+        case forgeable
         case wrongChunk(by: PublicKey)
         /// No block comes, a peer offers a snapshot of this height, and the node may not take it.
         case stranded(Height)
@@ -109,9 +111,12 @@ public struct SnapshotSync<Disk: Files> {
     private var sources: [Source] = []
     private var doubted: [Doubt] = []
     private var head: Height
+    private var ownCheckpoint: Checkpoint?
     private var headSince: Instant
     /// Until when the node counts as new; the time runs from the first answer on.
     private var newUntil: Instant
+    /// Whether it was new as it chose the last snapshot.
+    private var wasNew: Bool
 
     /// Goes on with the snapshot that an earlier run has begun to fetch.
     ///
@@ -126,14 +131,17 @@ public struct SnapshotSync<Disk: Files> {
         fetcher = ChunkFetcher(seed: configuration.seed)
         headSince = now
         let genesis = configuration.genesis
-        let isBegun = folder.manifest == nil && (try? folder.disk.names(in: folder.path)) != []
-        let isNew = head <= genesis.height || isBegun
-        newUntil = isNew && configuration.mayJump ? .distantFuture : .zero
-        guard configuration.mayJump, let manifest = folder.wanted, manifest.height > head,
-            manifest.header.genesisHash == genesis.hash,
+        // A node that was stopped in its first join may have executed some blocks meanwhile.
+        wasNew = configuration.mayJump && (head <= genesis.height || folder.isOfNewNode)
+        newUntil = wasNew ? .distantFuture : .zero
+        if configuration.mayJump, let manifest = folder.wanted(under: configuration.checkpoint),
+            manifest.height > head, manifest.header.genesisHash == genesis.hash,
             let held = try? folder.held(of: manifest.prefixes.count)
-        else { return }
-        fetch(manifest, held: held, at: now)
+        {
+            fetch(manifest, held: held, at: now)
+        } else if folder.manifest == nil || folder.wanted != nil {
+            try? folder.remove()
+        }
     }
 
     /// Whether it has questions to ask many times a second.
@@ -161,7 +169,8 @@ public struct SnapshotSync<Disk: Files> {
             fetcher.disconnect(peer)
         case .message(let message, let peer):
             try receive(message, from: peer, at: now, into: &outputs)
-        case .tick(let height):
+        case .tick(let height, let checkpoint):
+            ownCheckpoint = checkpoint
             if height > head { (head, headSince) = (height, now.monotonic) }
         }
         try advance(at: now.monotonic, into: &outputs)
@@ -180,7 +189,8 @@ public struct SnapshotSync<Disk: Files> {
         case .following(var following):
             let isGone = !sources.contains { $0.key == following.peer }
             guard !isGone, now < following.deadline ?? .distantFuture else {
-                return doubt(following.peer, at: now)
+                doubt(following.peer, at: now)
+                return try folder.remove()
             }
             guard following.deadline == nil, now >= following.askAt,
                 let epoch = following.trust.nextEpoch
@@ -250,10 +260,12 @@ public struct SnapshotSync<Disk: Files> {
         }
         guard
             let trust = try? SnapshotTrust(
-                manifest, of: configuration.genesis, checkpoints: configuration.checkpoints,
+                manifest, of: configuration.genesis,
+                checkpoints: [configuration.checkpoint, ownCheckpoint].compactMap(\.self),
                 signatures: configuration.signatures)
         else { return doubt(source.key, at: now) }
-        try folder.clear()
+        wasNew = now < newUntil
+        try folder.begin(under: configuration.checkpoint, isOfNewNode: wasNew)
         phase = .following(
             Following(manifest: manifest, peer: source.key, trust: trust, askAt: now))
     }
@@ -267,9 +279,7 @@ public struct SnapshotSync<Disk: Files> {
             Doubt(key: peer, until: now.advanced(byMilliseconds: time), milliseconds: time))
         phase = .looking(offeredSince: nil)
         // The time that a liar has taken does not make the node an old one.
-        if now < newUntil {
-            newUntil = max(newUntil, now.advanced(byMilliseconds: Self.newMilliseconds))
-        }
+        if wasNew { newUntil = now.advanced(byMilliseconds: Self.newMilliseconds) }
     }
 
     // MARK: Fetching
@@ -296,7 +306,7 @@ public struct SnapshotSync<Disk: Files> {
             if fetching.window.bytes < configuration.windowBytesMin,
                 others.contains(where: { !self.holders(of: $0.id, at: now).isEmpty })
             {
-                newUntil = now.advanced(byMilliseconds: Self.newMilliseconds)
+                if wasNew { newUntil = now.advanced(byMilliseconds: Self.newMilliseconds) }
                 for holder in holders { doubt(holder, at: now) }
                 return try abandon(manifest, into: &outputs)
             }
@@ -371,7 +381,8 @@ public struct SnapshotSync<Disk: Files> {
             }
         } catch {
             outputs.append(.unproven(error, by: following.peer))
-            return doubt(following.peer, at: now.monotonic)
+            doubt(following.peer, at: now.monotonic)
+            return try folder.remove()
         }
         if !earlier.isEmpty {
             try folder.write(EpochProofs(earlier), as: "epochs-\(following.portion)")
@@ -381,6 +392,7 @@ public struct SnapshotSync<Disk: Files> {
         guard following.trust.nextEpoch == nil else { return phase = .following(following) }
         try folder.write(following.manifest, as: "wanted")
         fetch(following.manifest, held: ChunkBitmap(), at: now.monotonic)
+        if following.trust.isForgeable(at: now.wall) { outputs.append(.forgeable) }
         outputs.append(.fetched(0, of: following.manifest))
     }
 }

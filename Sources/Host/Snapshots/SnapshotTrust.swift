@@ -10,6 +10,9 @@ public struct SnapshotTrust: Sendable {
         case unproven(LightClientError)
         /// The proofs end before the block, or before a checkpoint.
         case incomplete
+        /// The end of an epoch names other validators than have signed it, or comes before the
+        /// snapshot's block though it is of no earlier epoch.
+        case otherHistory(Epoch)
         case otherCheckpoint(Checkpoint)
         /// Its validators' stake was free at a checkpoint, so that they could have signed another.
         case tooOld(Checkpoint)
@@ -18,10 +21,12 @@ public struct SnapshotTrust: Sendable {
     private let manifest: SnapshotManifest
     private let signatures: SignatureCheck
     /// For how long a signature counts; nil on a chain whose stake is free within minutes.
-    private let trustingMilliseconds: UInt64?
+    var trustingMilliseconds: UInt64?
     private var checkpoints: [Checkpoint]
     private var client: LightClient
     private var isFinal = false
+    /// The time of the genesis, or of the last checkpoint that was passed.
+    private var vouchedAt: Timestamp
 
     public init(
         _ manifest: SnapshotManifest, of genesis: Genesis, checkpoints: [Checkpoint],
@@ -29,6 +34,7 @@ public struct SnapshotTrust: Sendable {
     ) throws(Problem) {
         self.manifest = manifest
         self.signatures = signatures
+        vouchedAt = genesis.time
         trustingMilliseconds =
             genesis.kind == .development ? nil : genesis.parameters.unbonding / 3 * 2
         self.checkpoints = checkpoints.filter { $0.epoch >= genesis.firstEpoch }
@@ -54,7 +60,7 @@ public struct SnapshotTrust: Sendable {
             guard let epoch = nextEpoch else { break }
             try follow(proof, of: epoch, at: now)
             if epoch < manifest.header.epoch { earlier.append(proof) }
-            if let end = proof.end?.header { try pass(end) }
+            if let end = proof.end?.header { try pass(end, signedBy: proof.validators.set) }
             guard proof.end != nil || nextEpoch == nil else { throw .incomplete }
         }
         return earlier
@@ -76,13 +82,31 @@ public struct SnapshotTrust: Sendable {
         }
     }
 
-    /// Holds the last block of an epoch against the checkpoints.
-    private mutating func pass(_ end: Header) throws(Problem) {
+    /// Holds the last block of an epoch against the snapshot and the checkpoints.
+    private mutating func pass(_ end: Header, signedBy validators: ValidatorSet) throws(Problem) {
+        // Only so does a true header vouch for what lies before it: its own validators have signed
+        // in an instance that names the end of the epoch before.
+        guard end.setHash == validators.hash else { throw .otherHistory(end.epoch) }
+        // Former validators could else give a block of their old epoch the time of today.
+        let header = manifest.header
+        guard
+            end.epoch < header.epoch
+                || header.height < end.height && header.timestamp < end.timestamp
+                || header == end
+        else { throw .otherHistory(end.epoch) }
         for checkpoint in checkpoints where checkpoint.epoch == end.epoch {
             guard checkpoint.hash == end.hash else { throw .otherCheckpoint(checkpoint) }
-            let until = trustingMilliseconds.map { manifest.header.timestamp.advanced(by: $0) }
-            guard end.timestamp <= until ?? end.timestamp else { throw .tooOld(checkpoint) }
+            guard isTrusted(header.timestamp, at: end.timestamp) else { throw .tooOld(checkpoint) }
+            vouchedAt = end.timestamp
         }
         checkpoints.removeAll { $0.epoch == end.epoch }
     }
+
+    private func isTrusted(_ time: Timestamp, at now: Timestamp) -> Bool {
+        trustingMilliseconds.map { now <= time.advanced(by: $0) } ?? true
+    }
+
+    /// Whether the genesis and all checkpoints are so old that validators whose stake is free could
+    /// have signed all behind them.
+    public func isForgeable(at now: Timestamp) -> Bool { !isTrusted(vouchedAt, at: now) }
 }

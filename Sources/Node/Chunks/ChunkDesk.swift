@@ -37,8 +37,9 @@ actor ChunkDesk {
     struct Surroundings: Sendable {
         let network: Network
         let clock: WallClock
-        /// The height of the node's state; nil where the node takes part in nothing.
-        let head: @Sendable () -> Height?
+        /// The height of the node's state, and the end of its last epoch; nil where the node takes
+        /// part in nothing.
+        let head: @Sendable () -> (height: Height, checkpoint: Checkpoint?)?
         let progress: FetchProgress
         let logger: Logger
     }
@@ -51,6 +52,7 @@ actor ChunkDesk {
 
     nonisolated let inputs = Mailbox<Input>(capacity: .max)
     private nonisolated let node: Surroundings
+    private let path: String
     private var sync: SnapshotSync<SystemFiles>
     private var snapshots: SnapshotAnswers<SystemFiles, NodeTables>
     private var turns = ChunkTurns()
@@ -64,9 +66,10 @@ actor ChunkDesk {
         var configuration = configuration
         configuration.seed = UInt64.random(in: 0...UInt64.max)
         self.node = node
+        path = home.data
         snapshots = SnapshotAnswers(home.snapshots, blocks)
         sync = SnapshotSync(
-            configuration, into: home.snapshots.fetched, head: node.head() ?? Height(.max),
+            configuration, into: home.snapshots.fetched, head: node.head()?.height ?? Height(.max),
             at: MonotonicClock.now())
     }
 
@@ -94,7 +97,7 @@ actor ChunkDesk {
         var wake = MonotonicClock.now()
         while let batch = inputs.receive(until: wake) {
             for input in batch { try take(input) }
-            if let head = node.head() { try fetch(.tick(head: head)) }
+            if let head = node.head() { try fetch(.tick(head: head.height, head.checkpoint)) }
             serve()
             wake = MonotonicClock.now().advanced(byMilliseconds: sync.isAtWork ? 20 : 250)
             wake = min(wake, turns.nextAt ?? wake)
@@ -147,6 +150,9 @@ actor ChunkDesk {
         }
         var outputs: [SnapshotSync<SystemFiles>.Output] = []
         do throws(StorageError) {
+            if case .message(.chunk, _) = input, sync.isAtWork {
+                try DataFolder.checkRoom(at: path)
+            }
             try sync.handle(input, at: now, into: &outputs)
         } catch {
             node.logger.error("A snapshot cannot be stored.", metadata: ["cause": "\(error)"])
@@ -179,6 +185,10 @@ actor ChunkDesk {
             logger.warning(
                 "A peer's snapshot is not taken: \(problem.text).",
                 metadata: ["peer": "\(PeerID(peer).short)"])
+        case .forgeable:
+            logger.warning(
+                "No recent checkpoint vouches for the snapshot: former validators could forge it.",
+                metadata: ["advice": "compare `althing node status` with a node that you trust"])
         case .wrongChunk(let peer):
             logger.warning(
                 "A peer sent a wrong chunk; it is not asked for an hour.",
@@ -198,14 +208,17 @@ extension ChunkDesk {
     /// The desk of a node that has a state.
     init(_ parts: AccessParts, _ settings: DiskSettings, home: HomeFolder) {
         var sync = SnapshotSync<SystemFiles>.Configuration(genesis: parts.genesis)
-        sync.checkpoints = [settings.checkpoint, parts.view.current.instance.checkpoint]
-            .compactMap(\.self)
+        sync.checkpoint = settings.checkpoint
         sync.mayJump = settings.retention != .archive
         self.init(
             sync, home: home, blocks: parts.blocks,
             Surroundings(
                 network: parts.network, clock: parts.clock,
-                head: { parts.abstention == nil ? parts.view.current.head.height : nil },
+                head: {
+                    let current = parts.view.current
+                    return parts.abstention == nil
+                        ? (current.head.height, current.instance.checkpoint) : nil
+                },
                 progress: parts.fetching, logger: parts.machinery.logger))
     }
 }
@@ -217,6 +230,7 @@ extension SnapshotTrust.Problem {
         case .unproven(.otherChain(let hash)): "it is of the chain with the genesis \(hash)"
         case .unproven(.fromFuture): "its block lies ahead of this machine's clock"
         case .unproven: "the chain's validators have not signed it"
+        case .otherHistory(let epoch): "it does not fit the end of epoch \(epoch)"
         case .incomplete: "proofs of epochs are missing"
         case .otherCheckpoint(let checkpoint):
             "its history does not have the checkpoint \(checkpoint)"

@@ -30,13 +30,13 @@ public final class FirstState: Service {
                 genesis, PeersFile(path: home.peers), isValidator: false),
             key: networkKey, logger: logger)
         var sync = SnapshotSync<SystemFiles>.Configuration(genesis: genesis)
-        sync.checkpoints = configuration.disk.checkpoint.map { [$0] } ?? []
+        sync.checkpoint = configuration.disk.checkpoint
         // Any snapshot is better than none, however close to the genesis it is.
         sync.lead = 0
         desk = ChunkDesk(
             sync, home: home, blocks: nil,
             ChunkDesk.Surroundings(
-                network: network, clock: clock, head: { genesis.height }, progress: fetching,
+                network: network, clock: clock, head: { (genesis.height, nil) }, progress: fetching,
                 logger: logger))
     }
 

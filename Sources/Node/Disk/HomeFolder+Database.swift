@@ -7,7 +7,7 @@ import Storage
 // Putting another database in the place of a home's. The caller holds the lock of `data`.
 extension HomeFolder {
     /// Fills a new database beside the home's, and lets it take that one's place. A crash leaves
-    /// the old one, the new one or none, and never half of one.
+    /// the old one or the new one, and never half of one.
     ///
     /// - Parameter fill: returns false if the old one is to stay.
     @discardableResult
@@ -29,6 +29,9 @@ extension HomeFolder {
     }
 
     private func removeUnfinishedDatabases() throws(StorageError) {
+        if !FileSystem.exists(database), FileSystem.exists(database + ".old") {
+            try FileSystem.replace(database, by: database + ".old")
+        }
         for path in [database + ".new", database + ".old"] where FileSystem.exists(path) {
             do {
                 try FileManager.default.removeItem(atPath: path)
@@ -39,11 +42,16 @@ extension HomeFolder {
     }
 
     /// Makes the snapshot that the last run has fetched the home's state, if it is ahead of that.
-    func takeFetchedSnapshot(of genesis: Genesis) throws(StorageError) {
+    func takeFetchedSnapshot(of genesis: Genesis, _ settings: DiskSettings) throws(StorageError) {
         try removeUnfinishedDatabases()
         let folder = snapshots.fetched
-        guard let manifest = folder.wanted, folder.manifest != nil else { return }
+        // An archive of a chain that was founded anew has no other way to its first state.
+        guard settings.retention != .archive || genesis.continuation != nil,
+            let manifest = folder.wanted(under: settings.checkpoint), folder.manifest != nil
+        else { return }
         if manifest.header.genesisHash == genesis.hash, try isBehind(manifest.header) {
+            // The tree takes about as much as the entries, and tables are merged beside each other.
+            try DataFolder.checkRoom(at: data, for: UInt64(3 * manifest.prefixes.count) << 20)
             do {
                 let isTaken = try replaceDatabase {
                     try folder.install(manifest, of: genesis, into: $0)
@@ -58,6 +66,7 @@ extension HomeFolder {
 
     /// Whether the database is empty, or has the chain of a block and ends below it.
     private func isBehind(_ header: Header) throws(StorageError) -> Bool {
+        guard FileSystem.exists(database) else { return true }
         let blocks = BlockStore(NodeTables(database: try Database(path: database)))
         guard let genesisHash = blocks.genesisHash else { return true }
         return genesisHash == header.genesisHash && blocks.last?.height ?? .genesis < header.height

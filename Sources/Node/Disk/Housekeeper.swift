@@ -9,9 +9,6 @@ import Storage
 /// The thread for the work on a node's disk that nothing waits for: it makes snapshots, prunes
 /// blocks, completes what older programs have stored, and makes copies for the operator's commands.
 actor Housekeeper {
-    /// A snapshot is not worth the room that the database needs to go on.
-    private static let freeBytesMin = 2 * AccessParts.diskBytesMin
-
     private let thread = DedicatedThread(name: "althing.house")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
 
@@ -80,9 +77,7 @@ actor Housekeeper {
         var maker: SnapshotMaker<Snapshot, SystemFiles>?
         _ = await Chore.run {
             do throws(StorageError) {
-                guard DataFolder.diskBytes(at: home.data)?.free ?? .max >= Self.freeBytesMin else {
-                    throw .io(path: home.data, detail: "the disk is nearly full")
-                }
+                try DataFolder.checkRoom(at: home.data)
                 if maker == nil {
                     maker = try SnapshotMaker(
                         state, after: head.header, head.certificate.value, into: folder)

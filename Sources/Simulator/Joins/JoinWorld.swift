@@ -26,6 +26,8 @@ public final class JoinWorld {
     private var arrivals: [(time: UInt64, peer: Int, message: ChunkMessage)] = []
     /// The chunks that the node has stored, of the snapshot that it fetches.
     private var stored: (set: Digest, count: Int)?
+    /// Then the next start has to begin anew.
+    private var isManifestRotten = false
 
     private var folder: SnapshotFolder<NodeDisk> { SnapshotShelf(root: "in", on: files).fetched }
     private var hasFaults: Bool { now < JoinPlan.faultMilliseconds }
@@ -65,7 +67,7 @@ public final class JoinWorld {
             let due = arrivals.filter { $0.time <= now }
             arrivals.removeAll { $0.time <= now }
             for arrival in due { try give(.message(arrival.message, from: key(arrival.peer))) }
-            try give(.tick(head: own.head))
+            try give(.tick(head: own.head, own.checkpoint))
             try fetchBlocks()
         }
         outcome.milliseconds = now
@@ -80,6 +82,7 @@ public final class JoinWorld {
 
     private func start() throws {
         if let manifest = folder.wanted, folder.manifest != nil { try install(manifest) }
+        if isManifestRotten { (stored, isManifestRotten) = (nil, false) }
         var configuration = Sync.Configuration(genesis: own.genesis)
         configuration.signatures = ToySignature.check
         configuration.windowBytesMin = 4 * JoinPlan.chunkBytes
@@ -146,6 +149,7 @@ public final class JoinWorld {
                 guard !plan.peers.indices.contains(where: { key($0) == peer && isTrue($0) }) else {
                     throw Violation("J4", "an honest peer is blamed: \(output)")
                 }
+            case .forgeable: continue
             case .stranded: throw Violation("J3", "the node takes no snapshot")
             }
         }
@@ -178,8 +182,9 @@ public final class JoinWorld {
             try give(.connected(key(peer)))
         }
         if random.chance(plan.rotPermille), !files.memory.fileNames.isEmpty {
-            files.memory.damage(random.pick(files.memory.fileNames), bit: random.below(300))
-            stored = nil
+            let name = random.pick(files.memory.fileNames)
+            files.memory.damage(name, bit: random.below(300))
+            if name == folder.path + "/wanted" { isManifestRotten = true }
         }
     }
 

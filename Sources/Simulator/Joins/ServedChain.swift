@@ -22,6 +22,7 @@ struct ServedChain {
     var blocks: BlockStore<NodeDisk> { BlockStore(disk) }
     var index: AccountIndex<NodeDisk> { AccountIndex(blocks) }
     var head: Height { keeper.head.height }
+    var checkpoint: Checkpoint? { keeper.instance.checkpoint }
 
     /// - Parameter epochLength: in blocks.
     init(epochLength: UInt64 = 1_000, validators: Int = 1, revision: Revision = .newest) throws {

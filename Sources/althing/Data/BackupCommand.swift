@@ -193,7 +193,8 @@ struct BackupCommand: ParsableCommand {
                     + Shell.command([
                         "validator", "resume", "--node-home", home.path, "--node", "URL",
                     ]),
-                "A node that is no validator, or the chain's only one, needs nobody:",
+                "A node that is no validator needs nobody. Nor does the chain's only one, but it "
+                    + "then signs other blocks in the place of all that came after the backup:",
                 "  " + Shell.command(start + ["--i-lost-state"]),
             ])
         }

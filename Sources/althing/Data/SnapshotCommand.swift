@@ -185,7 +185,7 @@ struct SnapshotCommand: ParsableCommand {
             }
             try home.files.makeFolders()
             try home.files.whileStopped {
-                if !isOther { try checkGain(of: snapshot.manifest, for: home) }
+                try checkGain(of: snapshot.manifest, for: home, goesOver: isOther)
                 // The old chain's data stay until the new ones are whole, and for good.
                 let target = isOther ? HomeFolder(path: home.files.path + "/next") : home.folder
                 defer { if isOther { try? FileManager.default.removeItem(atPath: target.path) } }
@@ -203,13 +203,22 @@ struct SnapshotCommand: ParsableCommand {
             snapshot.manifest.show(of: file, options.output, then: new + ["start    " + home.start])
         }
 
-        private func checkGain(of manifest: SnapshotManifest, for home: StoredHome) throws {
+        private func checkGain(of manifest: SnapshotManifest, for home: StoredHome, goesOver: Bool)
+            throws
+        {
             guard home.files.exists(home.folder.database) else { return }
             let height: Height
             do {
                 height = try home.open(home.folder.database) { $0.last?.height ?? $1.height }
             } catch let error as CommandError where error.code == "home.no_data" {
                 return
+            }
+            guard !goesOver else {
+                guard height > manifest.height else { return }
+                return try confirmLoss(
+                    "The home has final blocks up to \(height), and the new chain drops those "
+                        + "behind \(manifest.height). Go over to it all the same?", isConfirmed: yes
+                )
             }
             guard height > home.genesis.height else { return }
             // A validator would have signed blocks that it does not have any more.
