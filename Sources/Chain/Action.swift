@@ -20,10 +20,12 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
     indirect case contract(ContractAction)
     case token(TokenAction)
     case account(AccountAction)
+    indirect case proposeWithDocuments(ProposalDraft, [Document])
     /// What only a proposal decides: it has a place on the wire, so that a refusal can name it.
     case misplaced(Decision)
 
     static let submitProposalTag: UInt32 = 1
+    static let proposeWithDocumentsTag: UInt32 = 14
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         let tag = try reader.readULEB128()
@@ -52,6 +54,8 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case 11: self = .contract(try reader.read())
         case 12: self = .token(try reader.read())
         case 13: self = .account(try reader.read())
+        case Action.proposeWithDocumentsTag:
+            self = .proposeWithDocuments(try reader.read(), try .read(from: &reader))
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -72,8 +76,18 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .contract(let action): writer.write(Tag(11), action)
         case .token(let action): writer.write(Tag(12), action)
         case .account(let action): writer.write(Tag(13), action)
+        case .proposeWithDocuments(let draft, let documents):
+            writer.write(Tag(Action.proposeWithDocumentsTag), draft)
+            writer.writeList(documents)
         case .misplaced(let decision): writer.write(decision)
         }
+    }
+
+    /// What it proposes, with documents or without; nil for any other action.
+    public var proposalDraft: ProposalDraft? {
+        if case .submitProposal(let draft) = self { return draft }
+        if case .proposeWithDocuments(let draft, _) = self { return draft }
+        return nil
     }
 
     /// What a refusal calls it.
@@ -93,6 +107,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .contract(let action): action.name
         case .token(let action): action.name
         case .account(.setAuthority): "setAuthority"
+        case .proposeWithDocuments: "proposeWithDocuments"
         case .misplaced(let decision): decision.name
         }
     }
@@ -105,6 +120,8 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
             .one
         case .contract, .token, .account: .two
         case .submitProposal(let draft): draft.decisions.map(\.revision).max() ?? .one
+        case .proposeWithDocuments(let draft, _):
+            draft.decisions.map(\.revision).reduce(.two, max)
         case .misplaced(let decision): decision.revision
         }
     }

@@ -30,11 +30,11 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
     /// Those of `Action` are below.
     static let tags: ClosedRange<UInt32> = 32...63
 
-    /// Proposals do not nest: inside one, `submitProposal` is unknown, so that the depth of what a
-    /// stranger sends is bounded by the format itself.
+    /// Proposals do not nest: inside one, the actions that propose are unknown, so that the depth
+    /// of what a stranger sends is bounded by the format itself.
     public init(from reader: inout ByteReader) throws(DecodeError) {
         let tag = try reader.readULEB128()
-        guard tag != Action.submitProposalTag else {
+        guard tag != Action.submitProposalTag, tag != Action.proposeWithDocumentsTag else {
             throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
         self =

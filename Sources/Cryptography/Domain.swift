@@ -50,6 +50,10 @@ public enum Domain: String, CaseIterable, Sendable {
     case proposal = "alt.proposal.v1"
     case dryRun = "alt.dryrun.v1"
     case version = "alt.version.v1"
+    case documents = "alt.docs.v1"
+    case documentLeaf = "alt.docleaf.v1"
+    case documentNode = "alt.docroot.v1"
+    case documentSet = "alt.docset.v1"
 
     // Contracts.
     case code = "alt.code.v1"

@@ -12,6 +12,9 @@ enum Actions {
             try Transfers.send(amount, of: asset, to: recipient, context, in: &state)
         case .submitProposal(let draft):
             try Governance.submit(draft, context, in: &state)
+        case .proposeWithDocuments(let draft, let documents):
+            let priced = try Documents.priced(documents, context.rules.parameters, in: state)
+            try Governance.submit(draft, with: priced, context, in: &state)
         case .addDeposit(let proposal, let amount):
             try Governance.addDeposit(amount, to: proposal, context, in: &state)
         case .castBallot(let ballot):

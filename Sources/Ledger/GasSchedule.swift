@@ -50,7 +50,8 @@ public enum GasSchedule {
     public static func cost(of action: Action) -> UInt64 {
         switch action {
         case .transfer: 2_000
-        case .submitProposal(let draft): 50_000 + 5_000 * UInt64(draft.decisions.count)
+        case .submitProposal(let draft), .proposeWithDocuments(let draft, _):
+            50_000 + 5_000 * UInt64(draft.decisions.count)
         case .addDeposit, .castBallot, .cancelProposal, .claimDeposit: 10_000
         case .staking(let action): cost(of: action)
         case .claimStream: 10_000

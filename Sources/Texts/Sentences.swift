@@ -222,6 +222,21 @@ public enum Sentences {
         gov.title_too_long
             The title has {characters} characters; at most 140 are allowed.
             - Shorten the title.
+        gov.document_count
+            The proposal has {count} documents; this action takes 1 to 8.
+            - Put several files into one archive, or propose without documents.
+        gov.document_name
+            The name of document {number} has not 1 to 64 bytes of plain text.
+            - Give the file another name.
+        gov.duplicate_document
+            Two documents are called {name}.
+            - Give one of the files another name.
+        gov.document_empty
+            The document {name} is empty.
+            - Leave it out.
+        gov.documents_too_large
+            The documents have {bytes} bytes together; at most 10 MiB are allowed.
+            - Make the files smaller, or leave some out.
         gov.action_not_allowed
             The action {action} cannot be part of a proposal.
             - Send it as a transaction.

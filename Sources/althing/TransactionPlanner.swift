@@ -140,7 +140,7 @@ struct TransactionPlanner {
     /// The ledger's refusal names no topics, so the program finds them by the same rules.
     static func topics(of actions: [Action], _ parameters: Parameters) -> String {
         var parts: [String] = []
-        for case .submitProposal(let draft) in actions {
+        for draft in actions.compactMap(\.proposalDraft) {
             for (index, decision) in draft.decisions.enumerated() {
                 let alone = try? GovernanceQueries.classify([decision], parameters: parameters) {
                     _ in .zero

@@ -22,6 +22,7 @@ enum ActionSamples {
         .misplaced(.pauseContract(bob, duration: 5)), .misplaced(.resumeContract(bob)),
         .submitProposal(
             ProposalDraft(title: "Swap", body: "", decisions: [.contract(call)], deposit: .zero)),
+        .proposeWithDocuments(draft, [Document(name: "Zoë's plan.pdf", length: 7, root: hash)]),
     ]
 
     private static let bob = FakeChain.bob.address

@@ -11,7 +11,13 @@ enum GoldenActions {
         networkKey: PublicKey(words: GoldenValues.digest(12).words), endpoint: "127.0.0.1:26656",
         moniker: "first", website: "https://example.org", contact: "ops@example.org")
 
-    static let values = others + GoldenContractTests.actions
+    static let values =
+        others + GoldenContractTests.actions + [
+            (
+                "proposeWithDocuments",
+                .proposeWithDocuments(DocumentTests.draft, [DocumentTests.sample])
+            )
+        ]
 
     private static let others: [(name: String, action: Action)] = [
         (

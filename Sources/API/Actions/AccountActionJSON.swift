@@ -17,10 +17,28 @@ public enum AccountActionJSON: Codable, Sendable {
     case setRepresentatives(topic: Name<TopicGroup>, representatives: [RepresentativeJSON])
     case claimStream(stream: StreamID)
     case setAuthority(keys: [WeightedKeyJSON], threshold: UInt32)
+    case proposeWithDocuments(
+        title: String, body: String, actions: [ActionJSON], conditions: [ConditionJSON],
+        deposit: Amount, documents: [DocumentJSON])
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case transfer, submitProposal, addDeposit, castBallot, cancelProposal, claimDeposit
         case executeProposal, signPetition, setRepresentatives, claimStream, setAuthority
+        case proposeWithDocuments
+    }
+
+    /// What it proposes, with documents or without; nil for any other action.
+    var proposed: ProposedJSON? {
+        if case .submitProposal(let title, let body, let all, let ifs, let deposit) = self {
+            return ProposedJSON(
+                title: title, body: body, actions: all, conditions: ifs, deposit: deposit)
+        }
+        guard
+            case .proposeWithDocuments(let title, let body, let all, let ifs, let sum, let files) =
+                self
+        else { return nil }
+        return ProposedJSON(
+            title: title, body: body, actions: all, conditions: ifs, deposit: sum, documents: files)
     }
 
     func value(_ chain: ChainDescription) throws(IntentProblem) -> Action {
@@ -28,16 +46,14 @@ public enum AccountActionJSON: Codable, Sendable {
         case .transfer(let to, let asset, let amount):
             return .transfer(to: try chain.address(to, "to"), asset: asset, amount: amount)
         case .submitProposal(let title, let body, let actions, let conditions, let deposit):
-            return .submitProposal(
-                ProposalDraft(
-                    title: title, body: body,
-                    decisions: try actions.reading("actions") { json throws(IntentProblem) in
-                        try Decision(json, chain)
-                    },
-                    conditions: try conditions.reading("conditions") { json throws(IntentProblem) in
-                        try ProposalCondition(json)
-                    },
-                    deposit: deposit))
+            let proposed = ProposedJSON(
+                title: title, body: body, actions: actions, conditions: conditions,
+                deposit: deposit)
+            return .submitProposal(try proposed.draft(chain))
+        case .proposeWithDocuments(let title, let body, let all, let ifs, let sum, let documents):
+            let proposed = ProposedJSON(
+                title: title, body: body, actions: all, conditions: ifs, deposit: sum)
+            return .proposeWithDocuments(try proposed.draft(chain), documents.map(\.value))
         case .addDeposit(let proposal, let amount):
             return .addDeposit(proposal: proposal, amount: amount)
         case .castBallot(let proposal, let hash, let weights, let reason):
@@ -89,7 +105,9 @@ extension ActionSentences {
             "Give the account, with all that it has, to these keys alone, of which a weight of "
                 + "\(threshold) must sign: "
                 + keys.map { "\($0.publicKey) (\($0.weight))" }.joined(separator: ", ") + "."
-        case .submitProposal(let title, _, _, _, _): "Propose “\(line(title))”."
+        case .submitProposal(let title, _, _, _, _),
+            .proposeWithDocuments(let title, _, _, _, _, _):
+            "Propose “\(line(title))”."
         }
     }
 
@@ -113,6 +131,28 @@ extension ActionSentences {
 }
 
 // MARK: Parts
+
+/// The fields of both actions that propose.
+struct ProposedJSON {
+    let title: String
+    let body: String
+    let actions: [ActionJSON]
+    let conditions: [ConditionJSON]
+    let deposit: Amount
+    var documents: [DocumentJSON] = []
+
+    func draft(_ chain: ChainDescription) throws(IntentProblem) -> ProposalDraft {
+        ProposalDraft(
+            title: title, body: body,
+            decisions: try actions.reading("actions") { json throws(IntentProblem) in
+                try Decision(json, chain)
+            },
+            conditions: try conditions.reading("conditions") { json throws(IntentProblem) in
+                try ProposalCondition(json)
+            },
+            deposit: deposit)
+    }
+}
 
 /// How a ballot splits its power, in basis points.
 public struct WeightsJSON: Codable, Hashable, Sendable {

@@ -53,6 +53,13 @@ public enum ActionJSON: Codable, Sendable {
                     title: draft.title, body: draft.body,
                     actions: draft.decisions.map { ActionJSON($0, chain) },
                     conditions: draft.conditions.map { ConditionJSON($0) }, deposit: draft.deposit))
+        case .proposeWithDocuments(let draft, let documents):
+            self = .account(
+                .proposeWithDocuments(
+                    title: draft.title, body: draft.body,
+                    actions: draft.decisions.map { ActionJSON($0, chain) },
+                    conditions: draft.conditions.map { ConditionJSON($0) }, deposit: draft.deposit,
+                    documents: documents.map { DocumentJSON($0) }))
         case .addDeposit(let id, let sum): self = .account(.addDeposit(proposal: id, amount: sum))
         case .castBallot(let ballot):
             self = .account(
@@ -105,7 +112,8 @@ extension Decision {
         switch json {
         case .decision(let decision): self = try decision.value(chain)
         case .contract(let action): self = .contract(try action.value(chain))
-        case .account(.submitProposal): throw IntentProblem("type", "a proposal submits no other")
+        case .account(.submitProposal), .account(.proposeWithDocuments):
+            throw IntentProblem("type", "a proposal submits no other")
         case .account, .stake, .token, .unknown: self = .misplaced(try Action(json, chain))
         }
     }

@@ -32,11 +32,15 @@ public struct ActionSentences {
         if case .decision = action {
             return [sentence(of: action) + " Only a proposal can decide this."]
         }
-        guard case .account(.submitProposal(let title, _, let all, let ifs, let deposit)) = action
-        else { return [sentence(of: action)] }
-        return ["Propose “\(line(title))” with a deposit of \(native(deposit))."]
-            + all.map { "If it passes: \(sentence(of: $0))" }
-            + ifs.map { "Only if \(condition($0))." }
+        guard case .account(let own) = action, let proposed = own.proposed else {
+            return [sentence(of: action)]
+        }
+        return ["Propose “\(line(proposed.title))” with a deposit of \(native(proposed.deposit))."]
+            + proposed.actions.map { "If it passes: \(sentence(of: $0))" }
+            + proposed.conditions.map { "Only if \(condition($0))." }
+            + proposed.documents.map {
+                "With the document “\(line($0.name))” of \($0.length) bytes, root \($0.root)."
+            }
     }
 
     public func sentence(of action: ActionJSON) -> String {

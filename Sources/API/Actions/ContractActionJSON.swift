@@ -82,7 +82,7 @@ extension [ActionJSON] {
     /// What these actions ask of contracts, by themselves or in what they propose.
     public var ofContracts: [ContractActionJSON] {
         var all = self
-        for case .account(.submitProposal(_, _, let decisions, _, _)) in self { all += decisions }
+        for case .account(let action) in self { all += action.proposed?.actions ?? [] }
         return all.compactMap { if case .contract(let action) = $0 { action } else { nil } }
     }
 }

@@ -92,6 +92,8 @@ public struct ProposalJSON: Codable, Sendable {
     /// Long after its end only a receipt is left: no text, no actions, no ballots.
     public let isReceipt: Bool
     public let actions: [ActionJSON]
+    /// Left out where it has none.
+    public let documents: [DocumentJSON]?
     public let deposit: Deposit
     @Nullable public var submittedAt: TimeJSON?
     @Nullable public var submittedAtMs: Timestamp?
@@ -137,6 +139,7 @@ public struct ProposalJSON: Codable, Sendable {
         contentHash = proposal.contentHash
         isReceipt = proposal.isReceipt
         actions = (content?.decisions ?? []).map { ActionJSON($0, chain) }
+        documents = view.documents.isEmpty ? nil : view.documents.map { DocumentJSON($0) }
         deposit = Deposit(proposal.deposit, own: view.ownDeposit)
         let vote = dates.dates(of: proposal)
         (submittedAt, submittedAtMs) = proposal.steps.first.map(\.timestamp).told

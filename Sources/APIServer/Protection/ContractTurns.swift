@@ -51,7 +51,7 @@ extension Handlers {
 extension Action {
     fileprivate var mayRunContracts: Bool {
         switch self {
-        case .contract, .submitProposal, .executeProposal: true
+        case .contract, .submitProposal, .proposeWithDocuments, .executeProposal: true
         case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
             .claimStream, .representation, .signPetition, .token, .account, .misplaced:
             false

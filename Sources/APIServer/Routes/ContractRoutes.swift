@@ -42,7 +42,7 @@ extension Handlers {
     func warnings(about transaction: Transaction) async -> [String]? {
         var paid: Set<Address> = []
         for case .transfer(let recipient, _, _) in transaction.actions { paid.insert(recipient) }
-        for case .submitProposal(let draft) in transaction.actions {
+        for draft in transaction.actions.compactMap(\.proposalDraft) {
             for case .spend(let spend) in draft.decisions {
                 paid.formUnion(spend.payments.map(\.recipient))
             }

@@ -37,7 +37,7 @@ extension Action {
         case .staking(.claim): .rewards
         case .staking: .stake
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .representation, .executeProposal, .signPetition, .misplaced:
+            .representation, .executeProposal, .signPetition, .proposeWithDocuments, .misplaced:
             .votes
         }
     }

@@ -15,6 +15,14 @@ public enum GovernanceRejection: Error, Hashable, Sendable {
     case duplicateEscrow(EscrowID)
     case escrowNotHeld(EscrowID)
 
+    // Its documents.
+    case documentCount(UInt64)
+    /// Counted from 1: such a name cannot be shown.
+    case documentName(number: UInt64)
+    case duplicateDocument(String)
+    case documentEmpty(String)
+    case documentsTooLarge(bytes: UInt64)
+
     // Deposits.
     case depositTooLow(deposit: Amount, minimum: Amount)
     case depositTooHigh(deposit: Amount, missing: Amount)
@@ -73,6 +81,12 @@ extension GovernanceRejection {
                     })
         case .duplicateEscrow(let id): Reason("gov.duplicate_escrow", ["escrow": .escrow(id)])
         case .escrowNotHeld(let id): Reason("gov.escrow_not_held", ["escrow": .escrow(id)])
+        case .documentCount(let count): Reason("gov.document_count", ["count": .number(count)])
+        case .documentName(let number): Reason("gov.document_name", ["number": .number(number)])
+        case .duplicateDocument(let name): Reason("gov.duplicate_document", ["name": .text(name)])
+        case .documentEmpty(let name): Reason("gov.document_empty", ["name": .text(name)])
+        case .documentsTooLarge(let bytes):
+            Reason("gov.documents_too_large", ["bytes": .number(bytes)])
         case .depositTooLow(let deposit, let minimum):
             Reason(
                 "gov.deposit_too_low", ["deposit": .amount(deposit), "minimum": .amount(minimum)])
@@ -131,7 +145,8 @@ extension GovernanceRejection {
             .tooLateToCancel, .contentDiffers, .weightsIncomplete, .reasonTooLong, .noPower,
             .tooManyRepresentatives, .representsItself, .duplicateRepresentative,
             .representativeWithoutWeight, .representativeWeights, .escrowShort, .supplyChanged,
-            .duplicateEscrow, .escrowNotHeld:
+            .duplicateEscrow, .escrowNotHeld, .documentCount, .documentName, .duplicateDocument,
+            .documentEmpty, .documentsTooLarge:
             false
         }
     }

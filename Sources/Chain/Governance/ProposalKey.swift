@@ -19,6 +19,10 @@ public enum ProposalKey: Hashable, Sendable {
     case round
     /// `ProposalID`: a proposal in voting, least deposit first; none that revision one opened.
     case openDeposit(Track, deposit: Amount, ProposalID)
+    /// `ProposalDocuments`; absent for a proposal without any.
+    case documents(ProposalID)
+    /// `UInt64`: the lengths of all documents together; absent for none.
+    case documentBytes
 
     /// The height within the key of a snapshot.
     public static func snapshotHeight(_ key: [UInt8]) -> Height {
@@ -41,6 +45,8 @@ public enum ProposalKey: Hashable, Sendable {
         case .round: writer.kind(38)
         case .openDeposit(let track, let deposit, let id):
             writer.kind(43, UInt64(track.rawValue), deposit.value, id)
+        case .documents(let id): writer.kind(96, id)
+        case .documentBytes: writer.kind(97)
         }
     }
 }
@@ -50,6 +56,7 @@ extension StateKeyRange {
     public static let snapshots = StateKeyRange(.governance, kind: 33)
     public static let dueDryRuns = StateKeyRange(.governance, kind: 34)
     public static let retries = StateKeyRange(.governance, kind: 35)
+    public static let documents = StateKeyRange(.governance, kind: 96)
 
     /// Proposals of a track that are in voting, least deposit first.
     public static func openDeposits(of track: Track) -> StateKeyRange {

@@ -151,7 +151,8 @@ extension Action {
         case .contract: .contracts
         case .token: .assets
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .executeProposal, .signPetition, .representation, .account, .misplaced:
+            .executeProposal, .signPetition, .representation, .account, .proposeWithDocuments,
+            .misplaced:
             nil
         }
     }

@@ -107,6 +107,10 @@ enum Governance {
             state.write(.openCount(proposal.track), new, removingIf: new == 0)
         }
         if let old, wasOpen, !isOpen { forgetOpenDeposit(of: old, in: &state) }
+        // The deposit that paid for the nodes' room may be free now, and nobody voted on them.
+        if case .ended = proposal.phase, proposal.vote == nil, old?.phase != proposal.phase {
+            Documents.remove(of: proposal.id, in: &state)
+        }
         state.write(.proposal(proposal.id), proposal)
     }
 

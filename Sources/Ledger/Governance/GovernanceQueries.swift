@@ -14,6 +14,8 @@ public struct ProposalView: Hashable, Sendable {
     public let row: TrackRow
     /// The latest; of an executed proposal, what the execution did.
     public let dryRun: DryRun?
+    /// None are left of a receipt, or of a proposal that ended without a vote.
+    public var documents: [Document] = []
 
     public var tally: BallotAmounts { proposal.vote?.tally ?? proposal.outcome?.tally ?? .zero }
 
@@ -123,11 +125,15 @@ public enum GovernanceQueries {
         guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
         let content: ProposalContent? =
             proposal.isReceipt ? nil : Governance.content(of: proposal.id, in: state)
+        // A proposal without documents is told from the same records as under version 1, so that
+        // its proof is the same from any node.
+        let hasDocuments = content.map { $0.hash != proposal.contentHash } ?? false
         return ProposalView(
             proposal: proposal, content: content,
             ownDeposit: state.read(.deposit(proposal.id, proposal.proposer)) ?? .zero,
             row: proposal.vote?.row ?? presentRow(of: content, proposal.track, in: state),
-            dryRun: state.read(.proposals(.dryRun(proposal.id))))
+            dryRun: state.read(.proposals(.dryRun(proposal.id))),
+            documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [])
     }
 
     private static func presentRow(

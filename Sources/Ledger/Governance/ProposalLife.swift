@@ -14,7 +14,8 @@ extension Governance {
     /// Everything is checked before anything is written: the form of every decision, that they
     /// are of one topic, that what they decide would be valid and payable today, and a dry run.
     static func submit(
-        _ draft: ProposalDraft, _ context: ActionContext, in state: inout State
+        _ draft: ProposalDraft, with documents: ProposalDocuments? = nil, _ context: ActionContext,
+        in state: inout State
     ) throws(Rejection) {
         guard !draft.title.isEmpty else { throw .governance(.titleEmpty) }
         // Unicode scalars: what counts as one visible character changes with the library's tables.
@@ -23,7 +24,8 @@ extension Governance {
             throw .governance(.titleTooLong(characters: UInt64(characters)))
         }
         let kind = try Tracks.classify(
-            draft.decisions, parameters: context.rules.parameters, in: state)
+            draft.decisions, parameters: context.rules.parameters, in: state
+        ).adding(deposit: documents?.deposit ?? .zero)
         let decisions = try Decisions.prepared(
             draft.decisions, draft.conditions, at: context.block, in: state)
 
@@ -51,13 +53,15 @@ extension Governance {
         if let failure = trial.failure { throw failure }
         let until = context.block.now.advanced(by: context.rules.parameters.depositPeriod)
         var proposal = Proposal(
-            id: content.id, proposer: context.sender, contentHash: content.hash,
-            group: kind.group, track: kind.track,
+            id: content.id, proposer: context.sender,
+            contentHash: content.hash(with: documents?.documents ?? []), group: kind.group,
+            track: kind.track,
             deposit: ProposalDeposit(
                 required: kind.requiredDeposit, sum: .zero, escrowed: .zero, depositors: 0),
             phase: .collecting(until: until))
         state.write(.lastProposal, content.id)
         state.write(.proposalContent(content.id), content)
+        if let documents { Documents.store(documents, of: content.id, in: &state) }
         for decision in decisions { decision.rules.note(content.id, in: &state) }
         state.emit(.governance(.submitted(content.id, proposer: context.sender)))
         DryRuns.store(trial.report, of: content.id, in: &state)
@@ -127,7 +131,8 @@ extension Governance {
         _ proposal: inout Proposal, at block: BlockContext, rules: Rules, in state: inout State
     ) throws(Rejection) {
         let kind = try Tracks.classify(
-            content(of: proposal.id, in: state).decisions, parameters: rules.parameters, in: state)
+            content(of: proposal.id, in: state).decisions, parameters: rules.parameters, in: state
+        ).adding(deposit: Documents.record(of: proposal.id, in: state)?.deposit ?? .zero)
         proposal.track = kind.track
         guard kind.requiredDeposit <= proposal.deposit.sum else {
             proposal.deposit.required = kind.requiredDeposit

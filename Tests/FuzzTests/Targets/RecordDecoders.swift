@@ -12,7 +12,16 @@ extension FuzzTarget {
         accountRecords + validatorRecords + stakeRecords + decisionRecords + treasuryRecords
         + voiceRecords + contractRecords
         // An input names its decoder by its place, so that a new one stands last.
-        + [Decoder(VoteKind.self)]
+        + [Decoder(VoteKind.self)] + documentRecords
+
+    private static let documentRecords: [Decoder] = [
+        Decoder(Document.self), Decoder(ProposalDocuments.self),
+        Decoder(
+            DocumentChunk.self, [DocumentChunk(bytes: [1], siblings: [.zero])],
+            use: { (chunk) throws(FuzzFailure) in
+                _ = Document(name: "", length: .max, root: .zero).has(chunk, at: 1)
+            }),
+    ]
 
     private static let contractRecords: [Decoder] = [
         Decoder(CallTerms.self),

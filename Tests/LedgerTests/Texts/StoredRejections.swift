@@ -175,7 +175,12 @@ enum StoredRejections {
         case .representativeWithoutWeight: .representativeWeights(sum: 10_001)
         case .representativeWeights: .escrowShort(balance: Amount(1), needed: Amount(2))
         case .escrowShort: .supplyChanged
-        case .supplyChanged: nil
+        case .supplyChanged: .documentCount(0)
+        case .documentCount: .documentName(number: 2)
+        case .documentName: .duplicateDocument("budget.csv")
+        case .duplicateDocument: .documentEmpty("budget.csv")
+        case .documentEmpty: .documentsTooLarge(bytes: 10_485_761)
+        case .documentsTooLarge: nil
         }
     }
 

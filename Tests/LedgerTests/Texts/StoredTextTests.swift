@@ -43,6 +43,9 @@ import Testing
         switch rejection {
         case .balanceTooSmall, .staking(.monikerTaken), .staking(.stakeAboveBacking): true
         case .needsRevision, .malformedSigners, .contract: true
+        case .governance(.documentCount), .governance(.documentName), .governance(.documentEmpty),
+            .governance(.duplicateDocument), .governance(.documentsTooLarge):
+            true
         default: false
         }
     }

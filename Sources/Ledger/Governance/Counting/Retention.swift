@@ -50,6 +50,7 @@ enum Retention {
         proposal.shrink()
         state.remove(.proposalContent(id))
         state.remove(.proposals(.dryRun(id)))
+        Documents.remove(of: id, in: &state)
         Governance.store(proposal, replacing: old, in: &state)
     }
 
