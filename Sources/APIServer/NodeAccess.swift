@@ -46,6 +46,8 @@ public struct NodeAccess: Sendable {
     public var departure: @Sendable (Digest) async -> Refusal? = { _ in nil }
     /// What stands against a transaction in the mempool, signed or not; nil if it would be taken.
     public var objection: @Sendable (SignedTransaction) async -> Refusal? = { _ in nil }
+    /// The documents of proposals.
+    public var documents = DocumentAccess()
     /// Which versions of the rules the node can follow.
     public var software = SoftwareVersions()
     /// What the seats of an epoch weigh, by index, as far as the node has kept it: the state

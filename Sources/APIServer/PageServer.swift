@@ -33,7 +33,10 @@ public struct PageServer: Sendable {
 
     /// Of a batch of transactions.
     private static let bodyBytesMax = 8 << 20
-    private static let keptHeaders = ["content-type", "cache-control", "etag", "retry-after"]
+    private static let keptHeaders = [
+        "content-type", "cache-control", "etag", "retry-after", "content-disposition",
+        "x-content-type-options", "content-security-policy",
+    ]
 
     private let port: Int
     private let ask: @Sendable (Question) async throws -> Answer

@@ -10,10 +10,10 @@ import Sockets
 
 /// The node's HTTP interface: resources under `/v1`, `/livez`, `/readyz`, `/metrics`.
 ///
-/// It reads immutable snapshots through `NodeAccess` and changes nothing but by `submit`. It knows
-/// nothing of consensus, peers or keys, has no verb for administrators, sends no CORS header, and
-/// answers only for hosts it was told of. Everything that a client sends has a bound before it is
-/// read. What finalized blocks say arrives through `FinalityFeed`.
+/// It reads immutable snapshots through `NodeAccess` and takes nothing but transactions and chunks
+/// of documents. It knows nothing of consensus, peers or keys, has no verb for administrators,
+/// sends no CORS header, and answers only for hosts it was told of. Everything that a client sends
+/// has a bound before it is read. What finalized blocks say arrives through `FinalityFeed`.
 ///
 /// An open stream, a slow reader or a half-sent body never keeps the process from stopping: at
 /// graceful shutdown streams and waits end at once, and what is left ends with
@@ -219,6 +219,7 @@ struct Handlers: Sendable {
         addProofRoutes(to: &table)
         addStakeRoutes(to: &table)
         addGovernanceRoutes(to: &table)
+        addDocumentRoutes(to: &table)
         addHoldingRoutes(to: &table)
         addContractRoutes(to: &table)
         addRepresentationRoutes(to: &table)

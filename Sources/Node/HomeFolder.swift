@@ -22,11 +22,14 @@ public struct HomeFolder: Equatable, Sendable {
     public var networkKey: String { path + "/network.json" }
     /// The peers that the node has reached.
     public var peers: String { path + "/peers" }
+    /// The roots of the documents that the node wants nothing to do with.
+    public var refusedDocuments: String { path + "/documents.refused" }
     public var data: String { path + "/data" }
     /// How often the node has started without getting on.
     public var starts: String { data + "/starts" }
     /// The divergence that ended the last run.
     public var divergence: String { data + "/divergence" }
+    public var documents: String { data + "/documents" }
     public var database: String { data + "/db" }
     public var voteLog: String { data + "/log" }
     public var snapshots: SnapshotShelf<SystemFiles> {

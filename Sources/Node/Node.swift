@@ -81,9 +81,8 @@ public final class Node: Service {
             silentSince: signer?.silentSince, software: software)
         let recovery =
             signer?.complete(data.chain.recovery, of: current.instance) ?? data.chain.recovery
-        self.logger = logger
         let view = StateView(current)
-        peersFile = PeersFile(path: home.peers)
+        (self.logger, peersFile) = (logger, PeersFile(path: home.peers))
         network = Network(
             configuration: configuration.network(genesis, peersFile, isValidator: keys != nil),
             key: networkKey, logger: logger)
@@ -114,7 +113,8 @@ public final class Node: Service {
         loop = ReplicaLoop(inputs: inputs, machinery: machinery, replica: replica)
         parts = AccessParts(
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
-            machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt)
+            machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
+            documents: NodeDocuments(configuration.documents, home, view, machinery))
         access = NodeAccess(parts: parts)
         desk = ChunkDesk(parts, configuration.disk, home: home)
         housekeeper = Housekeeper(parts, configuration.disk, home: home, desk: desk.inputs)

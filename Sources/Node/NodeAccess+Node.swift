@@ -22,6 +22,7 @@ struct AccessParts: Sendable {
     let dataPath: String
     /// What keeps the node from going on since an earlier run.
     let halt: EarlierHalt?
+    let documents: NodeDocuments
     let fetching = FetchProgress()
 
     var network: Network { machinery.network }
@@ -170,6 +171,7 @@ extension NodeAccess {
                     transaction, after: parts.status(), at: parts.clock.now(),
                     over: parts.view.current.snapshot.forOthers())
             })
+        documents = parts.documents.access
         block = { parts.block(at: $0) }
         blockHead = { parts.blockHead(at: $0) }
         oldestHeight = { parts.blocks.lowest }

@@ -20,6 +20,7 @@ public struct NodeConfiguration: Equatable, Sendable {
     /// The peers to keep connected.
     public var peers: [Peer] = []
     public var discovery = DiscoverySettings()
+    public var documents = DocumentSettings()
     /// How many strangers may be connected from one address, and from one network of addresses
     /// (`NetworkLimits`).
     public var connectionsPerHost = NetworkLimits().connectionsPerHostMax
@@ -131,7 +132,7 @@ extension NodeConfiguration {
         ["node.moniker", "p2p.listen", "p2p.peers"] + DiscoverySettings.keys + [
             hostKey, subnetKey, "api.listen", "api.hosts", "api.proxies", metricsKey, "log.level",
             "log.format", watchKey, knownKey, readyKey, clockKey, conditionsKey,
-        ] + DiskSettings.keys
+        ] + DiskSettings.keys + [DocumentSettings.roomKey]
 
     private static let metricsKey = "metrics.namespace"
     private static let hostKey = "p2p.connectionsPerHost"
@@ -187,6 +188,7 @@ extension NodeConfiguration {
         case NodeConfiguration.readyKey: String(signalsReadiness)
         case NodeConfiguration.clockKey: String(clockOffsetMilliseconds)
         case NodeConfiguration.conditionsKey: conditions
+        case DocumentSettings.roomKey: documents.roomText
         default: discovery.value(of: key) ?? disk.value(of: key)
         }
     }
@@ -257,6 +259,7 @@ extension NodeConfiguration {
             clockOffsetMilliseconds = offset
         case NodeConfiguration.conditionsKey: conditions = text
         case _ where DiskSettings.keys.contains(key): return disk.set(key, to: text)
+        case DocumentSettings.roomKey: return documents.setRoom(to: text)
         default: return discovery.set(key, to: text, items: items)
         }
         return nil
@@ -411,6 +414,8 @@ extension NodeConfiguration {
             proxies = \(list(apiProxies))
 
             \(disk.toml)
+
+            \(documents.toml)
 
             [log]
             # trace, debug, info, notice, warning, error or critical

@@ -129,7 +129,8 @@ struct RouteTests {
                     path.replacing("{", with: ":").replacing("}", with: "")
                     + (query.isEmpty ? "" : "?" + query.map { "\($0)=" }.joined(separator: "&"))
                 let summary = try #require(operation["summary"] as? String)
-                let row = "| `\(method == "post" ? "POST " : "")\(place)` | \(summary) |\n"
+                let verb = method == "get" ? "" : method.uppercased() + " "
+                let row = "| `\(verb)\(place)` | \(summary) |\n"
                 #expect(page.contains(row), "\(row)")
                 rows += 1
             }

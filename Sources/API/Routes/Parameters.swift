@@ -51,6 +51,9 @@ extension Parameter {
     static let table = Parameter(
         "table", "A table's number.", ["type": "integer", "minimum": 0, "maximum": 255])
     static let proposal = number("id", "A proposal's number.")
+    static let root = text("root", "The root of a document.", format: "hash")
+    /// Anybody can propose the root of another's document with a wrong length.
+    static let length = number("length", "Its length in bytes.")
 
     static let validator = text(
         "id", "The index of its seat, its consensus key, or its operator's address.",

@@ -48,5 +48,13 @@ extension ProblemKind {
     public static let codeNotFound = ProblemKind(404, "contract.unknown_code")
     public static let methodNotFound = ProblemKind(404, "contract.unknown_method")
 
+    // Documents.
+    public static let documentNotFound = ProblemKind(404, "document.not_found")
+    public static let documentIncomplete = ProblemKind(404, "document.incomplete")
+    public static let documentRefused = ProblemKind(410, "document.refused")
+    public static let malformedChunk = ProblemKind(400, "document.malformed_chunk")
+    public static let wrongChunk = ProblemKind(422, "document.wrong_chunk")
+    public static let noRoomForDocument = ProblemKind(503, "document.no_room")
+
     public static let tooManyStreams = ProblemKind(429, "request.too_many_streams")
 }

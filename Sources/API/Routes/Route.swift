@@ -9,15 +9,16 @@ public struct Route<Answer: Codable & Sendable>: Sendable {
     ///   - path: with `:name` for each parameter that stands in it.
     ///   - summary: one sentence for people.
     ///   - body: what is sent to the path; nil where something is read.
+    ///   - method: of a request with a body.
     ///   - status: of the answer.
     ///   - mediaType: of the answer.
     init(
         _ path: String, _ summary: String, _ parameters: [Parameter] = [],
-        body: BodyDescription? = nil, status: UInt16 = 200,
+        body: BodyDescription? = nil, method: RouteDescription.Method = .post, status: UInt16 = 200,
         mediaType: String = "application/json", problems: [ProblemKind] = []
     ) {
         description = RouteDescription(
-            method: body == nil ? .get : .post, path: path, summary: summary,
+            method: body == nil ? .get : method, path: path, summary: summary,
             parameters: parameters, body: body,
             answers: [AnswerDescription(Answer.self, status: status, mediaType: mediaType)],
             problems: problems)
@@ -62,7 +63,7 @@ public struct Route<Answer: Codable & Sendable>: Sendable {
 
 public struct RouteDescription: Sendable {
     public enum Method: String, Sendable {
-        case get, post
+        case get, post, put
     }
 
     public let method: Method

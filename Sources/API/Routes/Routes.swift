@@ -208,4 +208,27 @@ public enum Routes {
     public static let dryRun = Route<DryRunJSON>.ofState(
         "/v1/gov/proposals/:id/dryrun", "What a proposal would do, value by value.",
         [.proposal, .now], problems: [.proposalNotFound, .dryRunNotFound])
+
+    // MARK: Documents
+
+    public static let documents = Route<Page<HeldDocumentJSON>>(
+        "/v1/gov/proposals/:id/documents",
+        "A proposal's documents, with what this node and its peers have of each.",
+        [.proposal] + Parameter.page(), problems: [.proposalNotFound])
+    public static let documentBytes = Route<DocumentBytesJSON>.ofState(
+        "/v1/documents", "How many bytes the documents of all proposals have.")
+    public static let document = Route<String>(
+        "/v1/documents/:root/:length", "A document, as a download.", [.root, .length],
+        mediaType: "application/octet-stream",
+        problems: [.documentNotFound, .documentIncomplete, .documentRefused, .noRoomForDocument])
+    public static let documentChunk = Route<DocumentJSON>(
+        "/v1/documents/:root/:length/:index",
+        "Gives the node a chunk of a document that the chain names.",
+        [.root, .length, .number("index", "The chunk's place, from 0.")],
+        body: BodyDescription(summary: "The chunk's bytes and siblings in BCS.", isAlsoText: false),
+        method: .put,
+        problems: [
+            .malformedChunk, .tooLarge, .documentNotFound, .documentRefused, .wrongChunk,
+            .noRoomForDocument,
+        ])
 }

@@ -121,7 +121,7 @@ extension Handlers {
         return Page(items: items, next: next?.description)
     }
 
-    private func proposal(
+    func proposal(
         _ context: APIContext, over reader: some StateReader
     ) throws(Problem) -> ProposalView {
         let id = ProposalID(try context.number("id"))

@@ -109,6 +109,7 @@ extension RouteDescription {
         switch method {
         case .get: .get
         case .post: .post
+        case .put: .put
         }
     }
 

@@ -56,17 +56,20 @@ actor ChunkDesk {
     private var sync: SnapshotSync<SystemFiles>
     private var snapshots: SnapshotAnswers<SystemFiles, NodeTables>
     private var turns = ChunkTurns()
+    private var documents: DocumentExchange?
+    private var documentTurns = ChunkTurns(bytesPerSecond: DocumentExchange.bytesPerSecond)
     private var pausedUntil = Instant.zero
 
-    /// - Parameter blocks: nil for a node that has no state yet.
+    /// A node that has no state yet has neither blocks nor documents.
     init(
         _ configuration: SnapshotSync<SystemFiles>.Configuration, home: HomeFolder,
-        blocks: BlockStore<NodeTables>?, _ node: Surroundings
+        blocks: BlockStore<NodeTables>?, documents: NodeDocuments? = nil, _ node: Surroundings
     ) {
         var configuration = configuration
         configuration.seed = UInt64.random(in: 0...UInt64.max)
         self.node = node
         path = home.data
+        self.documents = documents.map { DocumentExchange($0, logger: node.logger) }
         snapshots = SnapshotAnswers(home.snapshots, blocks)
         sync = SnapshotSync(
             configuration, into: home.snapshots.fetched, head: node.head()?.height ?? Height(.max),
@@ -98,9 +101,14 @@ actor ChunkDesk {
         while let batch = inputs.receive(until: wake) {
             for input in batch { try take(input) }
             if let head = node.head() { try fetch(.tick(head: head.height, head.checkpoint)) }
-            serve()
+            for (question, peer) in documents?.questions(at: MonotonicClock.now()) ?? [] {
+                _ = send(.question(question), to: peer)
+            }
+            serve(&turns)
+            serve(&documentTurns)
             wake = MonotonicClock.now().advanced(byMilliseconds: sync.isAtWork ? 20 : 250)
-            wake = min(wake, turns.nextAt ?? wake)
+            wake = [turns.nextAt, documentTurns.nextAt, documents?.nextRound].compactMap(\.self)
+                .reduce(wake, min)
         }
     }
 
@@ -109,9 +117,14 @@ actor ChunkDesk {
         case .shelfChanged: snapshots.refresh()
         case .peer(.message(let message, let peer), let credit) where message.isQuestion:
             let gives = node.network.isReserved(PeerID(peer)) || sync.hasGiven(peer)
-            turns.append(
-                ChunkTurns.Question(message: message, peer: peer, credit: credit), gives: gives)
+            let question = ChunkTurns.Question(message: message, peer: peer, credit: credit)
+            if let documents, documents.serves(message) {
+                documentTurns.append(question, gives: gives || documents.hasGiven(peer))
+            } else {
+                turns.append(question, gives: gives)
+            }
         case .peer(let input, let credit):
+            documents?.handle(input, at: MonotonicClock.now())
             if node.head() != nil { try fetch(input) }
             withExtendedLifetime(credit) {}
         }
@@ -125,7 +138,7 @@ actor ChunkDesk {
 
     // MARK: Serving
 
-    private func serve() {
+    private func serve(_ turns: inout ChunkTurns) {
         let now = MonotonicClock.now()
         guard let question = turns.next(at: now),
             node.network.hasRoom(on: .snapshots, for: PeerID(question.peer)),
@@ -137,7 +150,7 @@ actor ChunkDesk {
     private func answer(_ message: ChunkMessage) -> ChunkMessage? {
         if let answer = snapshots.answer(message) { return answer }
         guard case .question(let question) = message else { return nil }
-        return .held(set: question.set, ChunkBitmap())
+        return documents?.answer(question) ?? .held(set: question.set, ChunkBitmap())
     }
 
     // MARK: Fetching a snapshot
@@ -211,7 +224,7 @@ extension ChunkDesk {
         sync.checkpoint = settings.checkpoint
         sync.mayJump = settings.retention != .archive
         self.init(
-            sync, home: home, blocks: parts.blocks,
+            sync, home: home, blocks: parts.blocks, documents: parts.documents,
             Surroundings(
                 network: parts.network, clock: parts.clock,
                 head: {

@@ -15,16 +15,21 @@ struct ChunkTurns: Sendable {
         let credit: InboxCredit?
     }
 
-    /// For all peers together: four of them at the full rate of their channels.
-    static let bytesPerSecond: UInt64 = 64 << 20
     /// What a question costs besides the bytes of its answer.
     private static let questionBytes = 4_096
     private static let perPeerMax = 8
 
+    private let bytesPerSecond: UInt64
     private var givers = FairTurns<Question>(perPeerMax: perPeerMax)
     private var takers = FairTurns<Question>(perPeerMax: perPeerMax)
     private var served = ServedBytes()
     private var freeAt = Instant.zero
+
+    /// - Parameter bytesPerSecond: for all peers together; without it, four of them at the full
+    ///   rate of their channels.
+    init(bytesPerSecond: UInt64 = 64 << 20) {
+        self.bytesPerSecond = bytesPerSecond
+    }
 
     /// When the next question may be answered; nil while none waits.
     var nextAt: Instant? { givers.count + takers.count > 0 ? freeAt : nil }
@@ -53,7 +58,7 @@ struct ChunkTurns: Sendable {
     mutating func charge(_ peer: PublicKey, bytes: Int, at now: Instant) {
         let cost = bytes + Self.questionBytes
         served.charge(peer, cost)
-        let nanoseconds = UInt64(cost) * 1_000_000_000 / Self.bytesPerSecond
+        let nanoseconds = UInt64(cost) * 1_000_000_000 / bytesPerSecond
         freeAt = Instant(nanoseconds: now.nanoseconds + nanoseconds)
     }
 }

@@ -1,0 +1,103 @@
+import API
+import Chain
+import Codec
+import Cryptography
+import Hummingbird
+import Ledger
+import NIOCore
+
+extension Handlers {
+    /// What a download counts for each chunk, so that one client gets about 6 MiB a second.
+    private static let requestsPerChunk: Int64 = 2
+
+    func addDocumentRoutes(to table: inout RouteTable) {
+        table.answer(Routes.documentBytes) { _, _ in
+            DocumentBytesJSON(bytes: DocumentQueries.bytes(over: await node.state()))
+        }
+        table.answer(Routes.documents) { request, context in
+            var items: [HeldDocumentJSON] = []
+            for document in try proposal(context, over: await node.state()).documents {
+                items.append(HeldDocumentJSON(document, await node.documents.holding(document)))
+            }
+            return try page(of: items, request.query)
+        }
+        table.respond(Routes.document) { _, context in
+            let document = try await document(context)
+            gate.charge(Handlers.requestsPerChunk * Int64(document.chunkCount), to: context.client)
+            if let fault = await node.documents.complete(document) { throw await problem(fault) }
+            return download(document)
+        }
+        table.respond(Routes.documentChunk) { request, context in
+            let index = UInt32(clamping: try context.number("index"))
+            let body = try await request.collectBody(
+                limit: DocumentChunk.encodedBytesMax, within: bodyTime, context)
+            guard let chunk = try? DocumentChunk(decoding: Array(body.readableBytesView)) else {
+                throw Problem(
+                    .malformedChunk, "The body is no chunk of a document.",
+                    hint: "Send its bytes and then the list of its siblings, in BCS.")
+            }
+            let document = try await document(context)
+            if let fault = await node.documents.take(chunk, index, document) {
+                throw await problem(fault)
+            }
+            return jsonResponse(DocumentJSON(document))
+        }
+    }
+
+    private func document(_ context: APIContext) async throws -> Document {
+        let (root, length) = (try context.digest("root"), try context.number("length"))
+        switch await node.documents.named(root, UInt32(clamping: length)) {
+        case .success(let document): return document
+        case .failure(let fault): throw await problem(fault)
+        }
+    }
+
+    /// A stranger wrote these bytes, so no browser may show or run them in the page's name. They
+    /// leave chunk by chunk, so that slow readers hold little memory.
+    private func download(_ document: Document) -> Response {
+        let read = node.documents.bytes
+        var response = Response(
+            status: .ok, headers: [.contentType: "application/octet-stream"],
+            body: ResponseBody(contentLength: Int(document.length)) { writer in
+                for index in 0..<document.chunkCount {
+                    // The connection ends before the length that was promised.
+                    guard let bytes = await read(document, index) else {
+                        throw DocumentFault.incomplete(document)
+                    }
+                    try await writer.write(ByteBuffer(bytes: bytes))
+                }
+                try await writer.finish(nil)
+            })
+        // It has no name here: anybody can propose the same root under another one.
+        response.headers.set("Content-Disposition", to: "attachment")
+        response.headers.set("X-Content-Type-Options", to: "nosniff")
+        response.headers.set("Content-Security-Policy", to: "sandbox")
+        return response
+    }
+
+    private func problem(_ fault: DocumentFault) async -> Problem {
+        switch fault {
+        case .unknown:
+            return Problem(
+                .documentNotFound, "No proposal in this node's final state has this document.",
+                hint: "A document is sent after its proposal is final.")
+        case .refused:
+            return Problem(
+                .documentRefused, "This node's operator refuses the document.",
+                hint: "Ask another node.")
+        case .incomplete(let document):
+            let text = await node.documents.holding(document).text(chunks: document.chunkCount)
+            return Problem(
+                .documentIncomplete, "This node has not all of the document: \(text).",
+                hint: "Try again later, or ask its proposer to send it again.")
+        case .wrongChunk:
+            return Problem(
+                .wrongChunk, "The document has another chunk at this index, or none.",
+                hint: "Send the file that was proposed.")
+        case .noRoom:
+            return Problem(
+                .noRoomForDocument, "This node has no room for the document now.",
+                hint: "Try again in a minute, or use another node.")
+        }
+    }
+}
