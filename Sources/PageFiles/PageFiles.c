@@ -29,6 +29,9 @@ static const struct PageFile files[] = {
     {"js/deeds.js", (const unsigned char[]){
 #embed "www/js/deeds.js" suffix(, 0)
     }},
+    {"js/documents.js", (const unsigned char[]){
+#embed "www/js/documents.js" suffix(, 0)
+    }},
     {"js/dom.js", (const unsigned char[]){
 #embed "www/js/dom.js" suffix(, 0)
     }},

@@ -188,6 +188,26 @@ def decide(browser, net, value):
     browser.check()
 
 
+def read_document(browser, net, folder):
+    """A document is saved as it was proposed, and a voter is told where the node lacks it."""
+    file = folder / "budget.csv"
+    file.write_bytes(os.urandom(600_000))
+    proposal = net.run("gov", "propose", "param", "gov.spendSmallDelay=8s", "--attach", file,
+                       "--from", "alice", "-q")
+    browser.driver.execute_cdp_cmd(
+        "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(folder / "saved")})
+    browser.go(f"#/proposals/{proposal}", "600000 bytes, complete")
+    browser.press("Save")
+    saved = folder / "saved/budget.csv"
+    until(lambda: saved.exists() and saved.read_bytes() == file.read_bytes(),
+          lambda: f"the document is not saved:\n{browser.text()}")
+    root = ask(net.node, f"gov/proposals/{proposal}")["documents"][0]["root"]
+    net.run("documents", "drop", root, "--home", net.home / "validator1")
+    browser.go(f"#/do/vote?id={proposal}&answer=yes", "budget.csv: refused here")
+    sign(browser, "Your vote counts")
+    net.run("gov", "cancel", proposal, "--from", "alice", "-y")
+
+
 def trade(browser, net):
     """A token is made, sent, and bought from a pool."""
     browser.open(f"{net.page}/#/token", "Make a token")
@@ -513,6 +533,8 @@ def tell(folder):
         search(browser, net, pool)
         step("offers and positions")
         borrow(browser, net)
+        step("a proposal with a document")
+        read_document(browser, net, folder)
         step("all pages on a phone, in light and dark")
         look_at_all(browser, net)
         step("a node that lies")

@@ -2,7 +2,7 @@
 // has the form that the node's API shows it in; the page never takes these bytes from a node.
 
 import { addressBytes, addressText } from './address.js';
-import { Reader, Writer, fromHex, toHex, utf8 } from './bytes.js';
+import { Reader, Writer, digest, fromHex, integer, toHex, utf8 } from './bytes.js';
 
 const [u8, u16, u64, text] = ['u8', 'u16', 'u64', 'text'].map((type) => (writer, value) =>
   writer[type](value));
@@ -163,4 +163,31 @@ export function contentBytes(proposal) {
   const writer = new Writer();
   writeContent(writer, proposal);
   return writer.bytes;
+}
+
+export function documentBytes(documents) {
+  const writer = new Writer().count(documents.length);
+  for (const { name, length, root } of documents) bytes(writer.text(name).u32(length), root);
+  return writer.bytes;
+}
+
+/** What a ballot names. */
+export async function contentHash(proposal) {
+  const hash = await digest('alt.proposal.v1', contentBytes(proposal));
+  const { documents } = proposal;
+  return toHex(documents ? await digest('alt.docs.v1', hash, documentBytes(documents)) : hash);
+}
+
+export async function rootOf(bytes) {
+  let level = [];
+  for (let start = 0; start < bytes.length; start += 1 << 18) {
+    level.push(await digest('alt.docleaf.v1', bytes.subarray(start, start + (1 << 18))));
+  }
+  const count = integer(level.length, 8);
+  const node = (...parts) => digest('alt.docroot.v1', ...parts);
+  while (level.length > 1) {
+    level = await Promise.all(level.flatMap((left, index, all) =>
+      (index % 2 ? [] : [all[index + 1] ? node(left, all[index + 1]) : left])));
+  }
+  return toHex(await node(count, ...level));
 }

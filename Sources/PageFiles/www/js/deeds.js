@@ -1,11 +1,12 @@
 // Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
 // A link opens the review and signs nothing.
 
-import { argumentBytes, contentBytes } from './actions.js';
+import { argumentBytes, contentHash } from './actions.js';
+import { caveat, held } from './documents.js';
 import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
-  caution, chain, changes, date, digest, draftOf, duration, effects, exact, fill, get, getMine,
+  caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
-  parseAmount, plan, quoted, ratioPercent, refund, series, time, titleOf, toHex, topics, unitOf,
+  parseAmount, plan, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
   who, whoText, written } from './kit.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
@@ -190,16 +191,18 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
   const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
   if (!answers.includes(answer)) throw pageProblem('no_answer', 'No answer was chosen.');
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
-  const hash = toHex(await digest('alt.proposal.v1', contentBytes(proposal)));
+  const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
     throw pageProblem('other_content',
       'This node shows another text than the one that is voted on.',
       'Open the page of another node.');
   }
+  const unread = answer === 'yes' && caveat(await held(proposal));
   return {
     title: html`You vote <span class="${answer}">${answer}</span>`,
     terms: [
       ['If it passes', sentences(proposal)],
+      unread && ['Before you sign', unread],
       ['Your vote weighs', bold(chain.exact(weight.power)), !weight.ballot && followers(weight)],
     ],
     costRemark,

@@ -1,7 +1,7 @@
 // Compares the numbers of an answer with the records that prove them. What no record proves is for
 // the page to mark.
 
-import { contentBytes, topicNames } from '../actions.js';
+import { contentBytes, documentBytes, topicNames } from '../actions.js';
 import { addressBytes } from '../address.js';
 import { Reader, toHex } from '../bytes.js';
 import { date, inUnits } from '../format.js';
@@ -206,6 +206,11 @@ async function content(proposal, state) {
   const said = contentBytes({ ...proposal, body: proposal.body ?? body });
   same(`proposal ${proposal.id} is`, toHex(said), toHex(bytes), (hex) =>
     (hex === toHex(bytes) ? 'something else' : 'what stands here'));
+  if (proposal.documents) {
+    const record = await state.bytes(`050060${key(proposal.id)}`);
+    same('the documents are', toHex(documentBytes(proposal.documents)),
+      toHex(record?.slice(0, -8) ?? []));
+  }
 }
 
 const readChange = (reader) => {

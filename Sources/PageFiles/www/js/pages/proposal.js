@@ -1,5 +1,6 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
+import { documentList, held } from '../documents.js';
 import { answered, answers, asked, bar, bdi, bytesGiven, capital, caution, chain, changes, check,
   date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
   list, listed, me, numbered, paragraph, phases, proven, refund, section, small, soft, sure,
@@ -13,6 +14,7 @@ export function load({ id, recall }) {
       votes: list(`${path}/votes`, {}, 200, (question, query) =>
         proven(question, query, check.votes(id))),
     });
+    data.documents = await held(data.proposal);
     data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
     const deposits = me && data.proposal.status !== 'voting'
       && await get(`${path}/deposits`, { limit: 100 });
@@ -217,6 +219,6 @@ export function view(page) {
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.has(weight.power)}</a></p>`}</div>
     <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>
-    <div class="main">${when(data)}${why(data)}${votes.length > 0
+    <div class="main">${when(data)}${why(data)}${documentList(page)}${votes.length > 0
       && section('voices', 'Who has voted', listed('voices', votes, voice))}</div></div>`;
 }

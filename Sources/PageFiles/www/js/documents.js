@@ -1,0 +1,38 @@
+// The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
+
+import { rootOf } from './actions.js';
+import { bdi, button, caution, get, getBytes, hasCrypto, html, listed, pageProblem, paragraph,
+  section, trouble } from './kit.js';
+
+/** What the chain names, with what the node says it has of it. */
+export async function held({ id, documents }) {
+  const items = documents && (await get(`gov/proposals/${id}/documents`)).items;
+  return documents?.map((each, index) => ({ ...items[index], ...each })) ?? [];
+}
+
+export function caveat(all) {
+  const lacking = all.filter(({ presence }) => presence !== 'complete');
+  return lacking.length > 0 && caution('care', 'This node has not all documents.',
+    'Say yes only to what you have read.',
+    lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
+}
+
+async function save({ name, length, root }, page) {
+  try {
+    const bytes = await getBytes(`documents/${root}/${length}`);
+    if (hasCrypto && await rootOf(bytes) !== root) {
+      throw pageProblem('other_document', 'This node sent another file than the chain names.');
+    }
+    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
+    Object.assign(document.createElement('a'), { href, download: name }).click();
+    URL.revokeObjectURL(href);
+    page.set({ unsaved: null });
+  } catch (unsaved) {
+    page.set({ unsaved });
+  }
+}
+
+export const documentList = (page) => page.data.documents.length > 0 && section('documents',
+  'Documents', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
+    <p>${each.length} bytes, ${each.text}</p>${button('Save', () => save(each, page))}`),
+  page.state.unsaved && trouble(page.state.unsaved)]);
