@@ -19,7 +19,7 @@ import Terminal
             ContractCommand.self,
             TransactionCommand.self, BlockCommand.self, EventsCommand.self, QueryCommand.self,
             ProfileCommand.self, DoctorCommand.self, MonitorCommand.self, DevnetCommand.self,
-            OpenCommand.self,
+            OpenCommand.self, DocumentsCommand.self,
         ])
 
     /// Runs the command of the arguments; the exit code is its result

@@ -3,6 +3,7 @@ import APIServer
 import AlthingClient
 import Chain
 import Codec
+import Cryptography
 import Foundation
 import FoundationNetworking
 import Terminal
@@ -91,6 +92,14 @@ struct Client: Sendable {
         request.post(API.json(query), as: "application/json")
         await check?.noteUnproven(request.url?.path ?? "")
         return try Answered(try await call(request))
+    }
+
+    /// Gives the node a chunk of a document that its state names.
+    func put(_ chunk: DocumentChunk, at index: Int, of document: Document) async throws {
+        var request = try request(Routes.documentChunk, [document.root, document.length, index])
+        request.post(chunk.encoded(), as: "application/octet-stream")
+        request.httpMethod = "PUT"
+        _ = try await call(request)
     }
 
     /// Sends a transaction and does not wait for what becomes of it.

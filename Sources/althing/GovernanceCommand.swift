@@ -14,7 +14,7 @@ struct GovernanceCommand: ParsableCommand {
             ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
             Simulate.self, Kinds.self,
             QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
-            Petition.self, Execute.self,
+            Petition.self, Execute.self, Attach.self, Fetch.self,
         ])
 
     struct AddDeposit: AsyncParsableCommand {
@@ -72,6 +72,9 @@ struct GovernanceCommand: ParsableCommand {
         @Option(help: "A sentence that everybody sees, at most 280 characters.")
         var reason = ""
 
+        @Flag(help: "Vote yes although the node has not all documents of the proposal.")
+        var unread = false
+
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
@@ -87,6 +90,9 @@ struct GovernanceCommand: ParsableCommand {
             let weights = try BallotText.parse(choice)
             let builder = try await TransactionBuilder(options)
             let proposal = try await builder.client.get(Routes.proposal, id)
+            if weights.yes > 0, !unread, !options.dryRun, proposal.status == .voting {
+                try await DocumentList(proposal.value, builder.client).confirmYes()
+            }
             let ballot = BallotCast(
                 proposal: ProposalID(id), contentHash: proposal.contentHash, weights: weights,
                 reason: reason)

@@ -101,9 +101,10 @@ struct ProposalView {
     /// - Parameters:
     ///   - depositors: of an ended proposal, whose deposits are still there.
     ///   - voters: the keys here that have a weight in the vote.
+    ///   - documents: the lines about them, which follow the text.
     func lines(
         _ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil, voters: [String]? = nil,
-        _ earliest: EarliestVote = .none
+        documents: [String] = [], _ earliest: EarliestVote = .none
     ) -> [String] {
         var lines = [
             "proposal  \(proposal.id)  \(printable(proposal.title))",
@@ -115,7 +116,7 @@ struct ProposalView {
         if proposal.isReceipt {
             lines.append("receipt   it ended long ago; its text, actions and ballots are gone")
         }
-        lines += bodyLines(proposal.body ?? "")
+        lines += bodyLines(proposal.body ?? "") + documents
         lines += actionLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)

@@ -31,6 +31,9 @@ struct ProposeCommand: ParsableCommand {
         @Option(help: "The same; of `custom`, the file with the actions.")
         var file: String?
 
+        @Option(help: "A file that voters get with it; up to 8 times, 10 MiB together.")
+        var attach: [String] = []
+
         @Option(help: "The deposit, like 50alt; what opens the vote at once if not given.")
         var deposit: String?
 
@@ -171,6 +174,7 @@ struct ProposeCommand: ParsableCommand {
                 Examples:
                   althing gov propose text "A logo?" --from alice
                   althing gov propose text "A logo?" --body-file logo.md --from alice
+                  althing gov propose text "This budget?" --attach budget.csv --from alice
                 """)
 
         @Argument(help: "The question; --title says the same.")
@@ -202,9 +206,12 @@ struct ProposeCommand: ParsableCommand {
 struct Proposer {
     let options: ProposeCommand.Options
     let builder: TransactionBuilder
+    private let attachments: Attachments
 
     init(_ options: ProposeCommand.Options) async throws {
         self.options = options
+        attachments = try Attachments(reading: options.attach)
+        try attachments.check()
         builder = try await TransactionBuilder(options.write, hasOtherID: true)
     }
 
@@ -224,7 +231,7 @@ struct Proposer {
                 "proposal.body",
                 "a body has at most \(ProposalDraft.bodyBytesMax) bytes, and this one has "
                     + "\(body.utf8.count)",
-                hint: "keep a summary on the chain, and link to the rest", exit: .usage)
+                hint: "keep a summary in the body, and --attach the rest", exit: .usage)
         }
         let deposit = try await self.deposit(for: decisions, deposit)
         let book = try await builder.assets(
@@ -242,15 +249,20 @@ struct Proposer {
                 guard case .returnStake(let id) = decision else { return nil }
                 return id
             })
+        let documents = attachments.documents
         let results = try await builder.send(
-            [.submitProposal(draft)],
+            [documents.isEmpty ? .submitProposal(draft) : .proposeWithDocuments(draft, documents)],
             summary: "propose `\(printable(title))`, deposit \(builder.chain.text(deposit))",
+            effects: documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
             details: { simulation in
                 guard let proposal = simulation.proposals.first else { return [] }
                 return try await view.knowing(proposal, builder.client).preview(proposal, earliest)
             })
         for result in results {
             try await report(result, view, earliest)
+        }
+        if results.isEmpty, !documents.isEmpty, !options.write.dryRun {
+            Console.note("once it is final, send its documents: \(attachments.command("NUMBER"))")
         }
     }
 
@@ -280,9 +292,30 @@ struct Proposer {
         }
         let treasury = try await builder.client.get(Routes.treasury)
         let balances = Dictionary(treasury.balances.map { ($0.asset, $0.amount) }) { $1 }
-        return RequiredDeposit.of(
+        let plain = RequiredDeposit.of(
             decisions, parameters: builder.chain.parameters,
             treasury: balances[.native] ?? .zero, others: balances)
+        guard !attachments.files.isEmpty else { return plain }
+        let more = DocumentQueries.deposit(
+            forBytes: attachments.documents.bytes, base: builder.chain.parameters.depositBase,
+            kept: try await builder.client.get(Routes.documentBytes).bytes.value)
+        return plain.adding(more) ?? Amount(.max)
+    }
+
+    /// Nodes take no document before their final state names it.
+    private func sendDocuments(of id: ProposalID) async throws {
+        guard !attachments.files.isEmpty else { return }
+        let patience = Duration.milliseconds(
+            Int64(clamping: try options.write.timeoutMilliseconds()))
+        do {
+            try await attachments.send(
+                of: id.value, to: builder.client, patience: patience, options.write.client.output)
+        } catch let error as CommandError where error.code != "document.not_spread" {
+            throw CommandError(
+                error.code, "proposal \(id) stands, but without its documents: \(error.message)",
+                hint: "do not propose it again; `\(attachments.command("\(id)"))` goes on",
+                exit: error.exit)
+        }
     }
 
     /// Finds the proposal's number in the events of the transaction and shows its state.
@@ -308,9 +341,10 @@ struct Proposer {
         }
         if options.write.client.quiet {
             Console.write("\(id)")
-            return
+            return try await sendDocuments(of: id)
         }
         Console.note("proposal \(id): \(view.line(proposal))")
+        try await sendDocuments(of: id)
         let weights = try await OwnWeights(
             id.value, nil, client, builder.chain, home: options.write.client.home)
         let next = NextText(view: view, voters: weights.voters, earliest: earliest)

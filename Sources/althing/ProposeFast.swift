@@ -167,6 +167,11 @@ enum PrintedDraft {
             let transaction = try? Transaction(decoding: unsigned)
         else { throw malformed }
         for case .submitProposal(let draft) in transaction.actions { return draft }
-        throw malformed
+        guard transaction.actions.contains(where: { $0.proposalDraft != nil }) else {
+            throw malformed
+        }
+        throw CommandError(
+            "proposal.file", "\(name) is of a proposal with documents, which it does not contain",
+            hint: "print it without --attach, and give --attach here", exit: .usage)
     }
 }

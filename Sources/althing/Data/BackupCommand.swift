@@ -25,7 +25,7 @@ struct BackupCommand: ParsableCommand {
                 atPath: "\(home.path)/\(folder)")
             return (names ?? []).filter { $0.hasSuffix(".json") }.sorted().map { "\(folder)/\($0)" }
         }
-        return ["althing.toml", "genesis.json", "network.json", "client.toml"]
+        return ["althing.toml", "genesis.json", "network.json", "client.toml", "documents.refused"]
             .filter { home.exists("\(home.path)/\($0)") } + inner
     }
 

@@ -1,0 +1,164 @@
+import API
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import KeyTool
+import Node
+import Terminal
+
+extension GovernanceCommand {
+    struct Attach: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Send a proposal's documents to a node that lacks them.",
+            discussion: """
+                `gov propose --attach` does this by itself. Anybody who has the files can do it \
+                again; it needs no key.
+
+                Example:
+                  althing gov attach 1 budget.csv
+                """)
+
+        @Argument(help: "The proposal's number.")
+        var id: UInt64
+
+        @Argument(help: "The files as they were proposed, one or several.")
+        var files: [String]
+
+        // Peers that have long found nothing ask once a minute.
+        @Option(help: "How long to wait until three peers have them, like 30s.")
+        var timeout = "2m"
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let time = try DurationHint.parse(timeout, "--timeout", code: "timeout.invalid")
+            let held = try await Attachments(reading: files).send(
+                of: id, to: try options.client(), patience: .milliseconds(Int64(clamping: time)),
+                options.output)
+            for one in held {
+                options.output.show(one, id: one.root.hex) { [] }
+            }
+        }
+    }
+
+    struct Fetch: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Save a document of a proposal, checked against the chain's root.",
+            discussion: """
+                A stranger may have written it: open it as you would the attachment of a mail.
+
+                Example:
+                  althing gov fetch 1 budget.csv --to copy.csv
+                """)
+
+        @Argument(help: "The proposal's number.")
+        var id: UInt64
+
+        @Argument(help: "The document's number from 1, or its name.")
+        var document: String
+
+        @Option(help: "The file to write, which must be new; else proposal-ID-NAME.")
+        var to: String?
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let client = try options.client()
+            let wanted = try find(in: try await client.get(Routes.proposal, id).documents ?? [])
+            let bytes = try await client.bytes(Routes.document, wanted.root, wanted.length)
+            guard WholeDocument(name: wanted.name, bytes: bytes)?.document == wanted.value else {
+                throw CommandError(
+                    "document.differs", "the node sent other bytes than the chain names",
+                    hint: "nothing was saved; --node names another", exit: .refused)
+            }
+            let path = to ?? Self.fileName(of: wanted.name, proposal: id)
+            guard !FileManager.default.fileExists(atPath: path) else {
+                throw CommandError(
+                    "file.exists", "there is a file \(path) already",
+                    hint: "--to names another one", exit: .refused)
+            }
+            do {
+                try Data(bytes).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)
+            } catch {
+                throw CommandError("file.write", "\(path) cannot be written")
+            }
+            let json = JSON.object(["file": .string(path), "root": .string(wanted.root.hex)])
+            options.output.show(json, id: path) {
+                ["\(path)  \(bytes.count) bytes, as the chain names them"]
+            }
+        }
+
+        /// A stranger chose the name, so it leads to no other folder, and to no file that a
+        /// program reads by itself, such as `.profile` or `Makefile`.
+        static func fileName(of name: String, proposal: UInt64) -> String {
+            let plain = name.unicodeScalars.map { scalar in
+                scalar.properties.isAlphabetic || "0123456789.-".unicodeScalars.contains(scalar)
+                    ? String(scalar) : "_"
+            }
+            return "proposal-\(proposal)-" + plain.joined()
+        }
+
+        private func find(in all: [DocumentJSON]) throws -> DocumentJSON {
+            if let number = Int(document), number >= 1, number <= all.count {
+                return all[number - 1]
+            }
+            if let named = all.first(where: { $0.name == document }) { return named }
+            let names = all.map { printable($0.name) }.joined(separator: ", ")
+            throw CommandError(
+                "document.not_found", "proposal \(id) has no document `\(printable(document))`",
+                hint: all.isEmpty ? "it has none, or none any more" : "it has \(names)",
+                exit: .notFound)
+        }
+    }
+}
+
+/// `althing documents`: what the operator of a node decides about the documents that it keeps.
+struct DocumentsCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "documents", abstract: "Decide which documents of proposals a node keeps.",
+        subcommands: [Drop.self])
+
+    struct Drop: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Delete a document; the node never fetches, takes or serves it again.",
+            discussion: """
+                The root comes into the file documents.refused of the home, which a running node \
+                follows; without its line the document comes back. The node stays in consensus.
+
+                Example:
+                  althing documents drop ROOT --home node
+                """)
+
+        @Argument(help: "The document's root, as `gov show` prints it.")
+        var root: String
+
+        @Option(help: "The node's home.")
+        var home: String?
+
+        func run() throws {
+            guard let root = Digest(hex: root.lowercased()) else {
+                throw CommandError(
+                    "document.root", "`\(printable(root))` is no root",
+                    hint: "it has 64 hexadecimal digits; `gov show` prints it", exit: .usage)
+            }
+            let folder = HomeFolder(path: Home.nodePath(home))
+            // In a folder that is no node's, the file would keep nothing out.
+            _ = try NodeSettings.text(folder.configuration)
+            let file = folder.refusedDocuments
+            let old =
+                FileManager.default.fileExists(atPath: file)
+                ? try GivenText.read(file: file, atMost: GivenText.largeBytesMax) : ""
+            if !RefusedDocuments(text: old).roots.contains(root) {
+                let end = old.last?.isNewline == false ? "\n" : ""
+                try (old + end + root.hex + "\n").save(as: file)
+            }
+            guard let wasThere = try? DocumentFiles(folder).remove(root: root) else {
+                throw CommandError(
+                    "file.write", "it is refused, but \(folder.documents) cannot be written",
+                    hint: "the node deletes it by itself", exit: .storage)
+            }
+            Console.note((wasThere ? "deleted, and refused" : "refused") + " from now on: \(file)")
+        }
+    }
+}

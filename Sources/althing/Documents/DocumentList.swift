@@ -1,0 +1,65 @@
+import API
+import Chain
+import Cryptography
+import Terminal
+
+/// The documents that the chain names for a proposal, with what one node says it has of each.
+struct DocumentList {
+    private let id: ProposalID
+    private let entries: [(document: DocumentJSON, held: HeldDocumentJSON?)]
+
+    init(_ proposal: ProposalJSON, _ client: Client) async throws {
+        id = proposal.id
+        let documents = proposal.documents ?? []
+        let held =
+            documents.isEmpty
+            ? [] : try await client.trusting.list(Routes.documents, id, limit: Document.countMax)
+        entries = documents.map { document in
+            let own = held.first { $0.root == document.root && $0.length == document.length }
+            return (document, own?.value)
+        }
+    }
+
+    /// For `gov show`.
+    var lines: [String] {
+        entries.enumerated().flatMap { index, entry in
+            let since = entry.held?.completeSinceMs.map { " since \(WhenText.print(at: $0))" }
+            return [
+                "document  \(printable(entry.document.name))  \(entry.document.length) bytes  "
+                    + Self.text(entry.held) + (since ?? ""),
+                "          root \(entry.document.root)",
+                "          " + fetch(index),
+            ]
+        }
+    }
+
+    /// Asks before a yes to what cannot be read here. The chain counts such a ballot as any other.
+    ///
+    /// - Throws: `document.unread` unless a person says yes.
+    func confirmYes() throws {
+        let missing = entries.indices.filter { entries[$0].held?.isComplete != true }
+        guard let first = missing.first else { return }
+        let facts = missing.map {
+            "\(printable(entries[$0].document.name)) is \(Self.text(entries[$0].held))"
+        }
+        let message =
+            "this node has not all documents of proposal \(id): " + facts.joined(separator: ", ")
+        if Console.isInputTerminal, Console.isErrorTerminal {
+            Console.note(message)
+            if Console.confirm("Vote yes without them?") { return }
+        }
+        throw CommandError(
+            "document.unread", message,
+            hint: "nothing was sent; try `\(fetch(first))`, also with another --node, "
+                + "or add --unread to vote all the same", exit: .refused)
+    }
+
+    /// By its number: a name may be anything, also what looks like a flag.
+    private func fetch(_ index: Int) -> String {
+        NextCommand.text(["gov", "fetch", "\(id)", String(index + 1)])
+    }
+
+    private static func text(_ held: HeldDocumentJSON?) -> String {
+        held.map { printable($0.text) } ?? "not known here"
+    }
+}
