@@ -19,8 +19,8 @@ struct StatusRoutesTests {
             #expect(
                 answer.keys == [
                     "api", "chainID", "checkpoint", "epoch", "finalityMs", "finalizedView",
-                    "genesisHash", "halt", "hash", "height", "networkHeight", "nodeID", "peers",
-                    "standstill", "startsAt",
+                    "genesisHash", "halt", "hash", "height", "networkHeight", "nodeID",
+                    "oldestHeight", "peerPort", "peers", "snapshot", "standstill", "startsAt",
                     "stoodStillMs", "syncing", "time", "timeMs", "uptimeSeconds", "validator",
                     "version", "view",
                 ])
