@@ -48,7 +48,8 @@ struct LostBlocks: Hashable, Sendable {
                 + "not have any more; it is the chain's only one, and never signs others in "
                 + "their place",
             advice: "stop the node and bring the folder data back from a copy, or connect a node "
-                + "that has the blocks; if there is neither, the chain is over, and a new one "
-                + "begins with a new home")
+                + "that has the blocks; if there is neither, they are lost for good: to go on "
+                + "from an older copy without them, remove signer/signed-votes and start with "
+                + "--i-lost-state; without any copy a new chain begins with a new home")
     }
 }

@@ -99,7 +99,7 @@ struct NodeRun {
             return node
         } catch NodeError.noState {
             let restore = Shell.command(["snapshot", "restore", "FILE", "--home", home.path])
-            logger.warning(
+            logger.notice(
                 "The genesis continues another chain: the node waits for a snapshot from a peer.",
                 metadata: ["advice": "if the chain has not begun, it needs its file: \(restore)"])
             let first = try FirstState(
@@ -171,7 +171,9 @@ struct NodeRun {
 
 extension NodeHome {
     /// What its file and the environment say.
-    func settings() throws -> NodeConfiguration {
+    ///
+    /// - Parameter hintOfNetwork: for a command that starts no node.
+    func settings(hintOfNetwork: String? = nil) throws -> NodeConfiguration {
         guard access(path, X_OK) == 0 || errno != EACCES else {
             throw CommandError(
                 "home.denied", "\(path) belongs to another user",
@@ -183,7 +185,8 @@ extension NodeHome {
             guard !exists(first) else {
                 throw CommandError(
                     "home.network", "\(path) has the homes of a whole network",
-                    hint: Shell.command(["node", "start", "--home", first]), exit: .notFound)
+                    hint: hintOfNetwork ?? Shell.command(["node", "start", "--home", first]),
+                    exit: .notFound)
             }
             throw CommandError(
                 "home.missing", "\(path) is not the home of a node",

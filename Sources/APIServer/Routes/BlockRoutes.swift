@@ -46,6 +46,7 @@ extension Handlers {
             if height > .genesis, height < oldest {
                 throw Problem(
                     .blockPruned, "The block of height \(height) is no longer kept.",
+                    hint: "This node has the blocks from \(oldest) on; ask an archive.",
                     details: ["oldestHeight": oldest.description])
             }
             throw Problem(.blockNotFound, "There is no final block \(height).")
@@ -95,7 +96,8 @@ extension Handlers {
         let since = try query.cursor() ?? start
         guard since >= start || oldest == Height(1) else {
             throw Problem(
-                .eventsPruned, "The events behind \(since.text) are no longer kept.",
+                .eventsPruned, "The events before block \(oldest) are no longer kept.",
+                hint: "Begin with \(oldest), or ask an archive.",
                 details: ["oldestHeight": oldest.description])
         }
         var items: [PlacedEventJSON] = []

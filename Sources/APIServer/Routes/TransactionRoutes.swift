@@ -44,11 +44,15 @@ extension Handlers {
             return request.answer(found, keeping: await keeping(of: hash))
         }
         if let departure { throw Problem(departure: departure, node.chain, await dates()) }
+        let oldest = await node.oldestHeight()
+        let isPruned = oldest > Height(1)
+        let older = "It may be in a block before \(oldest), which only an archive has. Or it"
         throw Problem(
             .transactionNotFound, "This node knows no transaction of this hash.",
-            hint:
-                "It may not have arrived here. Its sender can send the same one again: it "
-                + "happens once, while a new one would happen besides.")
+            hint: (isPruned ? older : "It")
+                + " may not have arrived here. Its sender can send the same one again: it "
+                + "happens once, while a new one would happen besides.",
+            details: isPruned ? ["oldestHeight": oldest.description] : [:])
     }
 
     /// Deadlines that a transaction told of move with the chain until its epoch has ended.

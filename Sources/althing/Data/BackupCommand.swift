@@ -1,8 +1,10 @@
 import ArgumentParser
 import Chain
+import Codec
 import Cryptography
 import Foundation
 import GenesisTool
+import Host
 import Node
 import Storage
 import Terminal
@@ -17,6 +19,7 @@ struct BackupCommand: ParsableCommand {
         subcommands: [Create.self, Restore.self])
 
     private static let database = "data/db"
+    private static let sumsFile = "SHA256SUMS"
 
     /// The files of a home that a backup has, from the home's folder on.
     private static func files(in home: NodeHome) -> [String] {
@@ -27,6 +30,15 @@ struct BackupCommand: ParsableCommand {
         }
         return ["althing.toml", "genesis.json", "network.json", "client.toml", "documents.refused"]
             .filter { home.exists("\(home.path)/\($0)") } + inner
+    }
+
+    /// The list of those files as `sha256sum` writes it, by which a restore finds one that is
+    /// missing or changed. The database has checks of its own, and its files change when it opens.
+    private static func sums(of home: NodeHome) -> String {
+        files(in: home).map { name in
+            let bytes = FileManager.default.contents(atPath: "\(home.path)/\(name)") ?? Data()
+            return "\(sha256(Array(bytes)).hex)  \(name)\n"
+        }.joined()
     }
 
     /// Gives a file or a folder another name, once all of it is on the disk.
@@ -75,6 +87,11 @@ struct BackupCommand: ParsableCommand {
                     "file.exists", "\(target.path) is there already",
                     hint: "each backup needs a folder of its own", exit: .refused)
             }
+            guard !target.path.hasPrefix(home.files.path + "/") else {
+                throw CommandError(
+                    "backup.inside", "a backup inside the home would be lost with it",
+                    hint: "name a folder beside the home, or on another disk", exit: .usage)
+            }
             let part = NodeHome("\(target.path).part-\(getpid())")
             defer { try? FileManager.default.removeItem(atPath: part.path) }
             try part.makeFolders()
@@ -100,6 +117,7 @@ struct BackupCommand: ParsableCommand {
                     try FileManager.default.copyItem(
                         atPath: "\(home.files.path)/\(name)", toPath: "\(part.path)/\(name)")
                 }
+                try sums(of: part).save(as: "\(part.path)/\(sumsFile)")
             }
             guard home.files.exists(home.folder.database) else { return nil }
             return try home.withCopy { copy in
@@ -125,9 +143,7 @@ struct BackupCommand: ParsableCommand {
 
         func run() throws {
             let (backup, home) = (NodeHome(folder), options.files)
-            guard backup.exists(backup.configuration), backup.exists(backup.genesis) else {
-                throw CommandError("backup.missing", "\(backup.path) is no backup", exit: .notFound)
-            }
+            try checkWhole(backup)
             try checkSame(backup, home)
             if home.exists(home.path) { try home.checkOwner() }
             try home.checkPresent()
@@ -143,11 +159,43 @@ struct BackupCommand: ParsableCommand {
                     try writing(to: path) {
                         try FileManager.default.copyItem(
                             atPath: "\(backup.path)/\(name)", toPath: path + ".part")
+                        if name == database { try check(path + ".part", of: backup) }
                         try publish(path + ".part", as: path)
                     }
                 }
             }
             report(missing, home)
+        }
+
+        private func checkWhole(_ backup: NodeHome) throws {
+            guard let listed = try? GivenText.read(file: "\(backup.path)/\(sumsFile)") else {
+                throw CommandError(
+                    "backup.missing", "\(backup.path) is no backup: it has no \(sumsFile)",
+                    exit: .notFound)
+            }
+            let found = sums(of: backup).split(separator: "\n")
+            let wrong = listed.split(whereSeparator: \.isNewline).filter { !found.contains($0) }
+            guard !wrong.isEmpty else { return }
+            let names = wrong.map { printable(String($0.dropFirst(66))) }.joined(separator: ", ")
+            throw CommandError(
+                "backup.damaged", "these are missing or changed in the backup: \(names)",
+                hint: "copy it again, or take another; nothing was changed", exit: .storage)
+        }
+
+        /// Reads all of the database before it is the home's.
+        private func check(_ path: String, of backup: NodeHome) throws {
+            do {
+                let blocks = BlockStore(
+                    NodeTables(database: try Database(path: path, createIfMissing: false)))
+                _ = try blocks.tables.state()?.check()
+                _ = try blocks.checkBlocks(of: try GenesisFile.read(backup.genesis))
+            } catch {
+                try? FileManager.default.removeItem(atPath: path)
+                throw CommandError(
+                    "backup.damaged", "the backup's database is damaged: \(error)",
+                    hint: "all else is brought back; take another backup, or start without it "
+                        + "where peers have the chain", exit: .storage)
+            }
         }
 
         /// A key that waited at the backup may vote by now.

@@ -86,6 +86,7 @@ struct ContinueCommand: ParsableCommand {
         let records = Queries.validators(over: state, limit: .max)
         let names = without.flatMap { $0.split(separator: ",") }
             .map { $0.trimmingCharacters(in: .whitespaces) }
+        let next = Queries.seats(of: Queries.epoch(over: state).advanced(by: 1), over: state)
         let found = try names.map { name in
             let address = Address(given: name, prefix: prefix)
             let named = records.filter { $0.moniker == name || $0.operatorAddress == address }
@@ -97,16 +98,18 @@ struct ContinueCommand: ParsableCommand {
                         ? didYouMean(name, in: records.map(\.moniker)) : "name its operator",
                     exit: .notFound)
             }
-            return record.operatorAddress
+            return record
         }
         guard !found.isEmpty, found.count <= Continuation.absentMax else {
             throw ValidationError("--without names 1 to \(Continuation.absentMax) validators")
         }
-        return Array(Set(found))
+        // Naming one that is in jail and has no seat changes nothing, so it changes no hash.
+        let changed = found.filter { $0.jail == nil || next.map(\.record).contains($0) }
+        return Array(Set(changed.map(\.operatorAddress)))
     }
 
     private func report(_ new: Genesis, _ seats: [Continuation.Seat], after header: Header) {
-        let total = seats.reduce(UInt128(0)) { $0 + UInt128($1.validator.power) }
+        let total = seats.reduce(0) { $0 + $1.validator.power }
         let json = JSON.object([
             "hash": .string(new.hash.hex), "height": .string("\(header.height)"),
             "blockHash": .string(header.hash.hex), "stateRoot": .string(header.stateRoot.hex),
@@ -114,7 +117,7 @@ struct ContinueCommand: ParsableCommand {
         ])
         output.show(json, id: new.hash.hex) {
             let names = seats.map {
-                "\(printable($0.moniker)) \(UInt128($0.validator.power) * 100 / total) %"
+                "\(printable($0.moniker)) \(PercentText.print($0.validator.power, of: total))"
             }
             return [
                 "after       block \(header.height)", "block       \(header.hash)",

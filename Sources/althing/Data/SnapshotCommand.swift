@@ -105,7 +105,7 @@ struct SnapshotCommand: ParsableCommand {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
-            let schedule = try options.files.settings().disk.schedule
+            let schedule = try options.files.diskSettings().schedule
             let all = HomeFolder(path: options.files.path).snapshots.all().map {
                 $0.manifest.json(bytes: bytes(below: $0.folder.path))
             }
@@ -142,7 +142,7 @@ struct SnapshotCommand: ParsableCommand {
 
         func run() throws {
             let snapshot = try SnapshotFile(file)
-            let checkpoint = genesis == nil ? try options.files.settings().disk.checkpoint : nil
+            let checkpoint = genesis == nil ? try options.files.diskSettings().checkpoint : nil
             let chain = try genesis.map(GenesisFile.readChecked) ?? options.files.checkedGenesis()
             try snapshot.read(
                 of: chain, checkpoint: checkpoint, keep: { _ in },
@@ -181,7 +181,8 @@ struct SnapshotCommand: ParsableCommand {
             guard !isOther || chain.continuation?.genesisHash == home.genesis.hash else {
                 throw CommandError(
                     "genesis.other_chain", "\(genesis ?? "") does not continue the home's chain",
-                    hint: "another chain needs a home of its own", exit: .refused)
+                    hint: "go over to each genesis between the two first. To take one back, move "
+                        + "the home's data-… and genesis-….json to their old names", exit: .refused)
             }
             try home.files.makeFolders()
             try home.files.whileStopped {

@@ -29,6 +29,9 @@ struct SnapshotFile {
         messages: (_ add: (ChunkMessage) throws -> Void) throws -> Void
     ) throws {
         let part = path + ".part"
+        guard access(URL(fileURLWithPath: path).deletingLastPathComponent().path, W_OK) == 0 else {
+            throw CommandError("file.write", "the folder of \(path) is missing, or another user's")
+        }
         defer { unlink(part) }
         do {
             try Data(firstLine).write(to: URL(fileURLWithPath: part))
@@ -101,6 +104,15 @@ struct SnapshotFile {
     ) throws {
         var message = Self.next(in: file)
         let isContinued = genesis.continuation?.follows(manifest.header) == true
+        if let old = genesis.continuation, !isContinued,
+            old.genesisHash == manifest.header.genesisHash
+        {
+            throw CommandError(
+                "snapshot.unproven",
+                "\(path) is of block \(manifest.height), and the genesis continues after "
+                    + "\(old.height)",
+                hint: "take the file that the genesis was made of", exit: .refused)
+        }
         do throws(SnapshotTrust.Problem) {
             guard isContinued || manifest.header.genesisHash == genesis.hash else {
                 throw .unproven(.otherChain(manifest.header.genesisHash))
@@ -115,10 +127,9 @@ struct SnapshotFile {
             }
             guard trust?.nextEpoch == nil else { throw .incomplete }
         } catch {
+            guard message != nil else { throw Self.damaged(path, "the proofs of its epochs") }
             throw CommandError(
-                "snapshot.unproven", "\(path) is not taken: \(error.text)",
-                hint: genesis.continuation.map { "the genesis continues after block \($0.height)" },
-                exit: .refused)
+                "snapshot.unproven", "\(path) is not taken: \(error.text)", exit: .refused)
         }
         for index in manifest.prefixes.indices {
             guard case .chunk(_, let chunk)? = message, chunk.index == index, take(chunk) else {

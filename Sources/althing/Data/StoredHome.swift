@@ -29,7 +29,7 @@ struct StoredHome {
 
     init(_ files: NodeHome) throws {
         self.files = files
-        settings = try files.settings().disk
+        settings = try files.diskSettings()
         genesis = try files.checkedGenesis()
         try files.checkOwner()
     }
@@ -114,6 +114,13 @@ struct StoredHome {
 }
 
 extension NodeHome {
+    func diskSettings() throws -> DiskSettings {
+        try settings(
+            hintOfNetwork: "name one of them: --home " + Shell.quoted(path + "/validator1")
+        )
+        .disk
+    }
+
     /// Files that another user makes in a home, above all root, its node could not open.
     func checkOwner() throws {
         let facts = try? FileManager.default.attributesOfItem(atPath: path)

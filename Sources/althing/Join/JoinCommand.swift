@@ -5,6 +5,7 @@ import Codec
 import Cryptography
 import Foundation
 import GenesisTool
+import Host
 import KeyTool
 import Node
 import Terminal
@@ -64,10 +65,11 @@ extension NodeCommand {
         func run() async throws {
             let home = NodeHome(Home.nodePath(home))
             let client = try Client(base: url)
-            let status = try await client.get(Routes.status).value
+            let status = try await status(of: client)
             let isNew = !home.exists(home.genesis)
             let genesis = isNew ? try await genesis(client, status) : try home.checkedGenesis()
             try compare(genesis, status, isNew: isNew, home)
+            try await checkWay(through: client, status)
             if !home.exists(home.configuration) {
                 var words = ["--home", home.path, "--moniker=\(moniker)", "--quiet"]
                 words += given.flatMap { [$0.flag, $0.value] }
@@ -80,6 +82,40 @@ extension NodeCommand {
             let watch = JoinWatch(api: configuration.api, goal: status.height)
             let run = NodeRun(home: home, configuration: configuration, observer: watch.observer)
             try await watch.follow(run, exits: exits)
+        }
+
+        private func status(of client: Client) async throws -> StatusJSON {
+            do {
+                return try await client.get(Routes.status).value
+            } catch let error as CommandError where error.code == "node.unreachable" {
+                throw CommandError(
+                    error.code, error.message,
+                    hint: "name a node's API, whose port is 7070 by default, and not its port for "
+                        + "peers; https:// only where a proxy has a certificate", exit: error.exit)
+            }
+        }
+
+        /// Says at once what the node would wait for in vain.
+        private func checkWay(through client: Client, _ status: StatusJSON) async throws {
+            if keep == Retention.archive.rawValue, let oldest = status.oldestHeight,
+                oldest > Height(1)
+            {
+                Console.note(
+                    "warning: this node has the blocks from \(oldest) on; an archive waits until a "
+                        + "peer has all")
+            }
+            guard let checkpoint = checkpoint.flatMap({ Checkpoint($0) }) else { return }
+            let bytes = try? await client.bytes(
+                Routes.epochProof, checkpoint.epoch, query: [("limit", "1")])
+            let end = bytes.flatMap { try? EpochProofs(decoding: $0) }?.items.first?.end
+            guard end?.header.hash != checkpoint.hash else { return }
+            throw CommandError(
+                "checkpoint.other",
+                end == nil
+                    ? "the node does not have the end of epoch \(checkpoint.epoch)"
+                    : "the node's history does not have that checkpoint",
+                hint: "compare it again, or ask for another node; nothing was changed",
+                exit: .refused)
         }
 
         /// The settings that flags name.

@@ -6,6 +6,8 @@ struct JoinProgress {
     enum Stage: Equatable {
         case starting
         case searching
+        /// A chain that was founded anew has no other way to its state.
+        case waiting
         case snapshot(SnapshotProgress)
         case blocks(Height, of: Height)
     }
@@ -28,6 +30,7 @@ struct JoinProgress {
         switch stage {
         case .starting: return "starting the node"
         case .searching: return "looking for peers"
+        case .waiting: return "waiting for a peer that has a snapshot"
         case .snapshot(let snapshot) where snapshot.fetched == snapshot.chunks:
             return "making the database from the snapshot of block \(snapshot.height)"
         case .snapshot(let snapshot):

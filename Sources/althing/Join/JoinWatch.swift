@@ -106,7 +106,9 @@ final class JoinWatch: Sendable {
 
     private func stage(_ snapshot: SnapshotProgress?, _ status: StatusJSON?) -> JoinProgress.Stage {
         if let snapshot { return .snapshot(snapshot) }
-        guard let status else { return .starting }
+        guard let status else {
+            return seen.withLock { $0.fetching != nil && $0.port == nil } ? .waiting : .starting
+        }
         guard status.peers.value > 0 else { return .searching }
         return .blocks(status.height, of: max(goal, status.networkHeight ?? goal))
     }

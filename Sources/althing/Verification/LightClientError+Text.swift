@@ -30,7 +30,7 @@ extension LightClientError {
             "ask another node, or begin with a newer --checkpoint"
         case .otherChain, .otherValidators:
             "ask another node; if the network was founded anew, delete its file in the folder "
-                + "`light` of your home"
+                + "`light` of your home, and replace the genesis.json if the home has one"
         case .invalidGenesis, .otherEpoch, .otherParent, .otherFinalization, .notFinal, .notInState,
             .repeatedRecord:
             "do not trust this node; ask another one"
