@@ -12,7 +12,7 @@ import Texts
 /// A snapshot as one file (<doc:Snapshots#Files>): a line that names the format, and then what a
 /// peer would send, each message behind its length. So it is trusted no more than a peer.
 struct SnapshotFile {
-    private static let firstLine = Array("althing snapshot 1\n".utf8)
+    private static let firstLine = Array("Althing snapshot 1\n".utf8)
     private static let messageBytesMax = 2 * Chunk.bytesMax
 
     let path: String
@@ -69,7 +69,7 @@ struct SnapshotFile {
         guard (try? file.read(upToCount: Self.firstLine.count)) == Data(Self.firstLine) else {
             throw CommandError(
                 "snapshot.invalid", "\(path) is no snapshot that this program knows",
-                hint: "unpack it if it is packed; `althing snapshot create` makes one")
+                hint: "unpack it if it is packed; `althing snapshot create FILE` makes one")
         }
         guard case .snapshots(let all)? = Self.next(in: file), let manifest = all.first else {
             throw Self.damaged(path, "its beginning")
@@ -155,7 +155,7 @@ struct SnapshotFile {
             throw CommandError(
                 "genesis.invalid",
                 "the genesis does not follow from \(path): \(error.path) differs",
-                hint: "take it as `althing genesis continue` has written it")
+                hint: "take it as `genesis continue` has written it")
         }
     }
 }

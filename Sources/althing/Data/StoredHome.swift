@@ -130,7 +130,7 @@ extension NodeHome {
         let words = Array(CommandLine.arguments.dropFirst())
         throw CommandError(
             "home.denied", "\(path) belongs to another user",
-            hint: "sudo --user=\(Shell.quoted(name)) " + Shell.command(words), exit: .refused)
+            hint: "sudo -u \(Shell.quoted(name)) " + Shell.command(words), exit: .refused)
     }
 }
 

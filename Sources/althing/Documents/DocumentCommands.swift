@@ -123,7 +123,7 @@ struct DocumentsCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Delete a document; the node never fetches, takes or serves it again.",
             discussion: """
-                The root comes into the file documents.refused of the home, which a running node \
+                The root comes into the home's file of refused documents, which a running node \
                 follows; without its line the document comes back. The node stays in consensus.
 
                 Example:

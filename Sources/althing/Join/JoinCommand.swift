@@ -79,7 +79,9 @@ extension NodeCommand {
             // It comes last: a home that has it is whole.
             if isNew { try GenesisFile.write(genesis, to: home.genesis) }
             let configuration = try home.settings()
-            let watch = JoinWatch(api: configuration.api, goal: status.height)
+            let watch = JoinWatch(
+                api: configuration.api, goal: status.height,
+                isContinued: genesis.continuation != nil)
             let run = NodeRun(home: home, configuration: configuration, observer: watch.observer)
             try await watch.follow(run, exits: exits)
         }
@@ -131,7 +133,7 @@ extension NodeCommand {
             guard status.oldestHeight != nil else {
                 throw CommandError(
                     "node.outdated", "the node at \(client.base) is too old to be joined by",
-                    hint: "name another, or take the genesis file and `althing init`",
+                    hint: "name another, or make the home from a genesis file",
                     exit: .refused)
             }
             let bytes = try await client.bytes(Routes.genesis)

@@ -13,14 +13,19 @@ final class JoinWatch: Sendable {
         var port: Int?
         var fetching: FetchProgress?
         var isReady = false
+        /// Whether the log has the terminal to itself.
+        var showsLog = false
     }
 
     private let seen = Mutex(Seen())
     private let api: NodeConfiguration.Endpoint
     /// A node without peers may take itself for ready; the one that was named had this block.
     private let goal: Height
+    /// Then no node runs before a snapshot is here.
+    private let isContinued: Bool
 
-    init(api: NodeConfiguration.Endpoint, goal: Height) {
+    init(api: NodeConfiguration.Endpoint, goal: Height, isContinued: Bool) {
+        self.isContinued = isContinued
         self.api = api
         self.goal = goal
     }
@@ -28,7 +33,7 @@ final class JoinWatch: Sendable {
     var observer: NodeRun.Observer {
         NodeRun.Observer(
             admits: { [self] level in
-                guard !seen.withLock({ $0.isReady }) else { return true }
+                guard !seen.withLock({ $0.showsLog }) else { return true }
                 if level >= .warning { Console.showInPlace("") }
                 return level >= .warning
             },
@@ -45,11 +50,11 @@ final class JoinWatch: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { [self] in
                 guard let text = await wait() else { return }
-                seen.withLock { $0.isReady = !exits }
+                seen.withLock { ($0.isReady, $0.showsLog) = (true, !exits) }
                 Console.showInPlace("")
                 Console.write(text)
                 Console.note((exits ? "start it: " : "It runs on; after a stop: ") + start)
-                if exits { stop() }
+                if exits { kill(getpid(), SIGTERM) }
             }
             defer {
                 group.cancelAll()
@@ -61,11 +66,6 @@ final class JoinWatch: Sendable {
         throw CommandError(
             "join.stopped", "the node was stopped before it was ready",
             hint: "it goes on where it was with the same command, or with " + start)
-    }
-
-    private func stop() {
-        seen.withLock { $0.isReady = true }
-        kill(getpid(), SIGTERM)
     }
 
     /// - Returns: what there is to say once the node is ready; nil if it was stopped before.
@@ -107,7 +107,8 @@ final class JoinWatch: Sendable {
     private func stage(_ snapshot: SnapshotProgress?, _ status: StatusJSON?) -> JoinProgress.Stage {
         if let snapshot { return .snapshot(snapshot) }
         guard let status else {
-            return seen.withLock { $0.fetching != nil && $0.port == nil } ? .waiting : .starting
+            let hasNoNode = seen.withLock { $0.fetching != nil && $0.port == nil }
+            return isContinued && hasNoNode ? .waiting : .starting
         }
         guard status.peers.value > 0 else { return .searching }
         return .blocks(status.height, of: max(goal, status.networkHeight ?? goal))
