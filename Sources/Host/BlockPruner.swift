@@ -60,16 +60,21 @@ public struct BlockPruner<Disk: Tables> {
         guard let floor = blocks.lastFinalization?.height,
             let head = blocks.header(at: state.height), snapshot != nil || schedule.interval == 0
         else { return nil }
-        let recent = schedule.interval > 0 ? schedule : .standard
-        var end = min(floor, state.height.lowered(by: recent.interval))
-        if let snapshot, !Mutant.isActive(.prunesAboveSnapshots) { end = min(end, snapshot) }
+        let parameters = Queries.parameters(over: state)
+        // As many as ever lie behind the older snapshot, so that their room does not go up and
+        // down with the snapshots. That one is older still where the node has missed one.
+        let interval = (schedule.interval > 0 ? schedule : .standard).interval
+        let recent = state.height.lowered(by: interval).lowered(by: interval)
+            .lowered(by: parameters.epochLength)
+        var end = min(floor, recent, snapshot ?? recent)
+        if Mutant.isActive(.prunesAboveSnapshots) { end = floor }
         switch retention {
         case .archive: return nil
         case .small: return (end, Timestamp(.max))
         case .standard:
             return (
                 min(end, state.height.lowered(by: Retention.standardBlocksMin)),
-                head.timestamp.lowered(by: Queries.parameters(over: state).unbonding)
+                head.timestamp.lowered(by: parameters.unbonding)
             )
         }
     }

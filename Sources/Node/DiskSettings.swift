@@ -51,7 +51,7 @@ public struct DiskSettings: Equatable, Sendable {
         """
         [disk]
         # Which blocks stay. archive: all, and a new node executes them all. default: those of the
-        # unbonding time, at least 100,000. small: those since the older of two snapshots.
+        # unbonding time, at least 100,000. small: those of two snapshots' intervals and an epoch.
         keep = "\(retention.rawValue)"
 
         [snapshots]

@@ -15,7 +15,7 @@ import Testing
         try chain.grow(to: 70)
     }
 
-    private func prune(_ retention: Retention, interval: UInt64 = 16, snapshot: UInt64?) {
+    private func prune(_ retention: Retention, interval: UInt64 = 3, snapshot: UInt64?) {
         let pruner = BlockPruner(
             chain.blocks, keeping: retention, SnapshotSchedule(interval: interval))
         while pruner.step(oldestSnapshot: snapshot.map { Height($0) }) {}
@@ -23,10 +23,10 @@ import Testing
 
     @Test(
         arguments: [
-            (.small, 16, 48, 48), (.small, 32, 64, 38), (.small, 16, nil, 1), (.small, 0, nil, 1),
-            (.standard, 16, 48, 1), (.archive, 16, 48, 1),
+            (.small, 3, 64, 48), (.small, 16, 64, 22), (.small, 3, 32, 32), (.small, 3, nil, 1),
+            (.small, 0, nil, 1), (.standard, 3, 64, 1), (.archive, 3, 64, 1),
         ] as [(Retention, UInt64, UInt64?, UInt64)])
-    func `the blocks behind the oldest snapshot stay, and those of an interval`(
+    func `the blocks behind the oldest snapshot stay, and those of two intervals and an epoch`(
         retention: Retention, interval: UInt64, snapshot: UInt64?, lowest: UInt64
     ) throws {
         prune(retention, interval: interval, snapshot: snapshot)

@@ -39,7 +39,7 @@ public struct JoinPlan: Sendable {
     static let snapshotInterval: UInt64 = 32
     static let chunkBytes = 1_024
     /// The chain's height as the node comes, and the time of each block after that.
-    static let firstHeight: UInt64 = 70
+    static let firstHeight: UInt64 = 102
     static let blockMilliseconds: UInt64 = 4_000
     /// Losses, kills and rot end then; liars go on.
     static let faultMilliseconds: UInt64 = 60_000
