@@ -94,6 +94,8 @@ struct JoinedChain {
         disk.commit(changes, with: [])
         var other = header
         other.stateRoot = changes.root
+        // The proof of its own epoch would give the last block of one away.
+        (other.height, other.epoch) = (header.height.advanced(by: 1), header.epoch.advanced(by: 1))
         let own = SnapshotShelf(root: "snapshots", on: NodeDisk())
         if let state = disk.state() { try Self.snapshot(state, other, finalization, on: own) }
         forged[.forgesState] = Answers(own, chain.blocks)

@@ -106,7 +106,7 @@ public struct Trial: Sendable {
         PeerWorld(PeerPlan(seed: seed)).run().violations
     }
 
-    static let joins = Trial("joins", seeds: 8) { seed, _ in
+    static let joins = Trial("joins", seeds: 24) { seed, _ in
         JoinWorld.run(JoinPlan(seed: seed)).violations
     }
 
