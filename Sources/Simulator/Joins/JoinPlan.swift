@@ -49,7 +49,9 @@ public struct JoinPlan: Sendable {
         var random = SeededRandom(seed: seed, purpose: "join plan")
         self.seed = seed
         revision = .drawn(by: seed)
-        var peers = (0..<random.within(0...7)).map { _ in random.pick(Conduct.allCases) }
+        // Liars of one kind outvote the honest peer, so that their offer is tried first.
+        let kinds = seed % 2 == 0 ? Conduct.allCases : [random.pick(Conduct.allCases)]
+        var peers = (0..<random.within(0...7)).map { _ in random.pick(kinds) }
         peers.insert(.honest, at: random.below(peers.count + 1))
         self.peers = peers
         lossPermille = random.pick([0, 0, 10, 50])
