@@ -6,6 +6,7 @@ import Foundation
 import FoundationNetworking
 import LightClient
 import StateTree
+import Synchronization
 
 /// Why a node's answer is not what was asked for. Where none comes at all, the error is a
 /// `URLError`; where a proof does not hold, a `LightClientError`.
@@ -32,15 +33,18 @@ public enum NodeClientError: Error, Sendable {
 ///
 /// `get` takes the node's word. What is signed is compared with what was asked for, and what
 /// `balance` and `proven` return is checked against the validators' signatures.
-public struct NodeClient: Sendable {
+public final class NodeClient: Sendable {
     public let genesis: Genesis
     private let genesisHash: Digest
     private let connection: NodeConnection
+    private let followed: Mutex<LightClient>
 
     /// Fetches the genesis.
     ///
-    /// - Parameter genesisHash: from somebody whom you trust; all else follows from it.
-    public init(_ address: String, genesisHash: Digest) async throws {
+    /// - Parameters:
+    ///   - genesisHash: from somebody whom you trust; all else follows from it.
+    ///   - light: what an earlier run has followed; nil begins with the genesis.
+    public init(_ address: String, genesisHash: Digest, light: LightClient? = nil) async throws {
         guard let connection = NodeConnection(address, patience: 90) else {
             throw NodeClientError.address(address)
         }
@@ -52,6 +56,7 @@ public struct NodeClient: Sendable {
         self.genesis = genesis
         self.genesisHash = genesisHash
         self.connection = connection
+        followed = Mutex(try light ?? LightClient(genesis))
     }
 
     // MARK: Reading
@@ -144,14 +149,15 @@ public struct NodeClient: Sendable {
 
     // MARK: Checking
 
+    /// The validators as far as they were followed, for the next run.
+    public var light: LightClient { followed.withLock { $0 } }
+
     /// What an account has, as the validators have signed it.
-    ///
-    /// - Parameter light: `LightClient(genesis)` at first; it follows the chain with each question.
     public func balance(
-        of account: Address, in asset: AssetID = .native, checkedBy light: inout LightClient
+        of account: Address, in asset: AssetID = .native
     ) async throws -> (amount: Amount, after: Header) {
         let (state, header) = try await proven(
-            Routes.account, account.text(prefix: genesis.prefix), by: &light)
+            Routes.account, account.text(prefix: genesis.prefix))
         let key = StateKey.balance(account, asset)
         guard let entry = state.entry(for: key.bytes) else { throw NodeClientError.unproven }
         return (try entry.value.map { try Amount(decoding: $0) } ?? .zero, header)
@@ -160,15 +166,19 @@ public struct NodeClient: Sendable {
     /// The records of the state that a path's answer is made of, and the final block that they are
     /// after. The node chooses the block: its time tells whether it is recent.
     public func proven<Answer>(
-        _ route: Route<Answer>, _ names: String..., by light: inout LightClient
+        _ route: Route<Answer>, _ names: String...
     ) async throws -> (state: ProvenState, after: Header) {
         let given: Proven = try await answer(to: connection.request(route, names, [("proof", "1")]))
         let now = Timestamp(UInt64(clamping: Int64(Date().timeIntervalSince1970 * 1_000)))
+        var light = light
         let block = try await light.check(try given.proof.block(), at: now) { epoch in
             let request = try connection.request(Routes.epochProof, [epoch])
             return try EpochProofs(decoding: Array(await Self.body(of: request, connection))).items
         }
-        return (try light.state(of: try given.proof.stateRecords(), after: block), block.header)
+        let state = try light.state(of: try given.proof.stateRecords(), after: block)
+        // Another question may have come further meanwhile.
+        followed.withLock { if light.height >= $0.height { $0 = light } }
+        return (state, block.header)
     }
 
     private struct Proven: Decodable {

@@ -34,12 +34,11 @@ import Testing
             let address = "127.0.0.1:\(try await port.value())"
             let node = try await NodeClient(address, genesisHash: network.genesis.hash)
             #expect(try await Self.pay(70_000, node).status == "ok")
-            var light = try LightClient(node.genesis)
             #expect(
-                try await node.balance(of: Self.friend, checkedBy: &light).amount == Amount(70_000))
+                try await node.balance(of: Self.friend).amount == Amount(70_000))
             let nobody = Address(TestNetwork.userKey(8).publicKey)
-            #expect(try await node.balance(of: nobody, checkedBy: &light).amount == .zero)
-            #expect(try await node.get(Routes.status).height >= light.height)
+            #expect(try await node.balance(of: nobody).amount == .zero)
+            #expect(try await node.get(Routes.status).height >= node.light.height)
 
             #expect(
                 await Self.failure { _ = try await NodeClient(address, genesisHash: .zero) }
@@ -49,9 +48,11 @@ import Testing
                 await Self.failure { _ = try await Self.pay(5, node, feeLimit: 1) } == "feeTooHigh")
             #expect(
                 await Self.failure { _ = try await node.get(Routes.block, "999999") } == "refused")
-            var stranger = try LightClient(try TestNetwork(validators: 2, like: network).genesis)
+            let other = try LightClient(try TestNetwork(validators: 2, like: network).genesis)
+            let misled = try await NodeClient(
+                address, genesisHash: network.genesis.hash, light: other)
             await #expect(throws: LightClientError.self) {
-                try await node.balance(of: Self.friend, checkedBy: &stranger)
+                try await misled.balance(of: Self.friend)
             }
             group.cancelAll()
         }

@@ -1,7 +1,6 @@
 import AlthingClient
 import Chain
 import Cryptography
-import LightClient
 
 // pay URL GENESIS-HASH SEED: pays a new account, and prints its balance as it is proven.
 let words = CommandLine.arguments
@@ -13,6 +12,5 @@ let friend = Address(SigningKey(seed: SecureRandom.bytes(count: 32)).publicKey)
 let payment = Action.transfer(to: friend, asset: .native, amount: Amount(12_500_000))
 let receipt = try await node.send(
     [payment], signedBy: SigningKey(seed: seed), feeLimit: Amount(1_000))
-var light = try LightClient(node.genesis)
-let balance = try await node.balance(of: friend, checkedBy: &light)
+let balance = try await node.balance(of: friend)
 print(receipt.status, balance.amount)
