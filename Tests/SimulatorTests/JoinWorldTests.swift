@@ -10,6 +10,12 @@ import Testing
         #expect(outcomes.contains { $0.crashes > 0 })
     }
 
+    @Test func `J3 liars that withdraw each offer for a newer one do not hold a node for ever`() {
+        let plan = JoinPlan(seed: 513)
+        #expect(plan.peers.count { $0 == .crumbles } > 1)
+        #expect(JoinWorld.run(plan).violations == [])
+    }
+
     @Test func `a seed of a join replays exactly`() {
         #expect(JoinWorld.run(JoinPlan(seed: 9)) == JoinWorld.run(JoinPlan(seed: 9)))
     }

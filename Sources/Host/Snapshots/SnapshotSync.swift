@@ -68,6 +68,8 @@ public struct SnapshotSync<Disk: Files> {
 
     private struct Fetching {
         let manifest: SnapshotManifest
+        /// Who offered it as it was chosen.
+        let backers: [PublicKey]
         var held: ChunkBitmap
         /// How many bytes have come since when.
         var window: (start: Instant, bytes: Int)
@@ -285,7 +287,9 @@ public struct SnapshotSync<Disk: Files> {
     // MARK: Fetching
 
     private mutating func fetch(_ manifest: SnapshotManifest, held: ChunkBitmap, at now: Instant) {
-        phase = .fetching(Fetching(manifest: manifest, held: held, window: (now, 0)))
+        let backers = holders(of: manifest.id, at: now).map(\.key)
+        phase = .fetching(
+            Fetching(manifest: manifest, backers: backers, held: held, window: (now, 0)))
         fetcher.want(manifest.id, count: manifest.prefixes.count, held: held)
     }
 
@@ -302,12 +306,19 @@ public struct SnapshotSync<Disk: Files> {
         }
         if now >= fetching.window.start.advanced(byMilliseconds: Self.windowMilliseconds) {
             let holders = holders(of: manifest.id, at: now).map(\.key)
-            let others = sources.filter { !holders.contains($0.key) }.flatMap(\.offers)
-            if fetching.window.bytes < configuration.windowBytesMin,
-                others.contains(where: { !self.holders(of: $0.id, at: now).isEmpty })
-            {
+            let others = sources.filter { source in
+                !holders.contains(source.key)
+                    && source.offers.contains { !self.holders(of: $0.id, at: now).isEmpty }
+            }
+            if fetching.window.bytes < configuration.windowBytesMin, !others.isEmpty {
                 if wasNew { newUntil = now.advanced(byMilliseconds: Self.newMilliseconds) }
                 for holder in holders { doubt(holder, at: now) }
+                // Liars could escape doubt by withdrawing each offer before it is fetched.
+                if others.contains(where: { !fetching.backers.contains($0.key) }) {
+                    for peer in fetching.backers where !holders.contains(peer) {
+                        doubt(peer, at: now)
+                    }
+                }
                 return try abandon(manifest, into: &outputs)
             }
             fetching.window = (now, 0)
