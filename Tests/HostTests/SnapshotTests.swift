@@ -4,6 +4,7 @@ import Consensus
 import Cryptography
 import Ledger
 import LightClient
+import Replica
 import StateTree
 import Testing
 
@@ -226,6 +227,34 @@ extension ServedChain {
         #expect(folder.wanted(under: nil) == nil)
         _ = SnapshotSync(.init(genesis: chain.genesis), into: folder, head: .genesis, at: .zero)
         #expect(folder.disk.names(in: "fetched").isEmpty)
+    }
+
+    @Test func `a snapshot that its peers have replaced is given up at once`() throws {
+        var chain = try Self.chain(height: 16)
+        let old = try chain.snapshot().manifest
+        try chain.grow(to: 32)
+        let new = try chain.snapshot().manifest
+        var configuration = SnapshotSync<NodeDisk>.Configuration(genesis: chain.genesis)
+        (configuration.signatures, configuration.lead) = (ToySignature.check, 0)
+        let folder = SnapshotFolder(path: "fetched", on: NodeDisk())
+        var sync = SnapshotSync(configuration, into: folder, head: .genesis, at: .zero)
+        func give(_ input: SnapshotSync<NodeDisk>.Input, at seconds: UInt64) throws {
+            let now = Instant.zero.advanced(byMilliseconds: 1_000 * seconds)
+            var outputs: [SnapshotSync<NodeDisk>.Output] = []
+            try sync.handle(input, at: Moment(monotonic: now, wall: Self.now), into: &outputs)
+        }
+        let peer = PublicKey(Digest.zero.bytes)
+        let proofs = ChunkMessage.epochs(from: .zero, EpochProofs(chain.proofs))
+        try give(.connected(peer), at: 0)
+        try give(.message(.snapshots([old]), from: peer), at: 0)
+        for second: UInt64 in [1, 2] { try give(.tick(head: .genesis, nil), at: second) }
+        try give(.message(proofs, from: peer), at: 2)
+        try give(.tick(head: .genesis, nil), at: 5)
+        #expect(folder.wanted == old)
+        try give(.message(.snapshots([new]), from: peer), at: 5)
+        for second: UInt64 in [6, 7, 8] { try give(.tick(head: .genesis, nil), at: second) }
+        try give(.message(proofs, from: peer), at: 8)
+        #expect(folder.wanted == new)
     }
 
     @Test func `a header that the finalization does not name is refused`() throws {

@@ -97,7 +97,8 @@ public struct SnapshotSync<Disk: Files> {
     /// How long an offer waits for better ones; and, at a node that has a history to lose, for the
     /// blocks that a peer may give after all.
     private static var choiceMilliseconds: UInt64 { 500 }
-    private static var lastResortMilliseconds: UInt64 { 10_000 }
+    /// It ends behind a round of answers, so that the node does not choose among stale offers.
+    private static var lastResortMilliseconds: UInt64 { 2 * askMilliseconds + 1_000 }
     private static var windowMilliseconds: UInt64 { 30_000 }
     /// For how long the offers of a doubted peer do not count. It doubles each time, so that liars
     /// cannot take turns for ever.
@@ -304,13 +305,16 @@ public struct SnapshotSync<Disk: Files> {
             phase = .ready
             return outputs.append(.fetched(manifest.prefixes.count, of: manifest))
         }
-        if now >= fetching.window.start.advanced(byMilliseconds: Self.windowMilliseconds) {
+        let isDue = now >= fetching.window.start.advanced(byMilliseconds: Self.windowMilliseconds)
+        if isDue && fetching.window.bytes < configuration.windowBytesMin
+            || isWithdrawn(fetching, at: now)
+        {
             let holders = holders(of: manifest.id, at: now).map(\.key)
             let others = sources.filter { source in
                 !holders.contains(source.key)
                     && source.offers.contains { !self.holders(of: $0.id, at: now).isEmpty }
             }
-            if fetching.window.bytes < configuration.windowBytesMin, !others.isEmpty {
+            if !others.isEmpty {
                 if wasNew { newUntil = now.advanced(byMilliseconds: Self.newMilliseconds) }
                 for holder in holders { doubt(holder, at: now) }
                 // Liars could escape doubt by withdrawing each offer before it is fetched.
@@ -321,11 +325,21 @@ public struct SnapshotSync<Disk: Files> {
                 }
                 return try abandon(manifest, into: &outputs)
             }
+        }
+        if isDue {
             fetching.window = (now, 0)
             phase = .fetching(fetching)
         }
         askForOffers(at: now, into: &outputs)
         outputs += fetcher.questions(at: now).map { .send(.question($0), to: $1) }
+    }
+
+    /// Whether all who offered it have said since that they have other ones.
+    private func isWithdrawn(_ fetching: Fetching, at now: Instant) -> Bool {
+        !fetching.backers.isEmpty && holders(of: fetching.manifest.id, at: now).isEmpty
+            && fetching.backers.allSatisfy { key in
+                sources.contains { $0.key == key && !$0.offers.isEmpty }
+            }
     }
 
     private mutating func abandon(
