@@ -48,8 +48,7 @@ extension ValidatorCommand {
             try home.whileStopped {}
             let stoppedBy = Timestamp.now
             let client = try options.client()
-            let check = ResumeCheck(stoppedBy: stoppedBy, seat: try await seat(of: key, client))
-            let status = try await standing(client, genesis, ownID, check)
+            let status = try await standing(client, genesis, ownID, of: key, stoppedBy: stoppedBy)
             let mark = ResumeMark(
                 epoch: status.epoch, first: status.view,
                 last: status.view.advanced(by: Self.marginViews))
@@ -86,20 +85,27 @@ extension ValidatorCommand {
 
         /// Where the chain is, once that is safe to go on from.
         private func standing(
-            _ client: Client, _ genesis: Genesis, _ ownID: String, _ check: ResumeCheck
+            _ client: Client, _ genesis: Genesis, _ ownID: String, of key: PublicKey,
+            stoppedBy: Timestamp
         ) async throws -> (epoch: Epoch, view: View) {
             var last: (epoch: Epoch, view: View)?
             var verdict = ResumeCheck.Verdict.waiting
             // An idle chain makes a block each minute at least.
             for second in 0..<90 {
                 let before = verdict
+                // Each epoch deals the seats anew, so an old index may be another validator's.
+                let check = ResumeCheck(stoppedBy: stoppedBy, seat: try await seat(of: key, client))
                 let status = try await client.get(Routes.status).value
                 let now = try Self.place(in: status, genesis, ownID)
                 verdict = check.judge(status)
                 if !options.quiet, verdict != before || second == 3 { Self.note(verdict) }
                 if verdict == .moving {
-                    let block = try await client.get(Routes.block, "\(status.height)")
-                    guard !check.isInUse(in: block.value) else { throw Self.keyInUse }
+                    let block = try await client.get(Routes.block, "\(status.height)").value
+                    if block.epoch == status.epoch, check.isInUse(in: block),
+                        try await seat(of: key, client) == check.seat
+                    {
+                        throw Self.keyInUse
+                    }
                 }
                 // The numbers of two epochs can stand in one answer as an epoch begins.
                 if [.moving, .standing].contains(verdict), let last, last.epoch == now.epoch,
