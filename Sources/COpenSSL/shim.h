@@ -2,3 +2,7 @@
 // and look up a provider for each digest.
 #define OPENSSL_API_COMPAT 10101
 #include <openssl/sha.h>
+#include <openssl/ec.h>
+#include <openssl/ecdsa.h>
+#include <openssl/err.h>
+#include <openssl/obj_mac.h>

@@ -9,6 +9,7 @@ public enum Domain: String, CaseIterable, Sendable {
     case module = "alt.module.v1"
     case transaction = "alt.tx.v1"
     case transactionID = "alt.txid.v1"
+    case signers = "alt.signers.v1"
 
     // Blocks: one tag for the leaves and one for the nodes of each Merkle tree.
     case block = "alt.block.v1"
