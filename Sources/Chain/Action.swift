@@ -106,7 +106,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .claimStream: "claimStream"
         case .contract(let action): action.name
         case .token(let action): action.name
-        case .account(.setAuthority): "setAuthority"
+        case .account(let action): action.name
         case .proposeWithDocuments: "proposeWithDocuments"
         case .misplaced(let decision): decision.name
         }

@@ -51,7 +51,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case .governance(let event): event.accounts
         case .contract(let event): event.accounts
         case .token(let event): event.accounts
-        case .account(.changed(let account)): [account]
+        case .account(let event): event.accounts
         }
     }
 }

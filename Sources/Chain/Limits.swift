@@ -38,8 +38,10 @@ public enum Limits {
     public static let transactionGasMin: UInt64 = 15_000
     public static let transactionByteGas: UInt64 = 10
     /// How far ahead `validUntil` may lie for lanes other than 0
-    /// (<doc:StateAndEncoding#Sequences-and-lanes>).
-    public static let laneValidityHeightsMax: UInt64 = 20_000
+    /// (<doc:StateAndEncoding#Sequences-and-lanes>). A file needs days to go from signer to signer.
+    public static func laneValidityHeightsMax(_ revision: Revision) -> UInt64 {
+        revision >= .two ? 2_000_000 : 20_000
+    }
     public static let lanesPerAccountMax = 64
 
     // State (<doc:StateAndEncoding#State-tree>).

@@ -20,7 +20,6 @@ public enum Rejection: Error, Hashable, Sendable {
     case moduleCannotSign(Address)
     case notAnAccountAction(String)
     case needsRevision(Revision)
-    case malformedSigners
 
     // Fees; one of these is never in a block either.
     case gasLimitZero
@@ -40,6 +39,9 @@ public enum Rejection: Error, Hashable, Sendable {
     case balanceOverflow(account: Address, asset: AssetID)
     case recipientIsModule(Address)
     case balanceTooSmall(account: Address, found: Amount, minimum: Amount)
+
+    // Keys, guardians and session keys.
+    case account(AccountRejection)
 
     // Validators and stake.
     case staking(StakingRejection)
@@ -94,7 +96,6 @@ extension Rejection {
         case .notAnAccountAction(let action):
             Reason("tx.action_not_allowed", ["action": .word(action)])
         case .needsRevision(let new): Reason("tx.needs_version", ["version": .version(new.version)])
-        case .malformedSigners: Reason("account.signers")
         case .gasLimitZero: Reason("fee.gas_limit_zero")
         case .gasLimitTooLow(let limit, let needed):
             Reason("fee.gas_limit_too_low", ["limit": .number(limit), "needed": .number(needed)])
@@ -133,6 +134,7 @@ extension Rejection {
                     "account": .account(account), "found": .amount(found),
                     "minimum": .amount(minimum),
                 ])
+        case .account(let rejection): rejection.reason
         case .staking(let rejection): rejection.reason
         case .governance(let rejection): rejection.reason
         case .decision(let rejection): rejection.reason
@@ -156,8 +158,9 @@ extension Rejection {
         case .oversized, .wrongChain, .expired, .sequenceTooLow, .noActions, .tooManyActions,
             .memoTooLong, .wrongSigners, .badSignature, .moduleCannotSign,
             .notAnAccountAction, .gasLimitZero, .gasLimitTooLow, .outOfGas, .amountZero,
-            .recipientIsModule, .balanceTooSmall, .needsRevision, .malformedSigners, .contract:
+            .recipientIsModule, .balanceTooSmall, .needsRevision, .contract:
             false
+        case .account(let reason): reason.mayBeCuredByWaiting
         case .staking(let reason): reason.mayBeCuredByWaiting
         case .governance(let reason): reason.mayBeCuredByWaiting
         case .decision(let reason): reason.mayBeCuredByWaiting

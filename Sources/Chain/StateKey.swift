@@ -39,6 +39,10 @@ public enum StateKey: Hashable, Sendable {
     case laneExpiry(Height, Address)
     /// `Rights`.
     case rights(Address)
+    /// `SessionRecord`.
+    case session(Address, AccountKey)
+    /// `Presence`: an account whose planned or agreed signers are looked at from a time on.
+    case rightsDue(Timestamp, Address)
 
     // Bank.
     /// `Amount`; absent for zero.
@@ -111,7 +115,7 @@ public enum StateKey: Hashable, Sendable {
     public var module: StateModule {
         switch self {
         case .chainFacts, .currentEpoch, .epoch, .chainClock, .revisions: .chain
-        case .account, .lanes, .laneExpiry, .rights: .accounts
+        case .account, .lanes, .laneExpiry, .rights, .session, .rightsDue: .accounts
         case .balance, .asset, .supply, .balanceDeposit: .bank
         case .parameters: .parameters
         case .validator, .operatorOfKey, .validatorSet, .validatorSetHash, .bondedTotal,
@@ -137,6 +141,8 @@ public enum StateKey: Hashable, Sendable {
         case .account(let address): writer.kind(0, address)
         case .lanes(let address): writer.kind(1, address)
         case .rights(let address): writer.kind(3, address)
+        case .session(let address, let key): writer.kind(4, address, key)
+        case .rightsDue(let time, let address): writer.kind(5, time, address)
         case .laneExpiry(let height, let address): writer.kind(2, height, address)
         case .balance(let address, let asset): writer.kind(0, address, asset)
         case .asset(let asset): writer.kind(1, asset)
@@ -218,6 +224,12 @@ public struct StateKeyRange: Hashable, Sendable {
     /// What of the range comes after a key that is in it: the next page of a list.
     public func after(_ key: StateKey) -> StateKeyRange {
         StateKeyRange(lower: key.bytes + [0], upper: upper)
+    }
+
+    public static let rightsDue = StateKeyRange(.accounts, kind: 5)
+
+    public static func sessions(of account: Address) -> StateKeyRange {
+        StateKeyRange(.accounts, kind: 4, account)
     }
 
     public static let balances = StateKeyRange(.bank, kind: 0)

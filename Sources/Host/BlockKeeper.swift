@@ -169,6 +169,8 @@ public struct BlockKeeper<Disk: Tables> {
             .committed(
                 CommittedBlock(
                     block: block, execution: execution, certificate: certificate, state: state)))
+        let rights = execution.narrowedAccounts.map { Queries.signingRights(of: $0, over: state) }
+        if !rights.isEmpty { outputs.append(.replica(.rightsChanged(rights))) }
         return true
     }
 
@@ -202,6 +204,17 @@ public struct BlockKeeper<Disk: Tables> {
 extension BlockKeeper: Sendable where Disk: Sendable {}
 
 extension BlockExecution {
+    /// The accounts of which a key may have lost a right, each once.
+    fileprivate var narrowedAccounts: [Address] {
+        var accounts: Set<Address> = []
+        for events in [blockEvents] + receipts.map(\.events) {
+            for case .account(let event) in events where event.narrowsRights {
+                accounts.insert(event.account)
+            }
+        }
+        return accounts.sorted()
+    }
+
     /// The receipts of the transactions, and one for what the block itself did.
     fileprivate var encodedReceipts: [UInt8] {
         let all = blockEvents.isEmpty ? receipts : receipts + [.ofBlock(events: blockEvents)]
@@ -215,7 +228,7 @@ extension BlockBody {
     /// Who signed in another lane than 0 with the key that is its account's from the start.
     fileprivate var signersOfLanes: [(account: Address, key: PublicKey)] {
         transactions.compactMap { signed in
-            guard signed.transaction.lane != 0, let key = signed.signatures.first?.key,
+            guard signed.transaction.lane != 0, let key = signed.signatures.first?.key.ed25519,
                 Address(key) == signed.transaction.sender
             else { return nil }
             return (signed.transaction.sender, key)

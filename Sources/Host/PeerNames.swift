@@ -41,7 +41,8 @@ public struct PeerNames: Sendable {
         case .forgedTransaction(let peer):
             return (.forgedTransaction(from: named(peer)), peer.key)
         case .start, .epochBegan, .renamed, .transaction, .built, .buildFailed, .stored, .executed,
-            .durable, .signed, .refused, .committed, .replayed, .replayFailed, .timer:
+            .durable, .signed, .refused, .committed, .replayed, .replayFailed, .timer,
+            .rightsChanged:
             return (input, nil)
         }
     }

@@ -37,8 +37,8 @@ enum Actions {
             try Contracts.perform(action, CallOrigin(context), in: &state)
         case .token(let action):
             try Tokens.perform(action, context, in: &state)
-        case .account(.setAuthority(let signers)):
-            Signers.set(signers, of: context.sender, in: &state)
+        case .account(let action):
+            try Custodies.perform(action, context, in: &state)
         case .misplaced(let decision): throw .notAnAccountAction(decision.name)
         }
     }

@@ -13,22 +13,30 @@ struct Admission {
     let lanes: LaneTable?
     /// The sequence that the lane expects next.
     let nextSequence: UInt64
+    /// The key that signs in place of the sender's signers.
+    let session: SessionRecord?
 
     /// The checks of <doc:StateAndEncoding#How-a-transaction-is-checked>, cheap ones first; a
     /// transaction that fails one is in no block.
     ///
+    /// - Parameter time: of the block's header; before the mempool, of the last one.
     /// - Parameter sequenceWindow: how many sequences from the next one on are accepted: 1 in a
     ///   block, more before the mempool, where those between may still come.
     /// - Parameter isUnsigned: for a simulation: leaves out the question whose keys signed, and
-    ///   counts the signatures that it may need as if they were there.
+    ///   counts the signatures that it may need as if they were there. In the lane of a session
+    ///   key it is tried as that key's.
     static func check(
-        _ signed: SignedTransaction, at height: Height, rules: Rules, sequenceWindow: UInt64,
-        isUnsigned: Bool = false, in state: State
+        _ signed: SignedTransaction, at height: Height, time: Timestamp, rules: Rules,
+        sequenceWindow: UInt64, isUnsigned: Bool = false, in state: State
     ) throws(Rejection) -> Admission {
         let transaction = signed.transaction
-        let missing = isUnsigned ? Signers.countMax(of: transaction, in: state) : 0
-        let byteCount = signed.encodedByteCount + missing * TransactionSignature.encodedByteCount
+        var session = isUnsigned ? Sessions.owner(ofLane: transaction, at: time, in: state) : nil
+        let missing = isUnsigned ? Signers.expected(for: transaction, session, in: state) : []
+        let byteCount = signed.encodedByteCount + Signers.byteCount(of: missing)
         try checkForm(transaction, byteCount: byteCount, at: height, rules: rules)
+        let p256Count =
+            signed.signatures.count { $0.key.kind != .ed25519 } + missing.count { $0 != .ed25519 }
+        guard p256Count == 0 || rules.revision >= .two else { throw .needsRevision(.two) }
 
         let account = state.read(.account(transaction.sender), as: Account.self)
         let lanes =
@@ -37,23 +45,27 @@ struct Admission {
         let next = try nextSequence(of: transaction, account: account, lanes: lanes, at: height)
         try checkSequence(transaction.sequence, next: next, window: sequenceWindow)
 
-        let intrinsicGas = GasSchedule.intrinsic(
+        var intrinsicGas = GasSchedule.intrinsic(
             transaction, byteCount: byteCount,
-            signatureCount: signed.signatures.count + missing)
-        let leastGas = max(intrinsicGas, GasSchedule.occupied(byteCount: byteCount, rules))
-        try checkFee(transaction, leastGas: leastGas, rules: rules)
+            signatureCount: signed.signatures.count + missing.count, p256Count: p256Count)
+        let occupiedGas = GasSchedule.occupied(byteCount: byteCount, rules)
+        try checkFee(transaction, leastGas: max(intrinsicGas, occupiedGas), rules: rules)
 
         let payer = transaction.feePayer ?? transaction.sender
         let balance = state.balance(of: payer)
         guard balance >= transaction.maxFee else {
             throw .cannotPayFee(payer: payer, balance: balance, needed: transaction.maxFee)
         }
-        if !isUnsigned {
-            try Signers.check(signed, sender: account, in: state)
+        if !isUnsigned { session = try Signers.check(signed, sender: account, in: state) }
+        if let session {
+            try Sessions.check(transaction, by: session, at: time)
+            intrinsicGas += GasSchedule.session
+            try checkFee(transaction, leastGas: intrinsicGas, rules: rules)
         }
         return Admission(
-            payer: payer, payerBalance: balance, intrinsicGas: intrinsicGas, leastGas: leastGas,
-            account: account, lanes: lanes, nextSequence: next)
+            payer: payer, payerBalance: balance, intrinsicGas: intrinsicGas,
+            leastGas: max(intrinsicGas, occupiedGas), account: account, lanes: lanes,
+            nextSequence: next, session: session)
     }
 
     /// What needs no state.
@@ -71,7 +83,7 @@ struct Admission {
         guard transaction.validUntil >= height else {
             throw .expired(validUntil: transaction.validUntil, height: height)
         }
-        let latest = height.advanced(by: Limits.laneValidityHeightsMax)
+        let latest = height.advanced(by: Limits.laneValidityHeightsMax(rules.revision))
         guard transaction.lane == 0 || transaction.validUntil <= latest else {
             throw .validityTooLong(validUntil: transaction.validUntil, limit: latest)
         }
@@ -91,8 +103,11 @@ struct Admission {
         for action in transaction.actions where action.revision > rules.revision {
             throw .needsRevision(action.revision)
         }
+        var changeCount = 0
+        for case .account(.setAuthority) in transaction.actions { changeCount += 1 }
         let new = transaction.newSigners
-        guard new.count <= 1, new.allSatisfy(\.isWellFormed) else { throw .malformedSigners }
+        guard changeCount <= 1, new.count <= Signers.newSetsMax, new.allSatisfy(\.isWellFormed)
+        else { throw .account(.signers) }
     }
 
     private static func nextSequence(

@@ -101,7 +101,8 @@ struct BlockRun {
     /// Executes one transaction, or refuses it with nothing changed.
     mutating func apply(_ signed: SignedTransaction) throws(Rejection) {
         let admission = try Admission.check(
-            signed, at: context.height, rules: rules, sequenceWindow: 1, in: state)
+            signed, at: context.height, time: context.headerTime, rules: rules, sequenceWindow: 1,
+            in: state)
         guard hasRoom(for: signed.transaction) else { throw .blockFull }
         perform(signed, admission)
     }
@@ -110,8 +111,8 @@ struct BlockRun {
     /// has yet. What is not let in to wait for a block is refused here as well.
     mutating func simulate(_ signed: SignedTransaction) throws(Rejection) -> Simulation {
         let admission = try Admission.check(
-            signed, at: context.height, rules: rules, sequenceWindow: Ledger.sequenceWindow,
-            isUnsigned: signed.signatures.isEmpty, in: state)
+            signed, at: context.height, time: context.headerTime, rules: rules,
+            sequenceWindow: Ledger.sequenceWindow, isUnsigned: signed.signatures.isEmpty, in: state)
         try Pauses.check(signed.transaction, rules: rules)
         let receipt = perform(signed, admission)
         let proposals = receipt.events.compactMap { event -> ProposalView? in
@@ -146,15 +147,24 @@ struct BlockRun {
         let before = state.balance(of: transaction.sender)
         var gas = admission.intrinsicGas
         let status: ReceiptStatus
+        var session = admission.session
+        if session != nil { state.countOutflow(of: transaction.sender) }
         do {
             try runActions(of: transaction, gas: &gas)
             gas = max(gas, admission.leastGas)
             try checkRest(of: transaction, admission, before: before, gas: gas)
+            if let unspent = session {
+                let fee = fee(used: gas, of: transaction, admission, before: before)
+                session = try Sessions.spending(
+                    state.takeOutflow(), beside: fee, of: transaction, by: unspent,
+                    at: context.headerTime)
+            }
             state.commit()
             status = .ok
             failure = nil
         } catch {
             state.revert()
+            _ = state.takeOutflow()
             failure = error
             gas = min(max(gas, admission.leastGas), transaction.gasLimit)
             status = .failed(StoredReason(error, context.revision))
@@ -165,6 +175,9 @@ struct BlockRun {
             let collected = collectedFees.adding(fee)
         else {
             preconditionFailure("a fee is at most the maximum fee, and all fees are in the supply")
+        }
+        if let session {
+            Sessions.charge(fee, of: transaction, to: session, at: context.headerTime, in: &state)
         }
         let isRefunded = status != .ok && Mutant.isActive(.refundsFailures)
         let returned = isRefunded ? transaction.maxFee : unused
@@ -216,7 +229,8 @@ struct BlockRun {
             Lanes.use(transaction, table: admission.lanes, at: context.height, in: &state)
             return
         }
-        let authority = admission.account?.authority ?? signed.signatures.first.map { .key($0.key) }
+        let authority =
+            admission.account?.authority ?? signed.signatures.first?.key.ed25519.map { .key($0) }
         // Only a simulation has neither a record nor a signature.
         guard let authority else { return }
         state.write(

@@ -12,6 +12,13 @@ public enum GasSchedule {
     public static let transactionByte: UInt64 = 10
     /// For each signature.
     public static let signature: UInt64 = 10_000
+    /// For one of P-256 or of a passkey: OpenSSL takes twice as long as libsodium for Ed25519
+    /// (measured).
+    public static let p256Signature: UInt64 = 20_000
+    /// For finding that a new key of P-256 is a point of the curve (measured).
+    public static let p256Point: UInt64 = 20_000
+    /// For reading and writing the record of a session key that signs.
+    public static let session: UInt64 = 5_000
     /// For each byte of keys and values that the actions write: hashing, disk, for ever.
     public static let writtenByte: UInt64 = 20
 
@@ -65,7 +72,9 @@ public enum GasSchedule {
         case .contract(.call): 0
         case .token(.create): Contract.token
         case .contract(.setKeeper), .token: 5_000
-        case .account(.setAuthority): 40_000
+        // Their record may be written once more when it is due.
+        case .account(.setAuthority), .account(.recover), .account(.create): 40_000
+        case .account(.stop), .account(.grant), .account(.revoke): 5_000
         case .misplaced(let decision): decision.rules.gas
         }
     }
@@ -93,14 +102,16 @@ public enum GasSchedule {
     }
 
     /// What a transaction costs before anything that its actions write.
+    ///
+    /// - Parameter p256Count: how many of the signatures are not Ed25519.
     public static func intrinsic(
-        _ transaction: Transaction, byteCount: Int, signatureCount: Int
+        _ transaction: Transaction, byteCount: Int, signatureCount: Int, p256Count: Int = 0
     ) -> UInt64 {
         // Every count is bounded by `Limits`, so that no sum comes near 2^64.
         precondition(byteCount <= Limits.transactionBytesMax, "the size was checked")
         var gas = Self.transaction
         gas += transactionByte * UInt64(byteCount)
-        gas += signature * UInt64(signatureCount)
+        gas += signature * UInt64(signatureCount - p256Count) + p256Signature * UInt64(p256Count)
         for action in transaction.actions {
             gas += cost(of: action)
         }

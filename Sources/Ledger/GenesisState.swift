@@ -49,6 +49,9 @@ private enum GenesisState {
                 try state.credit(account.address, balance.amount, asset: balance.asset)
             }
         }
+        for authority in genesis.authorities {
+            Custodies.begin(authority.custody, of: authority.address, in: &state)
+        }
         for balance in genesis.treasury {
             try state.credit(ModuleAccounts.treasury, balance.amount, asset: balance.asset)
         }

@@ -76,12 +76,14 @@ public enum Ledger {
     /// The cheap checks of <doc:StateAndEncoding#How-a-transaction-is-checked> in their order, for
     /// a transaction that is to wait for a block of `height` or later; whether the signatures are
     /// valid is not asked.
+    ///
+    /// - Parameter time: of the last block.
     public static func admit(
-        _ transaction: SignedTransaction, at height: Height, over reader: some StateReader,
-        rules: Rules
+        _ transaction: SignedTransaction, at height: Height, time: Timestamp,
+        over reader: some StateReader, rules: Rules
     ) throws(Rejection) {
         _ = try Admission.check(
-            transaction, at: height, rules: rules, sequenceWindow: sequenceWindow,
+            transaction, at: height, time: time, rules: rules, sequenceWindow: sequenceWindow,
             in: State(over: reader))
         try Pauses.check(transaction.transaction, rules: rules)
     }

@@ -7,8 +7,12 @@ public struct AccountView: Hashable, Sendable {
     public let address: Address
     /// The next sequence of lane 0.
     public let sequence: UInt64
-    /// nil while the account has signed nothing: its key is not known yet. Rights are looked up.
+    /// nil while the account has signed nothing: its key is not known yet.
     public let authority: Authority?
+    /// There if the authority says so.
+    public let rights: Rights?
+    /// Those that have ended may be among them.
+    public let sessions: [SessionRecord]
     /// Only assets of which it has something.
     public let balances: [AssetBalance]
     /// What its shares of pools and lots are worth.
@@ -42,17 +46,25 @@ public enum Queries {
     public static func account(_ address: Address, over reader: some StateReader) -> AccountView {
         let state = State(over: reader)
         let account = state.read(.account(address), as: Account.self)
-        var authority = account?.authority
-        if authority == .rights, let signers = Signers.of(address, in: state) {
-            let keys = signers.keys
-            authority =
-                keys.count == 1
-                ? .key(keys[0].key) : .threshold(keys: keys, threshold: signers.threshold)
-        }
         return AccountView(
-            address: address, sequence: account?.sequence ?? 0, authority: authority,
+            address: address, sequence: account?.sequence ?? 0, authority: account?.authority,
+            rights: account?.authority == .rights ? state.read(.rights(address)) : nil,
+            sessions: Sessions.all(of: address, in: state),
             balances: balances(of: address, in: state),
             bonded: Staking.bonded(of: address, in: state))
+    }
+
+    /// Nil for an account that has never changed its keys.
+    public static func rights(of address: Address, over reader: some StateReader) -> Rights? {
+        State(over: reader).read(.rights(address))
+    }
+
+    public static func signingRights(
+        of address: Address, over reader: some StateReader
+    ) -> SigningRights {
+        SigningRights(
+            of: address, signers: rights(of: address, over: reader)?.custody.signers,
+            sessions: Sessions.all(of: address, in: State(over: reader)).map(\.session))
     }
 
     public static func balance(

@@ -24,6 +24,9 @@ public struct State {
     /// The keys whose change the action at work has paid for; nil where bytes alone are charged.
     private var paidChanges: Set<BytesKey>?
 
+    /// The account whose outflow is counted, and what has left it, whatever came in.
+    private var outflow: (account: Address, sums: [AssetBalance])?
+
     public init(over base: some StateReader) {
         overlay = Overlay(base: base)
     }
@@ -243,6 +246,7 @@ public struct State {
                 account: account, asset: asset, balance: balance, needed: amount)
         }
         setBalance(of: account, asset: asset, to: rest)
+        count(amount, of: asset, leaving: account)
     }
 
     /// Moves an amount from one account to another, of any kind; both or nothing.
@@ -262,6 +266,23 @@ public struct State {
         }
         setBalance(of: source, asset: asset, to: rest)
         setBalance(of: destination, asset: asset, to: sum)
+        count(amount, of: asset, leaving: source)
+    }
+
+    /// Until `takeOutflow`, counts all that leaves an account's balances. It is counted where it
+    /// leaves, so that no action of a later release can forget a session key's limit.
+    mutating func countOutflow(of account: Address) {
+        outflow = (account, [])
+    }
+
+    mutating func takeOutflow() -> [AssetBalance] {
+        defer { outflow = nil }
+        return outflow?.sums ?? []
+    }
+
+    private mutating func count(_ amount: Amount, of asset: AssetID, leaving account: Address) {
+        guard outflow?.account == account else { return }
+        outflow?.sums.add(AssetBalance(asset: asset, amount: amount))
     }
 
     /// A balance of zero has no entry, so that empty accounts leave nothing behind.

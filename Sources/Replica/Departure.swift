@@ -8,6 +8,8 @@ public enum Departure: Hashable, Sendable {
     /// Another transaction took its sequence in the pool; only once that one is in a final block it
     /// is certain which of the two happens.
     case replaced(by: Digest, isFinal: Bool)
+    /// The keys that signed it are no longer those of this account, its sender or its fee payer.
+    case lostRight(Address)
     /// This node has let go of it. It is still valid: it can be sent again, and another node may
     /// still have it.
     case dropped(DropReason)
@@ -20,6 +22,7 @@ public enum Departure: Hashable, Sendable {
         case .expired(let validUntil): Reason("tx.expired", ["validUntil": .height(validUntil)])
         case .replaced(let other, let isFinal):
             Reason(isFinal ? "tx.superseded" : "tx.replaced", ["other": .word(other.hex)])
+        case .lostRight(let account): Rejection.wrongSigners(account).reason
         case .dropped(let cause): Reason("tx.dropped", cause.facts)
         }
     }
@@ -27,7 +30,7 @@ public enum Departure: Hashable, Sendable {
     /// Whether a block may still contain it, from this node's pool or another's.
     public var mayStillHappen: Bool {
         switch self {
-        case .expired, .replaced(_, isFinal: true): false
+        case .expired, .lostRight, .replaced(_, isFinal: true): false
         case .replaced(_, isFinal: false), .dropped: true
         }
     }

@@ -2,19 +2,6 @@ import Chain
 import Codec
 import Cryptography
 
-/// What the door knows of a transaction's lane when it lets the transaction in.
-public struct AdmissionFacts: Hashable, Sendable {
-    /// The next sequence of (sender, lane) in the finalized state.
-    public let nextSequence: UInt64
-    /// The peer that sent the transaction; nil if it was submitted here.
-    public let source: PublicKey?
-
-    public init(nextSequence: UInt64, source: PublicKey?) {
-        self.nextSequence = nextSequence
-        self.source = source
-    }
-}
-
 /// The transactions that wait for a block: ordered by price, in sequence within each lane.
 ///
 /// One structure with one owner, so that its index and its queues cannot disagree. Nothing here
@@ -30,7 +17,7 @@ public struct Mempool: Sendable {
         public var perLane = 64
         public var perAccount = 1_024
         /// For how many blocks a transaction waits at most, whatever its `validUntil` says.
-        public var heights = Chain.Limits.laneValidityHeightsMax
+        public var heights: UInt64 = 20_000
         /// For how many blocks something waits behind a sequence that is missing: some seconds on a
         /// chain that has work, so that what is on its way arrives.
         public var gapHeights: UInt64 = 60
@@ -232,7 +219,9 @@ public struct Mempool: Sendable {
             guard (queue?.waiting.count ?? 0) < limits.perLane else {
                 throw .laneFull(limit: limits.perLane)
             }
-            guard accountCounts[content.sender, default: 0] < limits.perAccount else {
+            // A thief who fills all other places must not keep the owner from stopping him.
+            let isUrgent = content.lane == 0 && content.sequence == next
+            guard isUrgent || accountCounts[content.sender, default: 0] < limits.perAccount else {
                 throw .accountFull(limit: limits.perAccount)
             }
         }
@@ -543,6 +532,21 @@ public struct Mempool: Sendable {
     public mutating func drop(_ ids: [Digest]) {
         for id in ids {
             remove(id, .dropped(.refused))
+        }
+        sweepOrder()
+    }
+
+    /// Lets go of what has lost its right, so that it holds no sequence against the new keys.
+    ///
+    /// - Complexity: O(transactions in the pool).
+    public mutating func recheck(_ changed: [SigningRights]) {
+        let rights = Dictionary(changed.map { ($0.account, $0) }) { $1 }
+        for place in order.places {
+            guard let signed = entries[place.id]?.transaction.value else { continue }
+            for account in [signed.transaction.sender, signed.transaction.otherPayer] {
+                guard let account, rights[account]?.allow(signed) == false else { continue }
+                remove(place.id, .lostRight(account))
+            }
         }
         sweepOrder()
     }

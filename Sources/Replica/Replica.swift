@@ -111,6 +111,9 @@ public struct Replica: Sendable {
             effects.append(.penalize(peer.key, .forged))
         case .transaction(let transaction, let facts, let ticket):
             admit(transaction, facts: facts, ticket: ticket, at: now, into: &effects)
+        case .rightsChanged(let rights):
+            mempool.recheck(rights)
+            isWorkStale = true
         case .committed(let height):
             takeCommitted(height, at: now, into: &effects)
         case .replayed(let blocks):
@@ -179,7 +182,7 @@ public struct Replica: Sendable {
             step(.refused(instance: instance, kind: kind, view: view), at: now, into: &effects)
         case .start, .epochBegan, .connected, .disconnected, .renamed, .received, .verified,
             .verificationFailed, .forgedTransaction, .transaction, .committed, .replayed,
-            .replayFailed, .timer:
+            .rightsChanged, .replayFailed, .timer:
             preconditionFailure("not a result of the shell's work: \(input)")
         }
     }

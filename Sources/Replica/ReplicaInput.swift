@@ -49,6 +49,8 @@ public enum ReplicaInput: Sendable {
     /// A transaction whose signatures are valid and whose sender can pay by the finalized state.
     /// `ticket` names who waits for the answer.
     case transaction(Verified<SignedTransaction>, AdmissionFacts, ticket: UInt64?)
+    /// A committed block has changed who may sign for these accounts.
+    case rightsChanged([SigningRights])
 
     /// The answers to `build`. Dropped are the ids of candidates, transactions and evidence, that
     /// can be in no later block either.

@@ -15,8 +15,9 @@ public enum Sentences {
 
     /// Each code of `Rejection.reason`, and of the steps of proposals, has an entry. Those for
     /// steps are half sentences, since they follow a status.
-    public static let ofLedger = SentenceTable(
-        """
+    public static let ofLedger = SentenceTable(ofAccounts + ofTheRest)
+
+    private static let ofTheRest = """
         tx.oversized
             The transaction has {bytes} bytes; at most {limit} are allowed.
             - Split it into several transactions.
@@ -62,9 +63,6 @@ public enum Sentences {
         tx.needs_version
             This needs the rules of {version}, which the chain does not follow yet.
             - Holders bring them by a proposal for an upgrade.
-        account.signers
-            The new signers are not well formed, or the transaction changes them twice.
-            - Name 1 to 16 different keys in ascending order, whose weights reach the threshold.
         fee.gas_limit_zero
             The gas limit is 0.
             - Raise the gas limit.
@@ -570,5 +568,5 @@ public enum Sentences {
             by petition
         gov.by_proposal
             by proposal {proposal}
-        """)
+        """
 }

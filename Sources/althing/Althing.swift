@@ -19,7 +19,7 @@ import Terminal
             ContractCommand.self,
             TransactionCommand.self, BlockCommand.self, EventsCommand.self, QueryCommand.self,
             ProfileCommand.self, DoctorCommand.self, MonitorCommand.self, DevnetCommand.self,
-            OpenCommand.self, DocumentsCommand.self,
+            OpenCommand.self, DocumentsCommand.self, ContactsCommand.self,
         ])
 
     /// Runs the command of the arguments; the exit code is its result
@@ -55,6 +55,11 @@ import Terminal
     /// Refuses to run where signatures would get other answers than elsewhere: a node would leave
     /// the chain, and a client would take for valid what the chain refuses.
     private static func checkSignatures() throws {
+        if let violation = P256Rule.violation {
+            throw CommandError(
+                "signature.rule", "\(violation), unlike the rest of the chain",
+                hint: "install OpenSSL 3, with the curve P-256", exit: .refused)
+        }
         guard let violation = SignatureRule.violation else { return }
         throw CommandError(
             "signature.rule",

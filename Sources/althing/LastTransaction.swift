@@ -75,7 +75,8 @@ extension LastTransaction {
     init?(before options: WriteOptions) throws {
         let home = options.client.home
         let now = Timestamp.now
-        guard options.sends, let text = try? GivenText.read(file: LastTransaction.file(home)),
+        guard options.sends, options.signingKeys == nil, options.feePayer == nil,
+            let text = try? GivenText.read(file: LastTransaction.file(home)),
             let last = try? JSONDecoder().decode(LastTransaction.self, from: Data(text.utf8)),
             last.node == (try options.client.address()),
             let sender = try? Keystore.open(home: home).address(named: try options.from()),

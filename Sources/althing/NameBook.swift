@@ -4,8 +4,8 @@ import KeyTool
 import Ledger
 import Terminal
 
-/// What addresses are called here: by the keys of the keystore, and the ledger's own accounts.
-/// Monikers are no names: any validator can take one.
+/// What addresses are called here: by the keys of the keystore, the contacts, and the ledger's own
+/// accounts. Monikers are no names: any validator can take one.
 struct NameBook {
     /// Streams have accounts of their own; those with a higher number are shown by address.
     private static let streamsMax: UInt64 = 200
@@ -13,6 +13,7 @@ struct NameBook {
     private let names: [String: String]
     /// The keys of the keystore by their addresses: who can sign here.
     private let signers: [String: String]
+    private var keys: [AccountKey: String] = [:]
     /// Whose key a suggested command is signed with, where any will do.
     let signer: String?
 
@@ -33,11 +34,13 @@ struct NameBook {
             names[chain.text(StreamID(number).account)] = "the account of stream \(number)"
         }
         var signers: [String: String] = [:]
-        if let keystore = try? Keystore.open(home: home), let all = try? keystore.names() {
-            for name in all {
-                guard let address = try? keystore.address(named: name) else { continue }
-                signers[chain.text(address)] = name
-            }
+        let keystore = try? Keystore.open(home: home)
+        for entry in (try? keystore?.readableEntries()) ?? [] {
+            signers[chain.text(entry.address)] = entry.name
+            keys[entry.accountKey] = entry.name
+        }
+        for contact in (try? keystore?.contacts.all()) ?? [] {
+            names[chain.text(contact.address)] = names[chain.text(contact.address)] ?? contact.name
         }
         self.names = names.merging(signers) { $1 }
         self.signers = signers
@@ -64,6 +67,11 @@ struct NameBook {
     func long(_ address: String) -> String {
         names[address].map { "\($0) (\(printable(address)))" } ?? printable(address)
     }
+
+    /// `laptop`, or the digits of a key that is not here.
+    func short(_ key: AccountKey) -> String { keys[key] ?? key.text }
+
+    func long(_ key: AccountKey) -> String { keys[key].map { "\($0) (\(key.text))" } ?? key.text }
 
     /// A text of the chain as people read it: with every known address in it as its name.
     func relabel(_ text: String) -> String {

@@ -88,8 +88,16 @@ struct WriteOptions: ParsableArguments {
 
     @Option(
         name: .customLong("from"),
-        help: "The account that signs, by a key's name or its address; else the profile's.")
+        help: "The account, by a key's or a contact's name or its address; else the profile's.")
     var sender: String?
+
+    @Option(
+        name: .customLong("key"),
+        help: "The keys that sign for it, with commas; else those that the keystore has.")
+    var signingKeys: String?
+
+    @Option(help: "Another account that pays the fee; it signs too.")
+    var feePayer: String?
 
     @Flag(name: .shortAndLong, help: "Do not ask.")
     var yes = false
@@ -106,9 +114,12 @@ struct WriteOptions: ParsableArguments {
 
     @Option(
         help: """
-            With --write-to: for how long the file is valid, like 2h. Up to 20,000 blocks it gets \
-            a lane of its own, so that nothing else that the account sends ends it.
+            Send nothing, but write a file that others can read and sign, with `tx sign` or on the \
+            page. It has a lane of its own, so that nothing else that the account sends ends it.
             """)
+    var save: String?
+
+    @Option(help: "For how long such a file is valid, like 2h; else about 7 days.")
     var valid: String?
 
     @Option(help: "What to wait for: none, pool or final.")
@@ -133,11 +144,17 @@ struct WriteOptions: ParsableArguments {
     @OptionGroup var password: PasswordOptions
 
     /// Whether anything is sent at all.
-    var sends: Bool { !dryRun && writeTo == nil }
+    var sends: Bool { !dryRun && file == nil }
+
+    /// Where the transaction is written instead.
+    var file: String? { save ?? writeTo }
 
     func validate() throws {
-        guard valid == nil || writeTo != nil else {
-            throw ValidationError("--valid needs --write-to")
+        guard valid == nil || file != nil else {
+            throw ValidationError("--valid needs --save or --write-to")
+        }
+        guard save == nil || writeTo == nil else {
+            throw ValidationError("give --save or --write-to, not both")
         }
         guard memo.utf8.count <= Limits.memoBytesMax else {
             throw ValidationError(

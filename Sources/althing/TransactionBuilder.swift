@@ -23,9 +23,12 @@ struct TransactionBuilder {
     /// The node's answer about its chain, and when it was asked.
     private let answer: (chain: ChainJSON, time: Timestamp)
 
-    /// - Parameter last: what the home knows, so that the chain need not be asked for.
+    /// - Parameters:
+    ///   - isUrgent: whether it takes the place of what is next in the pools.
+    ///   - last: what the home knows, so that the chain need not be asked for.
     init(
-        _ options: WriteOptions, hasOtherID: Bool = false, after last: LastTransaction? = nil
+        _ options: WriteOptions, hasOtherID: Bool = false, isUrgent: Bool = false,
+        after last: LastTransaction? = nil
     ) async throws {
         self.options = options
         self.hasOtherID = hasOtherID
@@ -43,7 +46,9 @@ struct TransactionBuilder {
         let groups: KeyGroups =
             from.contains("@") ? try await KeyGroups(client, chain) : .unknown
         senders = try groups.names(in: from, in: keystore)
-        planner = TransactionPlanner(options: options, client: client, chain: chain, last: last)
+        planner = TransactionPlanner(
+            options: options, client: client, chain: chain, keystore: keystore, last: last,
+            isUrgent: isUrgent && options.file == nil)
     }
 
     /// The address of a sender, as the API has it.
@@ -51,9 +56,10 @@ struct TransactionBuilder {
         chain.text(try account(of: sender))
     }
 
-    /// An account that has changed its keys is named by its address in the homes of the new ones.
+    /// An account that has changed its keys is a contact or an address in the homes of the new
+    /// ones.
     func account(of sender: String) throws -> Address {
-        try (try? Address(text: sender, prefix: chain.prefix)) ?? keystore.address(named: sender)
+        try keystore.account(sender, prefix: chain.prefix).address
     }
 
     /// The account that a person names, by the keys of this home.
@@ -131,7 +137,7 @@ struct TransactionBuilder {
             try failures.check()
             return []
         }
-        if let file = options.writeTo {
+        if let file = options.file {
             try write(plans, to: file)
             try failures.check()
             return []
@@ -155,8 +161,14 @@ struct TransactionBuilder {
     private func show(
         _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
     ) async throws {
-        for warning in plans.first?.simulation.warnings ?? [] {
-            Console.note("warning: " + printable(warning))
+        var warnings = plans.flatMap { $0.simulation.warnings ?? [] }.map(printable)
+        if let first = plans.first {
+            warnings += await LookAlikes(chain, home: options.client.home, client)
+                .warnings(about: first.transaction)
+        }
+        var told: Set<String> = []
+        for warning in warnings where told.insert(warning).inserted {
+            Console.note("warning: " + warning)
         }
         options.note([summary] + effects.map { "  " + $0 })
         for plan in plans {
@@ -166,8 +178,11 @@ struct TransactionBuilder {
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"
                     + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
                     + "  sequence \(transaction.sequence)",
-                "  highest fee  \(chain.text(transaction.maxFee))",
+                "  highest fee  \(chain.text(transaction.maxFee))"
+                    + (transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
+                        ?? ""),
             ])
+            if plan.replaces { options.note(["  replaces     what waits with this sequence"]) }
         }
     }
 
@@ -212,11 +227,8 @@ struct TransactionBuilder {
         for _ in 0..<TransactionPlanner.attemptsMax {
             let transaction = plan.transaction
             try checkLimit(of: transaction)
-            guard let signed = keys.sign(transaction).signed(plan.authority) else {
-                throw CommandError(
-                    "tx.signatures_missing", "this home has too few of the keys that must sign",
-                    hint: "--write-to FILE makes a file that the others can sign", exit: .refused)
-            }
+            let shared = keys.sign(transaction)
+            guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
             announce(signed.id)
             do {
                 var result: Answered<TransactionJSON>?
@@ -234,11 +246,15 @@ struct TransactionBuilder {
             {
                 Console.note("sequence \(transaction.sequence) is taken; once more with the next")
                 try await Task.sleep(for: .milliseconds(Int64.random(in: 5...50)))
-                plan.transaction.sequence = try await planner.sequence(of: transaction.sender)
+                try await planner.moveOn(&plan)
+                guard plan.transaction.maxFee > transaction.maxFee else { continue }
+                Console.note("  highest fee  \(chain.text(plan.transaction.maxFee))")
+                try confirm()
             } catch let error as CommandError where error.code == "pool.full" {
                 try await raise(&plan, after: error)
             } catch let error as CommandError
-                where ["tx.bad_signature", "tx.wrong_signers"].contains(error.code)
+                where ["tx.bad_signature", "tx.wrong_signers", "account.not_allowed"].contains(
+                    error.code)
                 && planner.last != nil
             {
                 throw LastTransaction.Outdated()
@@ -246,6 +262,19 @@ struct TransactionBuilder {
         }
         throw CommandError(
             "tx.sequence_taken", "others send from \(plan.sender) all the time")
+    }
+
+    private func missing(_ shared: SharedTransaction, _ plan: TransactionPlan) -> String {
+        plan.parties.missing(beside: shared.keys, for: shared.transaction, names)
+            .joined(separator: "; ")
+    }
+
+    private func tooFew(_ shared: SharedTransaction, _ plan: TransactionPlan) -> CommandError {
+        CommandError(
+            "tx.signatures_missing",
+            "the keys here are too few; more must sign \(missing(shared, plan))",
+            hint: "--save FILE makes a file that the others can sign; a session key that was "
+                + "revoked or has ended signs nothing", exit: .refused)
     }
 
     private func checkLimit(of transaction: Transaction) throws {
@@ -263,12 +292,12 @@ struct TransactionBuilder {
     /// Signs all and writes each on a line of its own, as `tx submit` reads them.
     private func write(_ plans: [TransactionPlan], to file: String) throws {
         var lines: [String] = []
-        var signers: [PublicKey] = []
+        var signers: [AccountKey] = []
         for plan in plans {
             try checkLimit(of: plan.transaction)
-            let keys = try OpenKeys(for: plan, self)
-            guard let signed = keys.sign(plan.transaction).signed(plan.authority) else {
-                return try share(plan, keys, in: file)
+            let shared = try OpenKeys(for: plan, self).sign(plan.transaction)
+            guard options.save == nil, let signed = shared.signed(plan.parties) else {
+                return try share(shared, of: plan, in: file)
             }
             lines.append(signed.encoded().hex)
             signers += signed.signatures.map(\.key)
@@ -279,27 +308,33 @@ struct TransactionBuilder {
         options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
     }
 
-    /// Writes a transaction that others still have to sign, who get a week or `--valid` for it.
-    private func share(_ plan: TransactionPlan, _ keys: OpenKeys, in file: String) throws {
+    /// Writes a transaction that others can read and sign.
+    private func share(_ shared: SharedTransaction, of plan: TransactionPlan, in file: String)
+        throws
+    {
         guard senders.count == 1 else {
             throw CommandError(
-                "tx.signatures_missing", "others must sign for \(plan.sender)",
-                hint: "write a file for this account alone", exit: .refused)
+                "tx.signatures_missing", "a file for other signers holds one transaction",
+                hint: "write one for \(plan.sender) alone", exit: .refused)
         }
-        var transaction = plan.transaction
-        if options.valid == nil {
-            let week = chain.blocks(in: 7 * Milliseconds.day)
-            transaction.validUntil = transaction.validUntil.advanced(by: week)
-        }
-        let shared = keys.sign(transaction)
-        try SharedTransaction.checkLoss(in: file, keeping: shared.signatures.map(\.key))
+        try SharedTransaction.checkLoss(in: file, keeping: shared.keys)
         try Self.write([shared.text], to: file)
-        options.note(["more must sign it with `tx sign`, of \(shared.missing(plan.authority))"])
-        guard transaction.lane == 0 else { return }
-        let most = Limits.laneValidityHeightsMax * chain.parameters.blockInterval
+        options.note(
+            shared.transaction.createdAccounts.map { "  account      \(chain.text($0))" }
+                + shared.keys.map { "  signed by    \(names.short($0))" })
+        if shared.transaction.lane == 0 {
+            options.note([
+                "it ends when the account sends something else in lane 0; with a shorter --valid "
+                    + "it would have a lane of its own"
+            ])
+        }
+        guard shared.signed(plan.parties) == nil else {
+            return options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
+        }
         options.note([
-            "it ends when the account sends something else in lane 0; with --valid "
-                + "\(DurationText.print(most)) or less it would have a lane of its own"
+            "more must sign \(missing(shared, plan))",
+            "each on the page, or with: "
+                + NextCommand.text(["tx", "sign", file, "--key", "NAME"]),
         ])
     }
 
@@ -363,8 +398,10 @@ struct TransactionBuilder {
         }
         let all = results.map(\.answer.value)
         // The short way signs with the first key of an account.
-        let keys = sent.last?.transaction.signatures.map { Address($0.key) }
-        if let last = all.last, keys?.map(chain.text) == [last.sender.text] {
+        if let last = all.last, let signed = sent.last?.transaction, signed.transaction.lane == 0,
+            signed.id == last.hash, signed.signatures.count == 1,
+            signed.signatures[0].key.isFirst(of: signed.transaction.sender)
+        {
             LastTransaction.keep(last, answer.chain, asked: answer.time, options.client)
         }
         for (sender, result) in results {

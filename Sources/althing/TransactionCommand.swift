@@ -10,19 +10,29 @@ import Terminal
 struct TransactionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tx", abstract: "Show, wait for, make and submit transactions.",
-        subcommands: [Show.self, Wait.self, Build.self, Sign.self, Submit.self])
+        subcommands: [Show.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show a transaction and what became of it.",
+            abstract: "Show a transaction and what became of it, or a file that waits for keys.",
             discussion: "Example:\n  althing tx show 5f0c…")
 
-        @Argument(help: "The transaction's hash.")
+        @Argument(help: "The transaction's hash, or what --save wrote.")
         var hash: String
 
-        @OptionGroup var options: ClientOptions
+        @OptionGroup var reading: ReadingOptions
 
         func run() async throws {
+            let options = reading.client
+            if (try? TransactionCommand.digest(hash)) == nil,
+                FileManager.default.fileExists(atPath: hash)
+            {
+                let shared = try SharedTransaction(file: hash)
+                let view = try await SignerView(of: shared, reading)
+                try await view.show(shared)
+                for one in shared.invalid { Console.note("warning: \(one) is not valid") }
+                return view.report(shared, in: hash, options.output)
+            }
             let hash = try TransactionCommand.digest(hash)
             let client = try options.client()
             let transaction = try await client.get(Routes.transaction, hash)
@@ -68,12 +78,14 @@ struct TransactionCommand: ParsableCommand {
             discussion: """
                 Behind it stands any command that sends something, with its flags. Each sender's \
                 transaction is a line. It can be submitted from any machine, until the height that \
-                it is valid to, some thousand blocks from now.
+                it is valid to, some thousand blocks from now. With --save it makes a file that \
+                goes from signer to signer instead.
 
                 Examples:
                   althing tx build send bob 12.5alt --from alice > signed.hex
                   althing tx build stake delegate validator1 5alt --from alice \\
                     --write-to signed.hex
+                  althing tx build send bob 5alt --from club --key alice --save payment.json
                 """)
 
         @Argument(
@@ -90,7 +102,9 @@ struct TransactionCommand: ParsableCommand {
 
         /// The command that these words are, told to write what it would send.
         static func command(_ words: [String]) throws -> any AsyncParsableCommand {
-            let isNamed = words.contains { $0 == "--write-to" || $0.hasPrefix("--write-to=") }
+            let isNamed = words.contains { word in
+                ["--write-to", "--save"].contains { word == $0 || word.hasPrefix($0 + "=") }
+            }
             let all = words + (isNamed ? [] : ["--write-to", "-"])
             do {
                 if let command = try Althing.parseAsRoot(all) as? any AsyncParsableCommand {
@@ -146,6 +160,10 @@ struct TransactionCommand: ParsableCommand {
                 let json = JSON.object(["hash": .string(signed.id.hex)])
                 options.output.show(json, id: signed.id.hex) { ["hash  \(signed.id)"] }
                 try await client.send(signed)
+                for address in signed.transaction.createdAccounts {
+                    let text = try await ChainInfo(client).text(address)
+                    options.output.note(["when it is final, the new account is \(text)"])
+                }
             }
         }
 
@@ -154,11 +172,14 @@ struct TransactionCommand: ParsableCommand {
             guard let shared = try SharedTransaction(file: file, bytes) else {
                 return Submit.transactions(in: bytes)
             }
+            try shared.checkIsWhole(file)
             let (client, chain) = try await options.connect()
-            let authority = try await shared.authority(client, chain)
-            guard let signed = shared.signed(authority) else {
+            let parties = try await shared.parties(client, chain)
+            guard let signed = shared.signed(parties) else {
+                let names = NameBook(chain, home: options.home)
+                let missing = parties.missing(beside: shared.keys, for: shared.transaction, names)
                 throw CommandError(
-                    "tx.signatures_missing", "more must sign, of \(shared.missing(authority))",
+                    "tx.signatures_missing", "more must sign " + missing.joined(separator: "; "),
                     hint: "each adds a signature with the command `tx sign`", exit: .refused)
             }
             return [signed.encoded()]
@@ -182,5 +203,16 @@ struct TransactionCommand: ParsableCommand {
                 hint: "a hash has 64 hexadecimal digits", exit: .usage)
         }
         return digest
+    }
+}
+
+extension Transaction {
+    /// The addresses of the group accounts that it creates.
+    var createdAccounts: [Address] {
+        actions.enumerated().compactMap { index, action in
+            guard case .account(.create) = action else { return nil }
+            return Address(
+                creator: sender, lane: lane, sequence: sequence, actionIndex: UInt16(index))
+        }
     }
 }

@@ -1,6 +1,7 @@
 import API
 import Chain
 import Cryptography
+import KeyTool
 import Ledger
 import Terminal
 import Texts
@@ -16,8 +17,12 @@ struct TransactionPlan {
     let simulation: Answered<SimulationJSON>
     let balance: Amount
     let actions: Actions
-    /// Who signs for the sender; its first key as long as the node was not asked.
-    var authority = AuthorityJSON.unsigned
+    /// First keys, as long as the node was not asked.
+    let parties: Parties
+    /// Those of the home that may sign it.
+    let keys: [KeyEntry]
+    /// Whether it takes the place of a transaction that waits.
+    var replaces = false
 
     /// Whether the node's pool would not take it at the least price.
     var isUnwelcome: Bool { simulation.pool != nil }
@@ -25,7 +30,7 @@ struct TransactionPlan {
     /// Offers another fee, which may leave less for the actions.
     mutating func offer(_ fee: Amount) throws {
         transaction.maxFee = fee
-        transaction.actions = try actions(fee, balance)
+        transaction.actions = try actions(transaction.otherPayer == nil ? fee : .zero, balance)
     }
 }
 
@@ -43,8 +48,12 @@ struct TransactionPlanner {
     let options: WriteOptions
     let client: Client
     let chain: ChainInfo
+    let keystore: Keystore
     /// What the home knows without a question.
     let last: LastTransaction?
+    /// Whether it takes the place of what is next in lane 0: a thief with the key could else keep
+    /// the owner waiting behind his own transactions.
+    let isUrgent: Bool
 
     /// What an account's next transaction has to follow.
     private struct Standing {
@@ -52,7 +61,9 @@ struct TransactionPlanner {
         let balance: Amount
         var validUntil: Height
         var lane: UInt16 = 0
-        var authority = AuthorityJSON.unsigned
+        var payer: Address?
+        var parties = Parties()
+        var keys: [KeyEntry] = []
 
         init(sequence: UInt64, balance: Amount, after height: Height, blocks: UInt64 = 0) {
             let validity = TransactionPlanner.validityHeights
@@ -71,9 +82,10 @@ struct TransactionPlanner {
     ) async throws -> TransactionPlan {
         var trial = GasTrial(most: chain.parameters.blockGasLimit)
         if let last {
-            let standing = Standing(
+            var standing = Standing(
                 sequence: last.nextSequence, balance: .zero, after: last.height,
                 blocks: last.blocks(chain))
+            standing.keys = [try keystore.entry(name)]
             let plan = try? await plan(actions, sender, name, standing, trialGas: trial.limit)
             // A node of release 0.1 does not say whether another one waits with this sequence.
             guard let plan, plan.simulation.json["pool"]?.isNull == true else {
@@ -105,14 +117,19 @@ struct TransactionPlanner {
         _ known: Standing? = nil, trialGas: UInt64
     ) async throws -> TransactionPlan {
         let standing: Standing
-        if let known { standing = known } else { standing = try await self.standing(of: sender) }
+        if let known {
+            standing = known
+        } else {
+            standing = try await self.standing(of: sender, named: name, for: actions)
+        }
         // The dry run asks for the floor of the price, whatever is offered later.
         let trialFee = try FeeOffer(named: nil, floor: chain.parameters.priceFloor)
             .fee(forGas: trialGas, chain.text)
         let transaction = Transaction(
             chainID: chain.chainID, sender: sender, sequence: standing.sequence,
             lane: standing.lane, validUntil: standing.validUntil, maxFee: trialFee,
-            gasLimit: trialGas, actions: try actions(trialFee, standing.balance),
+            gasLimit: trialGas, feePayer: standing.payer,
+            actions: try actions(standing.payer == nil ? trialFee : .zero, standing.balance),
             memo: Array(options.memo.utf8))
         let simulation = try await client.simulate(transaction)
         guard simulation.code == "ok" else {
@@ -127,12 +144,14 @@ struct TransactionPlanner {
         }
         var plan = TransactionPlan(
             sender: name, transaction: transaction, simulation: simulation,
-            balance: standing.balance, actions: actions, authority: standing.authority)
+            balance: standing.balance, actions: actions, parties: standing.parties,
+            keys: standing.keys)
         plan.transaction.gasLimit = min(
             GasTrial.limit(simulated: simulation.gasUsed.value, of: transaction.actions),
             chain.parameters.blockGasLimit)
         let offer = try await offer(isFull: plan.isUnwelcome)
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
+        if isUrgent, plan.isUnwelcome { try await outbid(&plan) }
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
     }
@@ -183,43 +202,149 @@ struct TransactionPlanner {
         return FeeOffer(named: named, floor: chain.parameters.priceFloor, mempool: mempool)
     }
 
+    // MARK: Keys, lane and sequence
+
     /// Asks for the account and the height at the same time.
-    private func standing(of sender: Address) async throws -> Standing {
+    private func standing(
+        of sender: Address, named name: String, for actions: TransactionPlan.Actions
+    ) async throws -> Standing {
         let client = client
         async let status = client.get(Routes.status)
-        let account = try await client.trusting.get(Routes.account, chain.text(sender))
+        let account = try await client.trusting.get(Routes.account, chain.text(sender)).value
+        let height = try await status.height
         var standing = Standing(
-            sequence: account.pendingSequence.value,
-            balance: account.balances.first { $0.asset == .native }?.amount ?? .zero,
-            after: try await status.height)
-        standing.authority = account.authority
-        guard let valid = options.valid else { return standing }
-        let blocks = chain.blocks(in: try DurationHint.parse(valid, "--valid"))
-        standing.validUntil = try await status.height.advanced(by: blocks)
-        // The ledger lets only a transaction of lane 0 be valid for longer.
-        guard blocks <= Limits.laneValidityHeightsMax else { return standing }
-        let live = try await client.trusting.list(
-            Routes.lanes, chain.text(sender), limit: Limits.lanesPerAccountMax)
-        (standing.lane, standing.sequence) = Self.lane(beside: live.map(\.value))
+            sequence: (isUrgent ? account.sequence : account.pendingSequence).value,
+            balance: account.balances.first { $0.asset == .native }?.amount ?? .zero, after: height)
+        standing.parties.sender = account.authority.signers
+        standing.keys = try keys(for: account, at: sender, named: name)
+        let payer = try options.feePayer.map { try chain.address($0, home: options.client.home) }
+        if let payer, payer != sender {
+            standing.payer = payer
+            standing.parties.payer = try await client.trusting
+                .get(Routes.account, chain.text(payer)).authority.signers
+        }
+        let draft = Transaction(
+            chainID: chain.chainID, sender: sender, sequence: 0, validUntil: height, maxFee: .zero,
+            gasLimit: 0, feePayer: standing.payer,
+            actions: (try? actions(.zero, standing.balance)) ?? [])
+        let own = standing.keys.map(\.accountKey)
+        let session = session(for: draft, of: account, among: own)
+        standing.parties.session = session?.accountKey
+        let isShared = options.save != nil || standing.parties.choose(from: own, for: draft) == nil
+        if options.valid != nil || isShared && options.file != nil {
+            try await prolong(&standing, of: account, at: sender, after: height)
+        }
+        if let session {
+            standing.lane = session.lane
+            standing.sequence = try await sequence(of: sender, lane: session.lane)
+        }
         return standing
     }
 
-    /// No node knows of the files that wait for signatures, so each takes a free lane by chance.
-    /// An account that may open no more goes on in the lane that lives longest.
-    private static func lane(beside live: [LaneJSON]) -> (number: UInt16, sequence: UInt64) {
-        if live.count >= Limits.lanesPerAccountMax,
-            let last = live.max(by: { $0.validUntil < $1.validUntil })
-        {
-            return (last.lane, last.pendingSequence.value)
+    /// The keys of the home, less those of the account that `--key` does not name.
+    private func keys(
+        for account: AccountJSON, at address: Address, named name: String
+    ) throws -> [KeyEntry] {
+        let all = try keystore.readableEntries(preferring: name)
+        guard let list = options.signingKeys else { return all }
+        func isOfAccount(_ entry: KeyEntry) -> Bool {
+            account.authority.signers?.contains(entry.accountKey) ?? (entry.address == address)
+                || (account.sessions ?? []).contains { $0.accountKey == entry.accountKey }
         }
-        let taken = Set(live.map(\.lane))
-        return ((1...UInt16.max).filter { !taken.contains($0) }.randomElement() ?? 1, 0)
+        let named = try list.split(separator: ",").map { try keystore.entry(String($0)) }
+        if let stranger = named.first(where: { !isOfAccount($0) }) {
+            throw CommandError(
+                "tx.wrong_signers", "the key \(stranger.name) does not sign for \(name)",
+                hint: "`\(NextCommand.text(["account", "show", name]))` lists the keys that do")
+        }
+        return named + all.filter { !isOfAccount($0) }
     }
 
-    /// The next free sequence of the account, with what waits in the node's mempool counted.
-    func sequence(of sender: Address) async throws -> UInt64 {
-        try await client.trusting.get(Routes.account, chain.text(sender))
-            .pendingSequence.value
+    /// The session key that signs where the home cannot act as the account's signers: one that may
+    /// do this, or else any, so that the node says what it may not.
+    private func session(
+        for draft: Transaction, of account: AccountJSON, among keys: [AccountKey]
+    ) -> SessionJSON? {
+        let signers = account.authority.signers
+        let own = keys.filter { signers?.contains($0) ?? $0.isFirst(of: draft.sender) }
+        let isEnough = options.file != nil || signers?.isReached(by: own) ?? true
+        guard own.isEmpty || !isEnough else { return nil }
+        let sessions = (account.sessions ?? []).filter { $0.accountKey.map(keys.contains) == true }
+        let needed = draft.actions.map(\.permission)
+        let fitting = sessions.first { session in
+            needed.allSatisfy { session.may.map(\.value).contains($0) }
+        }
+        return fitting ?? (own.isEmpty && options.file == nil ? sessions.first : nil)
+    }
+
+    /// Gives a file the time to go from signer to signer, and a lane of its own.
+    private func prolong(
+        _ standing: inout Standing, of account: AccountJSON, at address: Address,
+        after height: Height
+    ) async throws {
+        let version = try await client.trusting.get(Routes.upgrade).version
+        let most = Limits.laneValidityHeightsMax(Revision(version: version) ?? .newest)
+        let asked = try options.valid.map {
+            chain.blocks(in: try DurationHint.parse($0, "--valid"))
+        }
+        let week = chain.blocks(in: 7 * Milliseconds.day)
+        // Under the first rules a lane lives for hours, which is too short for people.
+        let blocks = asked ?? (version == Revision.one.version ? week : min(week, most))
+        standing.validUntil = height.advanced(by: blocks)
+        // The ledger lets only a transaction of lane 0 be valid for longer.
+        guard blocks <= most else { return }
+        let (live, reserved) = (
+            try await liveLanes(of: address), (account.sessions ?? []).map(\.lane)
+        )
+        // An account that may open no more goes on in the lane that lives longest.
+        let last = live.filter { !reserved.contains($0.lane) }.max { $0.validUntil < $1.validUntil }
+        if live.count >= Limits.lanesPerAccountMax, let last {
+            (standing.lane, standing.sequence) = (last.lane, last.pendingSequence.value)
+        } else {
+            (standing.lane, standing.sequence) = (
+                Self.freeLane(beside: live.map(\.lane) + reserved), 0
+            )
+        }
+    }
+
+    func liveLanes(of account: Address) async throws -> [LaneJSON] {
+        try await client.trusting
+            .list(Routes.lanes, chain.text(account), limit: Limits.lanesPerAccountMax).map(\.value)
+    }
+
+    /// No node knows of the files that wait for signatures, so each takes a free lane by chance.
+    static func freeLane(beside taken: [UInt16]) -> UInt16 {
+        let taken = Set(taken)
+        return (1...UInt16.max).filter { !taken.contains($0) }.randomElement() ?? 1
+    }
+
+    /// The sequence to use, with what waits in the node's mempool counted.
+    private func sequence(of sender: Address, lane: UInt16) async throws -> UInt64 {
+        guard lane == 0 else {
+            return try await liveLanes(of: sender).first { $0.lane == lane }?.pendingSequence.value
+                ?? 0
+        }
+        let account = try await client.trusting.get(Routes.account, chain.text(sender))
+        return (isUrgent ? account.sequence : account.pendingSequence).value
+    }
+
+    /// Another transaction has taken the sequence meanwhile.
+    func moveOn(_ plan: inout TransactionPlan) async throws {
+        let old = plan.transaction
+        let next = try await sequence(of: old.sender, lane: old.lane)
+        // The node lists no lane whose first transaction still waits.
+        let isUnlisted = old.lane != 0 && next == 0
+        plan.transaction.sequence = isUnlisted ? old.sequence.advanced(clampingBy: 1) : next
+        if isUrgent { try await outbid(&plan) }
+    }
+
+    /// Offers what it takes to replace the transaction that waits with the same sequence.
+    private func outbid(_ plan: inout TransactionPlan) async throws {
+        guard let pool = try await client.simulate(plan.transaction).pool,
+            pool.code == "pool.replacement_underpriced", let fee = pool.leastFee
+        else { return }
+        plan.replaces = true
+        if options.fee == nil { try plan.offer(fee) }
     }
 }
 

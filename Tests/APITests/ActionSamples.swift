@@ -5,7 +5,23 @@ import Cryptography
 enum ActionSamples {
     static let all =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
-        + [.submitProposal(draft)] + ofVersionTwo
+        + [.submitProposal(draft)] + ofVersionTwo + ofRights.map { .account($0) }
+
+    private static let passkey =
+        AccountKey(.passkey, bytes: [2] + hash.bytes) ?? .ed25519(FakeChain.bob.key)
+    private static let council = SignerSet(
+        keys: [Signer(key: .ed25519(FakeChain.bob.key)), Signer(key: passkey, weight: 2)],
+        threshold: 2)
+    private static let guardians = Guardians(
+        accounts: [FakeChain.alice.address, bob].sorted(), needed: 2, delay: 86_400_000)
+    private static let ofRights: [AccountAction] = [
+        .setAuthority(Custody(SignerSet(FakeChain.bob.key))), .stop, .recover(bob, council),
+        .create(Custody(council, guardians: guardians)), .revoke(passkey),
+        .grant(
+            Session(
+                key: passkey, may: [.vote, .pay], until: Timestamp(1_800_000_000_000), lane: 3,
+                daily: [AssetBalance(amount: Amount(5))])),
+    ]
 
     private static let terms = CallTerms(
         arguments: [1, 255], payments: [AssetBalance(amount: Amount(5))], depositMax: Amount(9))
@@ -18,7 +34,7 @@ enum ActionSamples {
             .create(
                 name: "Gold", Asset(symbol: "gold", decimals: 3), minter: nil, supply: Amount(5))),
         .token(.mint(AssetID(1), Amount(5), to: bob)), .token(.burn(AssetID(1), Amount(5))),
-        .token(.setMinter(AssetID(1), bob)), .account(.setAuthority(SignerSet(FakeChain.bob.key))),
+        .token(.setMinter(AssetID(1), bob)),
         .misplaced(.pauseContract(bob, duration: 5)), .misplaced(.resumeContract(bob)),
         .submitProposal(
             ProposalDraft(title: "Swap", body: "", decisions: [.contract(call)], deposit: .zero)),

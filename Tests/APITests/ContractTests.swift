@@ -39,7 +39,7 @@ import Testing
 
     @Test func `an account that has signed nothing has an authority that says so`() throws {
         let sent = #"{"type":"unknown"}"#
-        #expect(text(AuthorityJSON(nil)) == sent)
+        #expect(text(AuthorityJSON(nil, nil)) == sent)
         guard case .unsigned = try read(AuthorityJSON.self, sent) else {
             Issue.record("it is read as something else")
             return

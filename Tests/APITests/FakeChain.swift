@@ -351,6 +351,7 @@ final class FakeChain: Sendable {
             content.withLock { content in
                 let signed = content.blocks.flatMap(\.block.body.transactions)
                 return signed.last { $0.transaction.sender == address }?.signatures.first?.key
+                    .ed25519
             }
         }
         if let kept = content.withLock({ $0.keptState }) { access.finalState = { _ in kept } }
@@ -422,7 +423,9 @@ final class FakeChain: Sendable {
             do {
                 let height = Height(UInt64(content.blocks.count) + 1)
                 try Ledger.admit(
-                    transaction, at: height, over: content.state,
+                    transaction, at: height,
+                    time: content.blocks.last?.block.header.timestamp ?? genesis.time,
+                    over: content.state,
                     rules: Rules(over: content.state))
                 _ = try Verified(transaction, genesisHash: genesis.hash)
             } catch let rejection as Rejection {

@@ -178,7 +178,8 @@ import Testing
             transaction: good.transaction,
             signatures: good.signatures.map {
                 TransactionSignature(
-                    key: $0.key, signature: Signature($0.signature.bytes.reversed()))
+                    key: $0.key.ed25519 ?? PublicKey(words: Digest.zero.words),
+                    signature: Signature($0.signature.bytes.reversed()))
             })
         let none = SignedTransaction(transaction: good.transaction, signatures: [])
         #expect(Set([good.id, bad.id, none.id]).count == 3)

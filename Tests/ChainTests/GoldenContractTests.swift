@@ -13,8 +13,8 @@ private let terms = CallTerms(
 private let call = ContractAction.call(contract, code: code, method: "swap", terms)
 private let signers = SignerSet(
     keys: [
-        WeightedKey(key: PublicKey(words: GoldenValues.digest(8).words), weight: 1),
-        WeightedKey(key: PublicKey(words: GoldenValues.digest(12).words), weight: 2),
+        Signer(key: .ed25519(PublicKey(words: GoldenValues.digest(8).words)), weight: 1),
+        Signer(key: .ed25519(PublicKey(words: GoldenValues.digest(12).words)), weight: 2),
     ], threshold: 2)
 
 /// The bytes of contracts, tokens and signers, computed apart from the encoders.
@@ -32,7 +32,7 @@ private let signers = SignerSet(
         ("mintToken", .token(.mint(AssetID(3), Amount(9), to: other))),
         ("burnToken", .token(.burn(AssetID(3), Amount(9)))),
         ("setMinter", .token(.setMinter(AssetID(3), nil))),
-        ("setAuthority", .account(.setAuthority(signers))),
+        ("setAuthority", .account(.setAuthority(Custody(signers)))),
         ("decideCall", .misplaced(.contract(call))),
         ("pauseContract", .misplaced(.pauseContract(contract, duration: 60_000))),
         ("resumeContract", .misplaced(.resumeContract(contract))),
@@ -56,7 +56,7 @@ private let signers = SignerSet(
         try check(
             TokenRecord(name: "Gold", creator: contract, minter: other, deposit: Amount(9)),
             "04476f6c64<22>01<33>0900000000000000")
-        try check(Rights(signers), "0200<08>0100000000<0c>020000000200000000000000")
+        try check(Rights(Custody(signers)), "0200<08>0100000000<0c>020000000200000000000000")
         try check(Authority.rights, "03")
         try check(Event.contract(.stored(code: code, by: other)), "3000<44><33>")
         try check(
@@ -81,7 +81,6 @@ private let signers = SignerSet(
             "310203000000000000000900000000000000<33>")
         try check(Event.token(.minterChanged(AssetID(3), minter: nil)), "3103030000000000000000")
         try check(Event.token(.closed(AssetID(3))), "31040300000000000000")
-        try check(Event.account(.changed(other)), "3202<33>")
     }
 
     @Test func `keys have the recorded bytes`() {

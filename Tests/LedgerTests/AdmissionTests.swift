@@ -18,7 +18,8 @@ import Testing
 
     @Test func `a correct transaction is admitted and may be in a block`() throws {
         let transaction = chain.signed(chain.transfer())
-        try Ledger.admit(transaction, at: Height(1), over: chain.state, rules: chain.rules)
+        try Ledger.admit(
+            transaction, at: Height(1), time: Timestamp(0), over: chain.state, rules: chain.rules)
         #expect(try chain.execute([transaction]).receipts.first?.status == .ok)
     }
 
@@ -105,10 +106,12 @@ import Testing
 
     @Test func `admission takes sequences up to 63 ahead`() throws {
         let near = chain.signed(chain.transfer(sequence: 63))
-        try Ledger.admit(near, at: Height(1), over: chain.state, rules: chain.rules)
+        try Ledger.admit(
+            near, at: Height(1), time: Timestamp(0), over: chain.state, rules: chain.rules)
         let far = chain.signed(chain.transfer(sequence: 64))
         #expect(throws: Rejection.sequenceTooHigh(expected: 0, found: 64)) {
-            try Ledger.admit(far, at: Height(1), over: chain.state, rules: chain.rules)
+            try Ledger.admit(
+                far, at: Height(1), time: Timestamp(0), over: chain.state, rules: chain.rules)
         }
     }
 

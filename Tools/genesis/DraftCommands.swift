@@ -118,7 +118,11 @@ extension GenesisCommand {
         static let configuration = CommandConfiguration(
             commandName: "add-account",
             abstract: "Give an account its first balance.",
-            discussion: "Example:\n  althing genesis add-account alice 1000alt")
+            discussion: """
+                Examples:
+                  althing genesis add-account alice 1000alt
+                  althing genesis add-account council 1000alt --keys alice,bob --threshold 2
+                """)
 
         @Argument(help: "An address, a public key, or the name of a key in the keystore.")
         var account: String
@@ -129,6 +133,7 @@ extension GenesisCommand {
         @Flag(help: "Instead of the balance that it has in the draft.")
         var replace = false
 
+        @OptionGroup(title: "Keys in place of its own") var signers: SignerOptions
         @OptionGroup var options: GenesisOptions
         @OptionGroup var keystore: KeystoreOptions
 
@@ -155,6 +160,11 @@ extension GenesisCommand {
                 GenesisAccount(
                     address: found.address, balances: [AssetBalance(amount: balance)],
                     name: isNamed ? found.name : nil))
+            if let keys = try signers.read(keystore.keystore()) {
+                genesis.authorities.removeAll { $0.address == found.address }
+                genesis.authorities.append(
+                    GenesisAuthority(address: found.address, custody: Custody(keys)))
+            }
             try options.write(
                 genesis.sorted,
                 "\(found.address.text(prefix: genesis.prefix)) has \(genesis.print(balance))")
@@ -188,6 +198,7 @@ extension GenesisCommand {
                     exit: .notFound)
             }
             let removed = genesis.accounts.remove(at: index)
+            genesis.authorities.removeAll { $0.address == removed.address }
             try options.write(
                 genesis,
                 "\(removed.address.text(prefix: genesis.prefix)) is gone, and the "

@@ -83,9 +83,10 @@ extension StrictReader {
         else { return nil }
         var genesis = Genesis(
             chainID: chainID, revision: revision, time: time, prefix: prefix, nativeAsset: asset,
-            parameters: parameters, accounts: accounts.compactMap(\.self), treasury: treasury,
+            parameters: parameters, accounts: accounts.compactMap(\.?.account), treasury: treasury,
             validators: validators.compactMap(\.self), delegations: delegations.compactMap(\.self))
         genesis.continuation = continuation
+        genesis.authorities = accounts.compactMap(\.?.authority)
         return genesis
     }
 
@@ -215,17 +216,63 @@ extension StrictReader {
 
     private mutating func account(
         _ json: JSON, at path: String, prefix: String?
-    ) -> GenesisAccount? {
+    ) -> (account: GenesisAccount, authority: GenesisAuthority?)? {
         let fields = fields(
-            of: json, at: path, required: ["address", "balances"], optional: ["name"])
+            of: json, at: path, required: ["address", "balances"], optional: ["name", "authority"])
         let address = address(fields["address"], at: "\(path).address", prefix: prefix)
         let balances = balances(fields["balances"], at: "\(path).balances")
         let name = string(
             fields["name"], at: "\(path).name",
             expected: "a name of at most \(GenesisAccount.nameBytesMax) bytes"
         ) { $0.utf8.count <= GenesisAccount.nameBytesMax ? $0 : nil }
+        let custody = fields["authority"].flatMap {
+            self.custody($0, at: "\(path).authority", prefix: prefix)
+        }
         guard let address else { return nil }
-        return GenesisAccount(address: address, balances: balances, name: name)
+        return (
+            GenesisAccount(address: address, balances: balances, name: name),
+            custody.map { GenesisAuthority(address: address, custody: $0) }
+        )
+    }
+
+    /// Keys and guardians may stand in any order.
+    private mutating func custody(_ json: JSON, at path: String, prefix: String?) -> Custody? {
+        let fields = fields(
+            of: json, at: path, required: ["keys", "threshold"], optional: ["guardians"])
+        let keys = items(of: fields["keys"], at: "\(path).keys", limit: Authority.keysMax)
+            .compactMap { signer($0.value, at: $0.path) }
+        let threshold = number(
+            fields["threshold"], at: "\(path).threshold", in: 1...UInt64(UInt32.max))
+        let guardians = fields["guardians"].flatMap {
+            self.guardians($0, at: "\(path).guardians", prefix: prefix)
+        }
+        return threshold.map {
+            Custody(
+                SignerSet(keys: keys.sorted { $0.key < $1.key }, threshold: UInt32($0)),
+                guardians: guardians)
+        }
+    }
+
+    private mutating func signer(_ json: JSON, at path: String) -> Signer? {
+        let fields = fields(of: json, at: path, required: ["key", "weight"])
+        let key = string(
+            fields["key"], at: "\(path).key",
+            expected: "a public key in lower-case digits, p256:HEX or passkey:HEX",
+            parse: AccountKey.init(text:))
+        let weight = number(fields["weight"], at: "\(path).weight", in: 1...UInt64(UInt32.max))
+        guard let key, let weight else { return nil }
+        return Signer(key: key, weight: UInt32(weight))
+    }
+
+    private mutating func guardians(_ json: JSON, at path: String, prefix: String?) -> Guardians? {
+        let fields = fields(of: json, at: path, required: ["accounts", "needed", "delayMs"])
+        let most = Guardians.counts.upperBound
+        let accounts = items(of: fields["accounts"], at: "\(path).accounts", limit: most)
+            .compactMap { address($0.value, at: $0.path, prefix: prefix) }
+        let needed = number(fields["needed"], at: "\(path).needed", in: 2...UInt64(most))
+        let delay = number(fields["delayMs"], at: "\(path).delayMs", in: 0...UInt64.max)
+        guard let needed, let delay else { return nil }
+        return Guardians(accounts: accounts.sorted(), needed: UInt8(needed), delay: delay)
     }
 
     private mutating func delegation(

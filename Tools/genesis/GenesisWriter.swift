@@ -7,7 +7,8 @@ extension Genesis {
     /// The form for people (<doc:StateAndEncoding#Genesis>): the same value always gives the same
     /// text.
     public var json: JSON {
-        .object([
+        let custodies = Dictionary(authorities.map { ($0.address, $0.custody) }) { $1 }
+        return .object([
             "chainID": .string(chainID.text), "kind": .string(kind.name),
             // A file of version 1 does not name it.
             "protocolVersion": revision == .one ? nil : .string(revision.name),
@@ -17,7 +18,7 @@ extension Genesis {
                 "symbol": .string(nativeAsset.symbol), "decimals": .number(nativeAsset.decimals),
             ]),
             "parameters": .object(parameterMembers),
-            "accounts": .array(accounts.map { $0.json(prefix: prefix) }),
+            "accounts": .array(accounts.map { $0.json(custodies[$0.address], prefix: prefix) }),
             "treasury": .array(treasury.map(\.json)),
             "validators": .array(validators.map(\.json)),
             "delegations": .array(delegations.map { $0.json(prefix: prefix) }),
@@ -58,11 +59,29 @@ extension AssetBalance {
     }
 }
 
-extension GenesisAccount {
+extension Custody {
     func json(prefix: String) -> JSON {
+        let keys = signers.keys.map {
+            JSON.object(["key": .string($0.key.text), "weight": .number($0.weight)])
+        }
+        let guardians = guardians.map {
+            JSON.object([
+                "accounts": .array($0.accounts.map { .string($0.text(prefix: prefix)) }),
+                "needed": .number($0.needed), "delayMs": .number($0.delay),
+            ])
+        }
+        return .object([
+            "keys": .array(keys), "threshold": .number(signers.threshold), "guardians": guardians,
+        ])
+    }
+}
+
+extension GenesisAccount {
+    func json(_ custody: Custody?, prefix: String) -> JSON {
         .object([
             "address": .string(address.text(prefix: prefix)),
             "balances": .array(balances.map(\.json)), "name": name.map(JSON.string),
+            "authority": custody?.json(prefix: prefix),
         ])
     }
 }

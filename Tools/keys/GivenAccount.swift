@@ -3,7 +3,8 @@ import Terminal
 
 extension Keystore {
     /// The account that a person means, and the key's name if it was named by one: an address with
-    /// the chain's prefix or with the one that keystores print, a public key, or the name of a key.
+    /// the chain's prefix or with the one that keystores print, a public key, or the name of a key
+    /// or of a contact.
     public func account(
         _ text: String, prefix: String = Address.defaultPrefix
     ) throws -> (address: Address, name: String?) {
@@ -15,6 +16,9 @@ extension Keystore {
             isLong
             || [prefix, Address.defaultPrefix].contains { word.lowercased().hasPrefix($0 + "1") }
         guard isLike, try !names().contains(word) else {
+            if try !names().contains(word), let known = try contacts.address(named: word) {
+                return (known, nil)
+            }
             return (try address(called: word), word)
         }
         do {

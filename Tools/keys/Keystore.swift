@@ -9,8 +9,11 @@ public struct Keystore: Sendable {
 
     /// `<home>/keys`.
     public let folder: String
+    /// Keys and contacts share their names, since a person types either for an account.
+    public let contacts: Contacts
 
     public init(home: String) {
+        contacts = Contacts(home: home)
         folder = home + "/keys"
     }
 
@@ -114,6 +117,11 @@ public struct Keystore: Sendable {
                 hint: "choose another name", exit: .usage)
         }
         guard !FileManager.default.fileExists(atPath: path(name)) else { throw exists(name) }
+        guard try contacts.address(named: name) == nil else {
+            throw CommandError(
+                "contacts.exists", "`\(name)` is the name of a contact; nothing was changed",
+                hint: "choose another name, or remove that contact first", exit: .refused)
+        }
     }
 
     public func delete(_ name: String) throws {

@@ -1,7 +1,7 @@
 import Chain
 import Cryptography
 
-/// What an account asks for about its balances, its keys and proposals.
+/// What an account asks for about its balances and proposals.
 public enum AccountActionJSON: Codable, Sendable {
     case transfer(to: AddressJSON, asset: AssetID, amount: Amount)
     case submitProposal(
@@ -16,14 +16,13 @@ public enum AccountActionJSON: Codable, Sendable {
     case signPetition(proposal: ProposalID, kind: Name<PetitionKind>)
     case setRepresentatives(topic: Name<TopicGroup>, representatives: [RepresentativeJSON])
     case claimStream(stream: StreamID)
-    case setAuthority(keys: [WeightedKeyJSON], threshold: UInt32)
     case proposeWithDocuments(
         title: String, body: String, actions: [ActionJSON], conditions: [ConditionJSON],
         deposit: Amount, documents: [DocumentJSON])
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case transfer, submitProposal, addDeposit, castBallot, cancelProposal, claimDeposit
-        case executeProposal, signPetition, setRepresentatives, claimStream, setAuthority
+        case executeProposal, signPetition, setRepresentatives, claimStream
         case proposeWithDocuments
     }
 
@@ -78,8 +77,6 @@ public enum AccountActionJSON: Codable, Sendable {
                             weight: item.weight)
                     }))
         case .claimStream(let stream): return .claimStream(stream)
-        case .setAuthority(let keys, let threshold):
-            return .account(.setAuthority(SignerSet(keys, threshold: threshold)))
         }
     }
 }
@@ -101,10 +98,6 @@ extension ActionSentences {
                 : "Ask that proposal \(proposal) is dropped."
         case .setRepresentatives(let topic, let list): representatives(list, topic)
         case .claimStream(let stream): "Take what is due of stream \(stream)."
-        case .setAuthority(let keys, let threshold):
-            "Give the account, with all that it has, to these keys alone, of which a weight of "
-                + "\(threshold) must sign: "
-                + keys.map { "\($0.publicKey) (\($0.weight))" }.joined(separator: ", ") + "."
         case .submitProposal(let title, _, _, _, _),
             .proposeWithDocuments(let title, _, _, _, _, _):
             "Propose “\(line(title))”."
@@ -180,14 +173,6 @@ extension ChainDescription {
         representatives.entries.map {
             RepresentativeJSON(account: text($0.account), weight: $0.weight)
         }
-    }
-}
-
-extension SignerSet {
-    public init(_ keys: [WeightedKeyJSON], threshold: UInt32) {
-        self.init(
-            keys: keys.map { WeightedKey(key: $0.publicKey, weight: $0.weight) },
-            threshold: threshold)
     }
 }
 

@@ -5,6 +5,7 @@ import Cryptography
 /// do not show in JSON, where each action is one object with a `type`.
 public enum ActionJSON: Codable, Sendable {
     case account(AccountActionJSON)
+    case rights(RightsActionJSON)
     case stake(StakeActionJSON)
     case token(TokenActionJSON)
     case contract(ContractActionJSON)
@@ -14,7 +15,7 @@ public enum ActionJSON: Codable, Sendable {
     private static let forms = [
         AccountActionJSON.CodingKeys.names, StakeActionJSON.CodingKeys.names,
         TokenActionJSON.CodingKeys.names, ContractActionJSON.CodingKeys.names,
-        DecisionJSON.CodingKeys.names,
+        DecisionJSON.CodingKeys.names, RightsActionJSON.CodingKeys.names,
     ]
 
     public init(from decoder: any Decoder) throws {
@@ -27,6 +28,7 @@ public enum ActionJSON: Codable, Sendable {
             case 2: .token(try TokenActionJSON(from: form))
             case 3: .contract(try ContractActionJSON(from: form))
             case 4: .decision(try DecisionJSON(from: form))
+            case 5: .rights(try RightsActionJSON(from: form))
             default: .unknown(try [String: AnyJSON](from: decoder))
             }
     }
@@ -35,6 +37,7 @@ public enum ActionJSON: Codable, Sendable {
         let form = FormEncoder(base: encoder)
         switch self {
         case .account(let action): try action.encode(to: form)
+        case .rights(let action): try action.encode(to: form)
         case .stake(let action): try action.encode(to: form)
         case .token(let action): try action.encode(to: form)
         case .contract(let action): try action.encode(to: form)
@@ -76,9 +79,7 @@ public enum ActionJSON: Codable, Sendable {
         case .executeProposal(let id): self = .account(.executeProposal(proposal: id))
         case .signPetition(let signature):
             self = .account(.signPetition(proposal: signature.proposal, kind: Name(signature.kind)))
-        case .account(.setAuthority(let signers)):
-            let keys = signers.keys.map { WeightedKeyJSON(publicKey: $0.key, weight: $0.weight) }
-            self = .account(.setAuthority(keys: keys, threshold: signers.threshold))
+        case .account(let action): self = .rights(RightsActionJSON(action, chain))
         case .staking(let action): self = .stake(StakeActionJSON(action, chain))
         case .contract(let action): self = .contract(ContractActionJSON(action, chain))
         case .token(let action): self = .token(TokenActionJSON(action, chain))
@@ -92,6 +93,7 @@ extension Action {
     public init(_ json: ActionJSON, _ chain: ChainDescription) throws(IntentProblem) {
         switch json {
         case .account(let action): self = try action.value(chain)
+        case .rights(let action): self = .account(try action.value(chain))
         case .stake(let action): self = .staking(try action.value(chain))
         case .token(let action): self = .token(try action.value(chain))
         case .contract(let action): self = .contract(try action.value(chain))
@@ -114,7 +116,7 @@ extension Decision {
         case .contract(let action): self = .contract(try action.value(chain))
         case .account(.submitProposal), .account(.proposeWithDocuments):
             throw IntentProblem("type", "a proposal submits no other")
-        case .account, .stake, .token, .unknown: self = .misplaced(try Action(json, chain))
+        case .account, .rights, .stake, .token, .unknown: self = .misplaced(try Action(json, chain))
         }
     }
 }

@@ -9,6 +9,8 @@ public struct ActionSentences {
     let amount: (Amount, AssetID) -> String
     /// An account, by a name if it has one.
     let account: (AddressJSON) -> String
+    /// A key, by a name if it has one.
+    public var key: (AccountKey) -> String = \.text
     public var time: (TimeJSON) -> String = \.text
     /// The symbol of an asset as people type it; nil where it is not at hand.
     public var symbol: (AssetID) -> String? = { _ in nil }
@@ -46,6 +48,7 @@ public struct ActionSentences {
     public func sentence(of action: ActionJSON) -> String {
         switch action {
         case .account(let action): sentence(action)
+        case .rights(let action): sentence(action)
         case .stake(let action): sentence(action)
         case .token(let action): sentence(action)
         case .contract(let action): sentence(action)

@@ -53,16 +53,31 @@ public enum AuthorityJSON: Codable, Sendable {
         case key, threshold, module, unsigned = "unknown", unknown = "*"
     }
 
-    init(_ authority: Authority?) {
+    init(_ authority: Authority?, _ rights: Rights?) {
         switch authority {
         case nil: self = .unsigned
-        case .rights: preconditionFailure("the view of an account has the keys of its rights")
+        case .rights: self = rights.map { AuthorityJSON($0.custody.signers) } ?? .unsigned
         case .key(let key): self = .key(publicKey: key)
-        case .threshold(let keys, let threshold):
-            self = .threshold(
-                keys: keys.map { WeightedKeyJSON(publicKey: $0.key, weight: $0.weight) },
-                threshold: threshold)
+        case .threshold(let keys, let threshold): self.init(SignerSet(keys, threshold: threshold))
         case .module(let id): self = .module(module: AuthorityJSON.name(ofModule: id))
+        }
+    }
+
+    /// One Ed25519 key of weight 1 is `key`, as it is for an account that never changed.
+    public init(_ signers: SignerSet) {
+        if let key = signers.keys.first?.key.ed25519, signers == SignerSet(key) {
+            self = .key(publicKey: key)
+        } else {
+            self = .threshold(keys: signers.json, threshold: signers.threshold)
+        }
+    }
+
+    /// Nil where the node names no keys, or kinds that are newer than this program.
+    public var signers: SignerSet? {
+        switch self {
+        case .key(let key): SignerSet(key)
+        case .threshold(let keys, let threshold): try? SignerSet(json: keys, threshold)
+        case .module, .unsigned, .unknown: nil
         }
     }
 
@@ -91,11 +106,6 @@ extension Encoder {
     ) -> KeyedEncodingContainer<AuthorityJSON.CodingKeys> { form(keys) }
 }
 
-public struct WeightedKeyJSON: Codable, Sendable {
-    public let publicKey: PublicKey
-    public let weight: UInt32
-}
-
 public struct AccountJSON: Codable, Sendable {
     public let address: AddressJSON
     /// Whether the chain knows anything of the account.
@@ -110,21 +120,34 @@ public struct AccountJSON: Codable, Sendable {
     public let pendingSequence: Digits<UInt64>
     /// Live lanes other than 0.
     public let lanes: Number
+    @Nullable public var guardians: GuardiansJSON?
+    /// A wallet shows these two first: each takes the account away unless its signers stop it.
+    @Nullable public var change: PlannedChangeJSON?
+    @Nullable public var recovery: RecoveryJSON?
+    /// The session keys that have not ended.
+    public let sessions: [SessionJSON]?
 
     /// - Parameter signer: the key of an account that signs in other lanes than 0 alone.
     public init(
         _ account: AccountView, balances: [BalanceJSON], signer: PublicKey?,
-        pendingSequence: UInt64?, lanes: Int, _ chain: ChainDescription
+        pendingSequence: UInt64?, lanes: Int, after status: NodeStatus, _ chain: ChainDescription
     ) {
         let authority = account.authority ?? signer.map { .key($0) }
         address = chain.text(account.address)
         exists = authority != nil || !account.balances.isEmpty || account.bonded > .zero
         sequence = Digits(account.sequence)
         self.balances = balances
-        self.authority = AuthorityJSON(authority)
+        self.authority = AuthorityJSON(authority, account.rights)
         bonded = account.bonded
         self.pendingSequence = Digits(max(pendingSequence ?? 0, account.sequence))
         self.lanes = Number(lanes)
+        let (time, dates) = (status.timestamp, DeadlineDates(after: status))
+        sessions = account.sessions.filter { time < $0.session.until }
+            .map { SessionJSON($0, at: time) }
+        guard let rights = account.rights else { return }
+        guardians = rights.custody.guardians.map { GuardiansJSON($0, chain) }
+        change = rights.planned.map { PlannedChangeJSON($0, chain, dates) }
+        recovery = RecoveryJSON(rights, now: time.lowered(by: status.stood), chain, dates)
     }
 }
 

@@ -18,7 +18,27 @@ extension EventJSON {
         case .governance(let event): self = event.json(chain, dates)
         case .contract(let event): self = event.json(chain, dates)
         case .token(let event): self = event.json(chain)
-        case .account(.changed(let owner)): self = .authorityChanged(account: chain.text(owner))
+        case .account(let event): self = event.json(chain, dates)
+        }
+    }
+}
+
+extension AccountEvent {
+    fileprivate func json(_ chain: ChainDescription, _ dates: DeadlineDates) -> EventJSON {
+        let owner = chain.text(account)
+        return switch step {
+        case .created(let creator): .accountCreated(account: owner, creator: chain.text(creator))
+        case .planned(let time):
+            dates.tell(time) { .authorityPlanned(account: owner, at: $0, atMs: $1) }
+        case .changed: .authorityChanged(account: owner)
+        case .stopped: .changeStopped(account: owner)
+        case .voted(let guardian): .recoveryVoted(account: owner, guardian: chain.text(guardian))
+        case .agreed(let time):
+            dates.tell(time) { .recoveryAgreed(account: owner, at: $0, atMs: $1) }
+        case .granted(let key):
+            .sessionGranted(account: owner, key: BytesJSON(key.bytes), kind: Name(key.kind))
+        case .revoked(let key):
+            .sessionRevoked(account: owner, key: BytesJSON(key.bytes), kind: Name(key.kind))
         }
     }
 }

@@ -34,7 +34,16 @@ public struct EventPageJSON: Codable, Sendable {
 /// One thing that happened.
 public enum EventJSON: Codable, Sendable {
     case transferred(from: AddressJSON, to: AddressJSON, asset: AssetID, amount: Amount)
+
+    // Who may act for an account. Its guardians have all but the last two in their histories.
+    case accountCreated(account: AddressJSON, creator: AddressJSON)
+    case authorityPlanned(account: AddressJSON, at: TimeJSON, atMs: Timestamp)
     case authorityChanged(account: AddressJSON)
+    case changeStopped(account: AddressJSON)
+    case recoveryVoted(account: AddressJSON, guardian: AddressJSON)
+    case recoveryAgreed(account: AddressJSON, at: TimeJSON, atMs: Timestamp)
+    case sessionGranted(account: AddressJSON, key: BytesJSON, kind: Name<AccountKey.Kind>)
+    case sessionRevoked(account: AddressJSON, key: BytesJSON, kind: Name<AccountKey.Kind>)
 
     // Validators; commissions are in basis points.
     /// With `isFallback` the election gave no set, so that the one before stands again.
@@ -162,6 +171,8 @@ public enum EventJSON: Codable, Sendable {
         case upgradeDropped, upgradeCancelled, codeStored, contractCreated, contractCalled
         case contractEmitted, contractMigrated, keeperChanged, contractPaused, contractResumed
         case tokenCreated, tokenMinted, tokenBurned, minterChanged, tokenClosed, authorityChanged
+        case accountCreated, authorityPlanned, changeStopped, recoveryVoted, recoveryAgreed
+        case sessionGranted, sessionRevoked
         case unknown = "*"
     }
 }

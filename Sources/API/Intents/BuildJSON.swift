@@ -5,7 +5,7 @@ import Cryptography
 /// A transaction that waits for its signatures.
 public struct BuildJSON: Codable, Sendable {
     /// Its bytes in hexadecimal digits. Signed it is these, the number of signatures as one byte,
-    /// and for each the public key and the signature.
+    /// and for each the public key and the signature; <doc:BuildTransactions> has other keys' form.
     public let unsigned: String
     /// The 32 bytes that each key signs, in hexadecimal digits.
     public let signBytes: Digest

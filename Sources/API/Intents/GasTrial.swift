@@ -57,6 +57,7 @@ public struct GasTrial: Sendable {
     /// Why a dry run fails whose fee leaves too little for the actions.
     public static let shortOfFunds: Set = [
         "bank.insufficient_funds", "bank.balance_too_small", "fee.cannot_pay",
+        "account.daily_limit",
     ]
     public static let shortOfGas: Set = ["fee.out_of_gas", "fee.gas_limit_too_low"]
 

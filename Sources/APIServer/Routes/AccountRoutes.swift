@@ -41,7 +41,8 @@ extension Handlers {
             signer: account.authority == nil ? await node.laneSigner(address) : nil,
             pendingSequence: await node.nextSequence(address, 0),
             lanes: Queries.liveLaneCount(
-                of: address, at: status.height.advanced(by: 1), over: state), node.chain)
+                of: address, at: status.height.advanced(by: 1), over: state),
+            after: status, node.chain)
     }
 
     /// The lanes other than 0 that an account uses, and where each goes on.

@@ -38,24 +38,6 @@ extension Handlers {
         }
     }
 
-    /// Names each contract that a transaction, or what it proposes, would pay without a call.
-    func warnings(about transaction: Transaction) async -> [String]? {
-        var paid: Set<Address> = []
-        for case .transfer(let recipient, _, _) in transaction.actions { paid.insert(recipient) }
-        for draft in transaction.actions.compactMap(\.proposalDraft) {
-            for case .spend(let spend) in draft.decisions {
-                paid.formUnion(spend.payments.map(\.recipient))
-            }
-        }
-        let state = await node.state()
-        let contracts = paid.sorted().filter { Queries.contract($0, over: state) != nil }
-        guard !contracts.isEmpty else { return nil }
-        return contracts.map {
-            "\($0.text(prefix: node.chain.addressPrefix)) is a contract. Most contracts never give "
-                + "back what they get without a call: pay it with a call instead."
-        }
-    }
-
     private func contracts(_ query: Query) async throws -> Page<ContractJSON> {
         let size = try query.pageSize()
         let last = try address("cursor", in: query)

@@ -1,44 +1,79 @@
 import Codec
 import Cryptography
 
-/// Keys with weights, of which a threshold must sign (<doc:StateAndEncoding#Several-keys>).
+/// One key of a set, and what its signature weighs.
+public struct Signer: CanonicalCodable, Hashable, Sendable {
+    public let key: AccountKey
+    public let weight: UInt32
+
+    public init(key: AccountKey, weight: UInt32 = 1) {
+        self.key = key
+        self.weight = weight
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        (key, weight) = try reader.read()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(key, weight)
+    }
+}
+
+/// Keys with weights, of which a threshold must sign (<doc:Accounts#Signers>).
 public struct SignerSet: CanonicalCodable, Hashable, Sendable {
-    public let keys: [WeightedKey]
+    public let keys: [Signer]
     public let threshold: UInt32
 
-    public init(keys: [WeightedKey], threshold: UInt32) {
+    public init(keys: [Signer], threshold: UInt32) {
         self.keys = keys
         self.threshold = threshold
     }
 
-    public init(_ key: PublicKey) {
-        self.init(keys: [WeightedKey(key: key, weight: 1)], threshold: 1)
+    public init(_ key: AccountKey) {
+        self.init(keys: [Signer(key: key)], threshold: 1)
     }
 
-    /// A tag before each key names its kind; 0 is Ed25519.
+    public init(_ key: PublicKey) {
+        self.init(.ed25519(key))
+    }
+
+    /// From `Authority.threshold`.
+    public init(_ keys: [WeightedKey], threshold: UInt32) {
+        let signers = keys.map { Signer(key: .ed25519($0.key), weight: $0.weight) }
+        self.init(keys: signers, threshold: threshold)
+    }
+
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        var keys: [WeightedKey] = []
-        for _ in 0..<(try reader.readLength(limit: Authority.keysMax, minimumElementSize: 37)) {
-            try reader.readZero(of: "Key")
-            keys.append(try reader.read())
-        }
-        self.init(keys: keys, threshold: try reader.read())
+        keys = try reader.readList(limit: Authority.keysMax, minimumElementSize: 37)
+        threshold = try reader.read()
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.writeLength(keys.count)
-        for key in keys { writer.write(Tag(0), key) }
+        writer.writeList(keys)
         writer.write(threshold)
     }
 
-    /// Whether the keys ascend, each has a weight, and together they reach a threshold above 0.
+    /// What a guardian's vote remembers of the signers that it is for.
+    public var hash: Digest { Digest(.signers, encoding: self) }
+
+    /// Whether the keys ascend, each has a weight, and together they reach a threshold above 0. No
+    /// point stands twice: as a plain key and as a passkey, one secret would count for two.
     public var isWellFormed: Bool {
-        keys.count <= Authority.keysMax && keys.allSatisfy { $0.weight > 0 }
-            && zip(keys, keys.dropFirst()).allSatisfy { $0.key < $1.key }
+        let points = keys.compactMap(\.key.point)
+        return keys.count <= Authority.keysMax && keys.allSatisfy { $0.weight > 0 }
+            && keys.map(\.key).isAscending && points.sorted().isAscending
             && isReached(by: keys.map(\.key))
     }
 
-    public func isReached(by signers: [PublicKey]) -> Bool {
+    /// Whether the account would be lost with the domain of its passkeys.
+    public var needsPasskey: Bool {
+        !isReached(by: keys.map(\.key).filter { $0.kind != .passkey })
+    }
+
+    public func contains(_ key: AccountKey) -> Bool { keys.contains { $0.key == key } }
+
+    public func isReached(by signers: [AccountKey]) -> Bool {
         let weight = keys.reduce(UInt64(0)) {
             signers.contains($1.key) ? $0 + UInt64($1.weight) : $0
         }
@@ -49,8 +84,8 @@ public struct SignerSet: CanonicalCodable, Hashable, Sendable {
     /// of the sets, and none that could be left out. So no stranger can give it another id.
     ///
     /// - Returns: nil if they miss a threshold.
-    public static func choose(from signers: [PublicKey], for sets: [SignerSet]) -> [PublicKey]? {
-        var chosen: [PublicKey] = []
+    public static func choose(from signers: [AccountKey], for sets: [SignerSet]) -> [AccountKey]? {
+        var chosen: [AccountKey] = []
         for key in sets.flatMap(\.keys).map(\.key) where signers.contains(key) {
             if !chosen.contains(key) { chosen.append(key) }
         }
@@ -63,76 +98,7 @@ public struct SignerSet: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// What the state keeps of an account that has changed its keys.
-public struct Rights: CanonicalCodable, Hashable, Sendable {
-    /// Four empty fields follow the signers; they are reserved for the recovery of an account.
-    private static let reservedBytes = 4
-
-    public let signers: SignerSet
-
-    public init(_ signers: SignerSet) {
-        self.signers = signers
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        signers = try reader.read()
-        for _ in 0..<Rights.reservedBytes { try reader.readZero(of: "Rights") }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(signers)
-        writer.writeBytes([UInt8](repeating: 0, count: Rights.reservedBytes))
-    }
-}
-
-/// What an account changes about itself.
-public enum AccountAction: CanonicalCodable, Hashable, Sendable {
-    /// An empty field follows the signers; it is reserved for guardians.
-    case setAuthority(SignerSet)
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        try reader.readZero(of: "AccountAction")
-        self = .setAuthority(try reader.read())
-        try reader.readZero(of: "Guardians")
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .setAuthority(let signers): writer.write(Tag(0), signers, Tag(0))
-        }
-    }
-}
-
-public enum AccountEvent: CanonicalCodable, Hashable, Sendable {
-    case changed(Address)
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        switch try reader.readULEB128() {
-        case 2: self = .changed(try reader.read())
-        case let tag: throw .unknownTag(type: "AccountEvent", tag: UInt64(tag))
-        }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .changed(let account): writer.write(Tag(2), account)
-        }
-    }
-}
-
-extension Transaction {
-    /// The keys that the sender names for itself. They sign along, so that a mistyped one locks
-    /// nobody out.
-    public var newSigners: [SignerSet] {
-        var sets: [SignerSet] = []
-        for case .account(.setAuthority(let signers)) in actions { sets.append(signers) }
-        return sets
-    }
-}
-
-extension ByteReader {
-    fileprivate mutating func readZero(of type: String) throws(DecodeError) {
-        let tag = try readULEB128()
-        guard tag == 0 else { throw .unknownTag(type: type, tag: UInt64(tag)) }
-    }
+extension Array where Element: Comparable {
+    /// Whether each element is above the one before it, so that none stands twice.
+    var isAscending: Bool { zip(self, dropFirst()).allSatisfy { $0 < $1 } }
 }

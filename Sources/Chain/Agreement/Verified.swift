@@ -142,9 +142,7 @@ extension Verified where Value == SignedTransaction {
         guard !transaction.signatures.isEmpty else { throw .tooFewSignatures }
         let message = transaction.transaction.signBytes(genesisHash: genesisHash)
         for entry in transaction.signatures {
-            guard signatures.isValid(entry.signature, message, entry.key) else {
-                throw .badSignature
-            }
+            guard entry.isValid(for: message, by: signatures) else { throw .badSignature }
         }
         self.init(transaction)
     }

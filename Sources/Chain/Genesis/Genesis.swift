@@ -66,6 +66,25 @@ public struct GenesisAccount: CanonicalCodable, Hashable, Sendable {
     }
 }
 
+/// Who signs for an account of the genesis, in place of the key that its address may be made of.
+public struct GenesisAuthority: CanonicalCodable, Hashable, Sendable {
+    public let address: Address
+    public let custody: Custody
+
+    public init(address: Address, custody: Custody) {
+        self.address = address
+        self.custody = custody
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        (address, custody) = try reader.read()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(address, custody)
+    }
+}
+
 /// Stake of somebody else behind a validator from the first block on.
 public struct GenesisDelegation: CanonicalCodable, Hashable, Sendable {
     public let delegator: Address
@@ -111,6 +130,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public var treasury: [AssetBalance]
     public var validators: [GenesisEntry]
     public var delegations: [GenesisDelegation]
+    /// In the order of the accounts.
+    public var authorities: [GenesisAuthority] = []
     /// Nil for a chain that begins with nothing but this file.
     public var continuation: Continuation?
 
@@ -149,7 +170,14 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
             throw .invalidValue(type: "Revision")
         }
         revision = named
-        if reader.remaining > 0 { continuation = try Continuation(from: &reader) }
+        guard reader.remaining > 0 else { return }
+        // A genesis that continues a chain has no accounts, so that one place serves both.
+        guard !accounts.isEmpty else {
+            continuation = try Continuation(from: &reader)
+            return
+        }
+        authorities = try reader.readList(limit: accounts.count, minimumElementSize: 38)
+        guard !authorities.isEmpty else { throw .invalidValue(type: "Genesis.authorities") }
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -160,7 +188,10 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         writer.writeList(treasury)
         writer.writeList(validators)
         writer.writeList(delegations)
-        if revision > .one || continuation != nil { writer.writeString(revision.name) }
+        if revision > .one || continuation != nil || !authorities.isEmpty {
+            writer.writeString(revision.name)
+        }
+        if !authorities.isEmpty { writer.writeList(authorities) }
         continuation?.encode(into: &writer)
     }
 
@@ -233,6 +264,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public var sorted: Genesis {
         var result = self
         result.accounts.sort { $0.address < $1.address }
+        result.authorities.sort { $0.address < $1.address }
         result.validators.sort { $0.operatorAddress < $1.operatorAddress }
         result.delegations.sort {
             $0.delegator != $1.delegator

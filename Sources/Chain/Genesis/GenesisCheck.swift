@@ -24,6 +24,7 @@ extension Genesis {
             problems.add("parameters.\(problem.parameter)", problem.message)
         }
         problems += accountProblems()
+        problems += authorityProblems()
         problems += balanceProblems(of: treasury, at: "treasury")
         problems += entryProblems()
         problems += delegationProblems()
@@ -61,6 +62,45 @@ extension Genesis {
         }
         if accounts.count > Genesis.accountsMax {
             problems.add("accounts", "has more than \(Genesis.accountsMax) accounts")
+        }
+        return problems
+    }
+
+    private func authorityProblems() -> [GenesisProblem] {
+        var problems: [GenesisProblem] = []
+        let modules = ModuleID.allCases.map(\.address)
+        let operators = validators.map(\.operatorAddress)
+        var rest = accounts.indices[...]
+        for authority in authorities {
+            guard let index = rest.first(where: { accounts[$0].address == authority.address })
+            else { return problems + [GenesisProblem("accounts", "an authority has no account")] }
+            rest = rest[(index + 1)...]
+            let (path, signers) = ("accounts[\(index)].authority", authority.custody.signers)
+            if revision < .two { problems.add(path, "needs version \(Revision.two.name)") }
+            if operators.contains(authority.address) {
+                problems.add(path, "an operator begins with the key of its entry")
+            }
+            if !signers.isWellFormed {
+                problems.add(
+                    path,
+                    "must have 1 to \(Authority.keysMax) different keys with weights above 0, "
+                        + "and a threshold from 1 to their sum")
+            }
+            // Nobody signs along here, so a mistyped key has to show otherwise.
+            for (place, signer) in signers.keys.enumerated() where !signer.key.isUsable {
+                problems.add("\(path).keys[\(place)]", "is no key that anybody can sign with")
+            }
+            if signers.isWellFormed, authority.custody.hasPasskeysAlone {
+                problems.add(path, "needs guardians, or enough keys that are no passkeys")
+            }
+            guard let guardians = authority.custody.guardians,
+                !guardians.isWellFormed(for: authority.address, on: kind)
+                    || guardians.accounts.contains(where: modules.contains)
+            else { continue }
+            problems.add(
+                "\(path).guardians",
+                "must be 2 to 8 other accounts, of which more than half are needed, with a delay "
+                    + "of 1 to 30 days")
         }
         return problems
     }

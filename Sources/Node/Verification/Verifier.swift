@@ -144,7 +144,8 @@ final class Verifier: Sendable {
         for (index, transaction) in chunk {
             do throws(Rejection) {
                 try Ledger.admit(
-                    transaction, at: height, over: current.snapshot, rules: current.rules)
+                    transaction, at: height, time: current.head.timestamp, over: current.snapshot,
+                    rules: current.rules)
                 guard let verified = verifiedTransaction(transaction) else {
                     // An honest node passes on only what it has verified itself.
                     if let source, !isForgeryReported {

@@ -71,6 +71,7 @@ enum Describe {
         case .forgedTransaction(let peer): "forged transaction from \(peer.key.hex.prefix(4))"
         case .transaction(let transaction, _, _):
             "transaction \(short(transaction.value.id))"
+        case .rightsChanged(let rights): "rights of \(rights.count) accounts changed"
         case .built(_, let view, let block, _): "built in \(view) \(text(block))"
         case .stored(let hash): "stored \(short(hash))"
         case .executed(_, let hash, let result): "executed \(short(hash)) \(result)"

@@ -173,7 +173,8 @@ extension World {
             if source != nil, script.privateTransactions.contains(transaction.id) { continue }
             do throws(Rejection) {
                 try Ledger.admit(
-                    transaction, at: height, over: node.published, rules: node.rules)
+                    transaction, at: height, time: node.head.timestamp, over: node.published,
+                    rules: node.rules)
             } catch {
                 continue
             }

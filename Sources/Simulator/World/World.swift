@@ -256,7 +256,7 @@ extension ReplicaInput {
         case .start, .epochBegan: true
         case .connected, .disconnected, .renamed, .received, .verified, .verificationFailed,
             .forgedTransaction, .transaction, .built, .buildFailed, .stored, .executed, .durable,
-            .signed, .refused, .committed, .replayed, .replayFailed, .timer:
+            .signed, .refused, .committed, .replayed, .replayFailed, .timer, .rightsChanged:
             false
         }
     }

@@ -10,14 +10,17 @@ import Texts
 struct AccountCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "account",
-        abstract: "Show accounts and their balances; change their keys.",
-        subcommands: [Show.self, List.self, SetAuthority.self])
+        abstract: "Show accounts; change their keys, guardians and session keys.",
+        subcommands: [
+            Show.self, List.self, SetAuthority.self, SetGuardians.self, Create.self, Recover.self,
+            Stop.self, Grant.self, Revoke.self,
+        ])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show one account.", discussion: "Example:\n  althing account show alice")
 
-        @Argument(help: "An address, or the name of a key.")
+        @Argument(help: "An address, or the name of a key or a contact.")
         var account: String
 
         @OptionGroup var options: ClientOptions
@@ -26,25 +29,21 @@ struct AccountCommand: ParsableCommand {
             let (client, chain) = try await options.connect()
             let address = chain.text(try chain.address(account, home: options.home))
             let account = try await client.get(Routes.account, address)
-            options.output.show(account, id: address) {
-                [
-                    "address   \(address)",
-                    "sequence  \(account.sequence.value)",
+            var lines: [String] = []
+            if options.format == .table, !options.quiet {
+                let names = NameBook(chain, home: options.home)
+                let book = try await AssetBook(chain).adding(in: account.sessions ?? [], client)
+                let text = AccountText(chain: chain, names: names, book: book)
+                lines += text.changes(of: account.value, called: names.short(address))
+                lines += await text.wards(of: address, client)
+                lines += [
+                    "address   \(address)", "sequence  \(account.sequence.value)",
                     "bonded    \(chain.text(account.bonded))",
-                ] + chain.texts(account.balances).map { "balance   \($0)" }
-                    + signers(account.value, chain)
+                ]
+                lines += chain.texts(account.balances).map { "balance   \($0)" }
+                lines += text.rights(of: account.value)
             }
-        }
-
-        /// Nothing for an account that has its first key.
-        private func signers(_ account: AccountJSON, _ chain: ChainInfo) -> [String] {
-            switch account.authority {
-            case .key(let key):
-                chain.text(Address(key)) == account.address.text ? [] : ["key       \(key)"]
-            case .threshold(let keys, let threshold):
-                ["threshold \(threshold)"] + keys.map { "key       \($0.publicKey) (\($0.weight))" }
-            case .module, .unsigned, .unknown: []
-            }
+            options.output.show(account, id: address) { lines }
         }
     }
 
@@ -62,6 +61,10 @@ struct AccountCommand: ParsableCommand {
             for name in try keystore.names() {
                 let address = chain.text(try keystore.address(named: name))
                 let account = try await client.get(Routes.account, address)
+                if account.change != nil || account.recovery?.stopped == false {
+                    let show = NextCommand.text(["account", "show", name])
+                    Console.note("warning: the keys of \(name) may be about to change: `\(show)`")
+                }
                 list.append(Owned(field: "name", owner: name, answer: account))
             }
             options.output.show(

@@ -17,13 +17,14 @@ struct ActionText {
         sentences.time = WhenText.time
         sentences.symbol = { book?[$0]?.symbol }
         sentences.interfaces = interfaces
+        sentences.key = { names?.long($0) ?? $0.text }
         sentences.prefix = chain.prefix
         return sentences
     }
 
     func action(_ action: ActionJSON) -> String {
         switch action {
-        case .decision, .contract, .token, .account(.setAuthority): sentence(action)
+        case .decision, .contract, .token, .rights: sentence(action)
         case .account, .stake, .unknown: fields(of: action)
         }
     }

@@ -357,7 +357,9 @@ struct StakeReport {
             .parameterChanged, .stakeReturned, .modulePaused, .moduleResumed, .pauseEnded,
             .streamCreated, .streamClaimed, .streamRecalled, .assetCreated, .minted,
             .upgradeScheduled, .upgradeActivated, .upgradePostponed, .upgradeDropped,
-            .upgradeCancelled, .authorityChanged, .codeStored, .contractCreated, .contractCalled,
+            .upgradeCancelled, .authorityChanged, .accountCreated, .authorityPlanned,
+            .changeStopped, .recoveryVoted, .recoveryAgreed, .sessionGranted, .sessionRevoked,
+            .codeStored, .contractCreated, .contractCalled,
             .contractEmitted, .contractMigrated, .keeperChanged, .contractPaused, .contractResumed,
             .tokenCreated, .tokenMinted, .tokenBurned, .minterChanged, .tokenClosed, .unknown:
             nil

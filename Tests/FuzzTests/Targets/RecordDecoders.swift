@@ -12,7 +12,21 @@ extension FuzzTarget {
         accountRecords + validatorRecords + stakeRecords + decisionRecords + treasuryRecords
         + voiceRecords + contractRecords
         // An input names its decoder by its place, so that a new one stands last.
-        + [Decoder(VoteKind.self)] + documentRecords
+        + [Decoder(VoteKind.self)] + documentRecords + rightsRecords
+
+    private static let point = [3] + [UInt8](repeating: 5, count: 32)
+
+    private static let rightsRecords: [Decoder] = [
+        Decoder(P256Key.self, [try? P256Key(decoding: point)].compactMap(\.self)) {
+            _ = $0.isPoint
+        },
+        Decoder(PasskeyAssertion.self), Decoder(AccountKey.self), Decoder(Signer.self),
+        Decoder(Guardians.self), Decoder(Custody.self), Decoder(Plan.self), Decoder(Agreement.self),
+        Decoder(Session.self), Decoder(GenesisAuthority.self),
+        Decoder(SessionRecord.self) {
+            _ = try? $0.spending($0.session.daily, at: $0.session.until)
+        },
+    ]
 
     private static let documentRecords: [Decoder] = [
         Decoder(Document.self), Decoder(ProposalDocuments.self),
@@ -175,3 +189,5 @@ extension FuzzTarget {
 }
 
 private typealias Seat = Continuation.Seat
+private typealias Plan = Rights.Plan
+private typealias Agreement = Rights.Agreement

@@ -13,13 +13,14 @@ import Testing
 
     private var council: SignerSet {
         SignerSet(
-            keys: zip(members, [1, 1, 2]).map { WeightedKey(key: $0.key, weight: $1) }, threshold: 2
+            keys: zip(members, [1, 1, 2]).map { Signer(key: .ed25519($0.key), weight: $1) },
+            threshold: 2
         )
     }
 
     private func change(to sets: SignerSet..., lane: UInt16 = 0) -> Transaction {
         var transaction = chain.transfer(lane: lane)
-        transaction.actions = sets.map { .account(.setAuthority($0)) }
+        transaction.actions = sets.map { .account(.setAuthority(Custody($0))) }
         transaction.gasLimit = 500_000
         return transaction
     }
@@ -42,8 +43,8 @@ import Testing
         }
         let accepted = Set(lists).filter { chain.rejection(transfer, by: $0) == nil }
         #expect(accepted == [[members[0], members[1]], [members[2]]])
-        let shown = Queries.account(alice.address, over: chain.state).authority
-        #expect(shown == .threshold(keys: council.keys, threshold: 2))
+        let shown = Queries.account(alice.address, over: chain.state).rights
+        #expect(shown?.custody.signers == council)
     }
 
     @Test mutating func `a key signs once for the sender and the fee payer`() throws {
@@ -64,15 +65,15 @@ import Testing
 
     @Test func `signers that are not well formed are in no block`() {
         let keys = council.keys
-        let lists: [([WeightedKey], UInt32)] = [
+        let lists: [([Signer], UInt32)] = [
             ([], 1), (keys, 0), (keys, 5), (keys.reversed(), 2), ([keys[0], keys[0]], 2),
-            ([WeightedKey(key: keys[0].key, weight: 0), keys[1]], 1),
+            ([Signer(key: keys[0].key, weight: 0), keys[1]], 1),
         ]
         for (keys, threshold) in lists {
             let set = SignerSet(keys: keys, threshold: threshold)
-            #expect(chain.rejection(change(to: set)) == .malformedSigners)
+            #expect(chain.rejection(change(to: set)) == .account(.signers))
         }
-        #expect(chain.rejection(change(to: council, council)) == .malformedSigners)
+        #expect(chain.rejection(change(to: council, council)) == .account(.signers))
     }
 
     @Test func `version 1 has no such action`() {

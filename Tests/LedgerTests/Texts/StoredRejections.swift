@@ -23,7 +23,9 @@ enum StoredRejections {
         let governance = list(from: GovernanceRejection.titleEmpty, next)
         let staking = list(from: StakingRejection.unknownValidator(account), next)
         let contracts = list(from: ContractRejection.tooDeep, next).map(Rejection.contract)
-        let first = list(from: Rejection.oversized(bytes: 2, limit: 1), next) + contracts
+        let first =
+            list(from: Rejection.oversized(bytes: 2, limit: 1), next) + contracts
+            + list(from: AccountRejection.signers, next).map(Rejection.account)
         return first
             + staking.map { Rejection.staking($0) } + governance.map { Rejection.governance($0) }
             + enacted
@@ -68,10 +70,26 @@ enum StoredRejections {
         case .recipientIsModule:
             .balanceTooSmall(account: account, found: Amount(1), minimum: Amount(2))
         case .balanceTooSmall: .needsRevision(.two)
-        case .needsRevision: .malformedSigners
-        case .malformedSigners, .staking, .governance, .decision, .petition, .pause, .treasury,
+        case .needsRevision, .account, .staking, .governance, .decision, .petition, .pause,
+            .treasury,
             .stream, .asset, .upgrade, .contract:
             nil
+        }
+    }
+
+    private static func next(_ reason: AccountRejection) -> AccountRejection? {
+        switch reason {
+        case .signers: .passkeysAlone
+        case .passkeysAlone: .guardians
+        case .guardians: .notGuardian(of: account)
+        case .notGuardian: .exists(account)
+        case .exists: .session
+        case .session: .noSession
+        case .noSession: .sessionEnded(Timestamp(5))
+        case .sessionEnded: .notAllowed(action: "transfer")
+        case .notAllowed: .otherLane(3)
+        case .otherLane: .dailyLimit(asset: .native, left: Amount(1), needed: Amount(2))
+        case .dailyLimit: nil
         }
     }
 

@@ -25,8 +25,9 @@ import Testing
 
     @Test func `each reason has a code of its own`() {
         let codes = StoredRejections.all.map(\.code)
-        // A vote that is over and one that has not begun are two texts of one code.
-        #expect(Set(codes).count == codes.count - 1)
+        // A vote that is over and one that has not begun are two texts of one code. So are an
+        // action and a lane that a session key may not use.
+        #expect(Set(codes).count == codes.count - 2)
     }
 
     private func texts() throws -> [String] {
@@ -42,7 +43,7 @@ import Testing
     private static func isNew(_ rejection: Rejection) -> Bool {
         switch rejection {
         case .balanceTooSmall, .staking(.monikerTaken), .staking(.stakeAboveBacking): true
-        case .needsRevision, .malformedSigners, .contract: true
+        case .needsRevision, .account, .contract: true
         case .governance(.documentCount), .governance(.documentName), .governance(.documentEmpty),
             .governance(.duplicateDocument), .governance(.documentsTooLarge):
             true

@@ -1,0 +1,53 @@
+import API
+import Chain
+import Cryptography
+import Ledger
+import StateTree
+import Texts
+
+// What a signer should know of a transaction that the ledger would take. The node says it, so that
+// every wallet does.
+extension Handlers {
+    /// Nil where there is nothing.
+    func warnings(about transaction: Transaction) async -> [String]? {
+        let state = await node.state()
+        let all =
+            changes(passedOverBy: transaction, await dates(), over: state)
+            + contracts(paidBy: transaction, over: state)
+        return all.isEmpty ? nil : all
+    }
+
+    /// An owner who only pays and votes has to hear that somebody takes the account.
+    private func changes(
+        passedOverBy transaction: Transaction, _ dates: DeadlineDates, over state: some StateReader
+    ) -> [String] {
+        guard !transaction.actions.contains(.account(.stop)),
+            let rights = Queries.rights(of: transaction.sender, over: state)
+        else { return [] }
+        let agreed = rights.agreed.flatMap { $0.isStopped ? nil : $0.at }
+        return [("signers", rights.planned?.at), ("guardians", agreed)].compactMap { who, time in
+            time.map {
+                "The \(who) of this account change who controls it on "
+                    + "\(TimeText.print(dates.date(of: $0))). If you did not ask for that, stop it "
+                    + "(`althing account stop`) and call your guardians."
+            }
+        }
+    }
+
+    /// Names each contract that a transaction, or what it proposes, would pay without a call.
+    private func contracts(
+        paidBy transaction: Transaction, over state: some StateReader
+    ) -> [String] {
+        var paid: Set<Address> = []
+        for case .transfer(let recipient, _, _) in transaction.actions { paid.insert(recipient) }
+        for draft in transaction.actions.compactMap(\.proposalDraft) {
+            for case .spend(let spend) in draft.decisions {
+                paid.formUnion(spend.payments.map(\.recipient))
+            }
+        }
+        return paid.sorted().filter { Queries.contract($0, over: state) != nil }.map {
+            "\($0.text(prefix: node.chain.addressPrefix)) is a contract. Most contracts never give "
+                + "back what they get without a call: pay it with a call instead."
+        }
+    }
+}

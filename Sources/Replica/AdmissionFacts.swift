@@ -1,0 +1,14 @@
+import Cryptography
+
+/// What the door knows of a transaction's lane when it lets the transaction in.
+public struct AdmissionFacts: Hashable, Sendable {
+    /// The next sequence of (sender, lane) in the finalized state.
+    public let nextSequence: UInt64
+    /// The peer that sent the transaction; nil if it was submitted here.
+    public let source: PublicKey?
+
+    public init(nextSequence: UInt64, source: PublicKey?) {
+        self.nextSequence = nextSequence
+        self.source = source
+    }
+}

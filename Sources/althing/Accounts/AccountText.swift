@@ -1,0 +1,103 @@
+import API
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+/// Who may act for an account, as `account show` tells it.
+struct AccountText {
+    let chain: ChainInfo
+    let names: NameBook
+    let book: AssetBook
+
+    /// What would take the account away. It stands first, with what stops it.
+    ///
+    /// - Parameter name: what the person calls the account.
+    func changes(of account: AccountJSON, called name: String) -> [String] {
+        var lines: [String] = []
+        if let change = account.change {
+            lines.append("PLANNED   by its keys, for \(WhenText.print(at: change.atMs))")
+            lines += (keys(change.authority) + guardians(change.guardians)).map { "  " + $0 }
+        }
+        if let recovery = account.recovery { lines += self.recovery(recovery, of: account) }
+        guard
+            account.change != nil
+                || account.recovery?.atMs != nil && account.recovery?.stopped == false
+        else { return lines.isEmpty ? [] : lines + [""] }
+        let stop = NextCommand.text(["account", "stop"], from: [name])
+        return lines + ["not yours? Stop it, and call the guardians: \(stop)", ""]
+    }
+
+    private func recovery(_ recovery: RecoveryJSON, of account: AccountJSON) -> [String] {
+        var lines: [String] = []
+        if let authority = recovery.authority {
+            let time = WhenText.print(at: recovery.atMs)
+            lines.append(
+                recovery.stopped
+                    ? "STOPPED   the keys can still take what the guardians agreed, until \(time)"
+                    : "RECOVERY  agreed by its guardians, for \(time)")
+            lines += keys(authority).map { "  " + $0 }
+        }
+        for vote in recovery.votes {
+            let same = recovery.votes.count { $0.signersHash == vote.signersHash }
+            lines.append(
+                "VOTE      of \(names.short(vote.guardian.text)) for other keys, \(same) of "
+                    + "\(account.guardians?.needed ?? 0), until \(WhenText.time(vote.until))")
+        }
+        return lines
+    }
+
+    /// Nothing for an account that has its first key and no more.
+    func rights(of account: AccountJSON) -> [String] {
+        var lines = keys(account.authority)
+        if case .key(let key) = account.authority, chain.text(Address(key)) == account.address.text
+        {
+            lines = []
+        }
+        if account.guardians != nil { lines += guardians(account.guardians) }
+        return lines + (account.sessions ?? []).flatMap(session)
+    }
+
+    private var text: RightsText { RightsText(chain: chain, names: names, book: book) }
+
+    private func keys(_ authority: AuthorityJSON) -> [String] {
+        (authority.signers.map(text.keys) ?? []).map { $0.name.padding(to: 10) + $0.value }
+    }
+
+    private func guardians(_ json: GuardiansJSON?) -> [String] {
+        text.guardians(try? json.map(chain.guardians)).map { $0.name.padding(to: 10) + $0.value }
+    }
+
+    private func session(_ session: SessionJSON) -> [String] {
+        let may = printable(session.may.map(\.text).joined(separator: ", "))
+        return [
+            "session   \(session.accountKey.map(names.long) ?? session.key.formText)",
+            "  may     \(may), until \(WhenText.time(session.until))",
+        ]
+            + session.daily.map {
+                "  today   \(book.text($0.left, of: $0.asset)) left of "
+                    + book.text($0.amount, of: $0.asset)
+            }
+    }
+
+    /// The accounts that this one guards and that something is about to happen to.
+    func wards(of guardian: String, _ client: Client) async -> [String] {
+        let history = try? await client.trusting.list(
+            Routes.history, guardian, query: [("kind", HistoryKind.transfers.rawValue)], limit: 100)
+        var wards: Set<String> = []
+        for event in (history ?? []).flatMap(\.events) {
+            if case .authorityPlanned(let ward, _, _) = event { wards.insert(ward.text) }
+            if case .recoveryVoted(let ward, _) = event { wards.insert(ward.text) }
+        }
+        var lines: [String] = []
+        for ward in wards.subtracting([guardian]).sorted().prefix(16) {
+            guard let account = try? await client.get(Routes.account, ward),
+                account.change != nil || account.recovery != nil
+            else { continue }
+            let name = names.short(ward)
+            lines.append("GUARDS    \(name), whose keys may be about to change:")
+            lines.append("          " + NextCommand.text(["account", "show", name]))
+        }
+        return lines.isEmpty ? [] : lines + [""]
+    }
+}

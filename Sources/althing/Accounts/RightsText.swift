@@ -1,0 +1,59 @@
+import API
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+/// What changes rights, in rows: a person compares each key and each guardian before signing.
+struct RightsText {
+    let chain: ChainInfo
+    let names: NameBook
+    let book: AssetBook
+
+    func lines(_ action: AccountAction) -> [String] {
+        switch action {
+        case .setAuthority(let custody):
+            return ["give the account, with all that it has, to these keys; session keys end"]
+                + rows(keys(custody.signers) + guardians(custody.guardians))
+        case .stop: return ["stop every change of the account's keys that is on its way"]
+        case .recover(let account, let signers):
+            return ["vote as a guardian that an account, with all that it has, goes to these keys"]
+                + rows([("account", names.long(chain.text(account)))] + keys(signers))
+        case .create(let custody):
+            return ["create an account that belongs to these keys"]
+                + rows(keys(custody.signers) + guardians(custody.guardians))
+        case .grant(let session):
+            let may = session.permissions.map(\.name).joined(separator: ", ")
+            let sums = session.daily.map { book.text($0.amount, of: $0.asset) }
+            let daily = sums.isEmpty ? "nothing" : sums.joined(separator: ", ")
+            return ["let a key act for the account"]
+                + rows([
+                    ("key", names.long(session.key)), ("may", may),
+                    ("until", WhenText.print(at: session.until)),
+                    ("in a day", "\(daily) may leave; stake and fees count too"),
+                ])
+        case .revoke(let key): return ["end a session key"] + rows([("key", names.long(key))])
+        }
+    }
+
+    func keys(_ signers: SignerSet) -> [(name: String, value: String)] {
+        let isPlain = signers.keys.allSatisfy { $0.weight == 1 }
+        let sum = signers.keys.reduce(0) { $0 + UInt64($1.weight) }
+        let share = "\(isPlain ? "" : "a weight of ")\(signers.threshold) of \(sum) must sign"
+        return (signers.keys.count > 1 ? [("threshold", share)] : [])
+            + signers.keys.map { ("key", names.long($0.key) + (isPlain ? "" : " = \($0.weight)")) }
+    }
+
+    func guardians(_ guardians: Guardians?) -> [(name: String, value: String)] {
+        guard let guardians else { return [("guardians", "none")] }
+        let power =
+            "\(guardians.needed) of \(guardians.accounts.count) can give it other keys after "
+            + DurationText.print(guardians.delay)
+        return [("guardians", power)]
+            + guardians.accounts.map { ("guardian", names.long(chain.text($0))) }
+    }
+
+    private func rows(_ rows: [(name: String, value: String)]) -> [String] {
+        rows.map { "  " + $0.name.padding(to: 13) + $0.value }
+    }
+}

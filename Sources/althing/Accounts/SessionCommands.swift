@@ -1,0 +1,127 @@
+import API
+import ArgumentParser
+import Chain
+import Cryptography
+import GenesisTool
+import KeyTool
+import Ledger
+import Terminal
+
+extension AccountCommand {
+    struct Grant: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Let a key do a few things for an account, within sums a day.",
+            discussion: """
+                In the home that has the key, commands take the account with --from as always. \
+                All that leaves the account counts for the day (UTC): payments, new stake, fees.
+
+                Example:
+                  althing account grant bot --may vote,claim,pay --until 30d \\
+                    --daily 5alt --from alice
+                """)
+
+        /// What a key that moves nothing gets for fees: about a hundred votes.
+        private static let dailyGas: UInt64 = 20_000_000
+
+        @Argument(help: "The name of a key, a public key, p256:HEX or passkey:HEX.") var key: String
+        @Option(help: "Of vote, claim, pay and stake, with commas.") var may: String
+        @Option(help: "When it ends: in 30d, or on 2027-01-31.") var until: String
+        @Option(help: "What may leave in a day, like 5alt; once for each asset. Else fees alone.")
+        var daily: [String] = []
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let permissions = try permissions()
+            let key = try Keystore.open(home: options.client.home).accountKey(key)
+            let desk = try await RightsDesk(options)
+            let signers = desk.account.authority.signers
+            if signers?.contains(key) ?? key.isFirst(of: desk.address) {
+                throw CommandError(
+                    "account.session", "\(self.key) is one of the account's own keys",
+                    hint: "make a key for this alone: `althing keys new NAME`", exit: .usage)
+            }
+            let session = Session(
+                key: key, may: permissions, until: try end(), lane: try await lane(of: key, desk),
+                daily: try await sums(desk))
+            try await desk.builder.send(
+                rights: [.grant(session)])
+        }
+
+        private func permissions() throws -> [Session.Permission] {
+            let words = may.split(separator: ",").map { String($0).trimmingInvisible.lowercased() }
+            let known = words.compactMap { word in
+                Session.Permission.allCases.first { $0.name == word }
+            }
+            guard known.count == words.count, !known.isEmpty else {
+                throw ValidationError("--may takes vote, claim, pay and stake, with commas")
+            }
+            guard !daily.isEmpty || !known.contains(.pay) && !known.contains(.stake) else {
+                throw ValidationError("say with --daily how much it may pay or stake in a day")
+            }
+            return known
+        }
+
+        private func end() throws -> Timestamp {
+            let isDate = until.hasPrefix("+") || until.contains("-")
+            let end = try MomentText.parse(isDate ? until : "+" + until, now: .now, "--until")
+            guard end > .now else { throw ValidationError("--until is over already") }
+            return end
+        }
+
+        /// A key keeps its lane. A new one takes any that is free: files that wait for signatures
+        /// have taken theirs by chance as well.
+        private func lane(of key: AccountKey, _ desk: RightsDesk) async throws -> UInt16 {
+            let sessions = desk.account.sessions ?? []
+            if let own = sessions.first(where: { $0.accountKey == key }) { return own.lane }
+            let live = try await desk.builder.planner.liveLanes(of: desk.address)
+            return TransactionPlanner.freeLane(beside: live.map(\.lane) + sessions.map(\.lane))
+        }
+
+        private func sums(_ desk: RightsDesk) async throws -> [AssetBalance] {
+            let book = try await desk.builder.assets(in: daily)
+            var sums = try daily.map { try book.parse($0, "--daily") }
+            if !sums.contains(where: { $0.asset == .native }) {
+                let floor = desk.chain.parameters.priceFloor
+                let fees = Fees.minimumFee(gasLimit: Self.dailyGas, floor: floor) ?? .zero
+                sums.append(AssetBalance(amount: fees))
+            }
+            guard Set(sums.map(\.asset)).count == sums.count, sums.count <= Session.assetsMax else {
+                throw ValidationError(
+                    "--daily names each asset once, and at most \(Session.assetsMax) with the "
+                        + "chain's own")
+            }
+            return sums.sorted { $0.asset < $1.asset }
+        }
+    }
+
+    struct Revoke: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "End session keys at once.",
+            discussion: """
+                Examples:
+                  althing account revoke bot --from alice
+                  althing account revoke --all --from alice
+                """)
+
+        @Argument(help: "Names of keys, or keys as `account show` prints them.")
+        var keys: [String] = []
+        @Flag(help: "All that the account has.") var all = false
+        @OptionGroup var options: WriteOptions
+
+        func validate() throws {
+            guard keys.isEmpty == all else { throw ValidationError("name a key, or give --all") }
+        }
+
+        func run() async throws {
+            let desk = try await RightsDesk(options, isUrgent: true)
+            let named = try keys.flatMap { $0.split(separator: ",") }
+                .map { try desk.builder.keystore.accountKey(String($0)) }
+            let ended = all ? (desk.account.sessions ?? []).compactMap(\.accountKey) : named
+            guard !ended.isEmpty else {
+                throw CommandError(
+                    "account.no_session", "the account has no session key", exit: .notFound)
+            }
+            try await desk.builder.send(rights: Set(ended).sorted().map { .revoke($0) })
+        }
+    }
+}

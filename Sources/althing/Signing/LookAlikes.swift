@@ -1,0 +1,51 @@
+import API
+import Chain
+import Cryptography
+import KeyTool
+
+/// Warns before the first payment to an address that looks like a known one: of a key, of a
+/// contact, or one that the account has paid.
+struct LookAlikes {
+    private let chain: ChainInfo
+    private let home: String?
+    private let client: Client?
+
+    init(_ chain: ChainInfo, home: String?, _ client: Client?) {
+        self.chain = chain
+        self.home = home
+        self.client = client
+    }
+
+    func warnings(about transaction: Transaction) async -> [String] {
+        var paid: [Address] = []
+        for case .transfer(let recipient, _, _) in transaction.actions { paid.append(recipient) }
+        guard !paid.isEmpty else { return [] }
+        var known = (try? Keystore.open(home: home).knownAddresses()) ?? []
+        known.append(("the sender", transaction.sender))
+        func isNew(_ address: Address) -> Bool { !known.contains { $0.address == address } }
+        guard paid.contains(where: isNew) else { return [] }
+        known += await recipients(of: transaction.sender).map { ("an earlier recipient", $0) }
+        return paid.filter(isNew).compactMap { new in
+            known.first { $0.address.looksLike(new, prefix: chain.prefix) }.map { name, address in
+                "this is the first payment to an address that looks like that of \(name). Thieves "
+                    + "make such addresses: compare every character.\n"
+                    + "  paid now     \(chain.text(new))\n  known        \(chain.text(address))"
+            }
+        }
+    }
+
+    /// Only those whom the account chose itself: a thief can put any address into its history.
+    private func recipients(of sender: Address) async -> [Address] {
+        let own = chain.text(sender)
+        let history = try? await client?.trusting.list(
+            Routes.history, own, query: [("kind", HistoryKind.transfers.rawValue)], limit: 100)
+        var recipients: [Address] = []
+        for entry in history ?? [] where entry.sender?.text == own {
+            guard entry.actions.allSatisfy({ $0 == "transfer" }) else { continue }
+            for case .transferred(_, let recipient, _, _) in entry.events {
+                if let address = try? chain.address(recipient) { recipients.append(address) }
+            }
+        }
+        return recipients
+    }
+}

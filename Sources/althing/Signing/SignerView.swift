@@ -1,0 +1,145 @@
+import API
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import GenesisTool
+import KeyTool
+import Terminal
+import Texts
+
+/// The flags of commands that read a file of several signers, with a node or without.
+struct ReadingOptions: ParsableArguments {
+    @Flag(help: "Ask no node. Without the flag, that happens where none answers.")
+    var offline = false
+
+    @Option(
+        help: "Without a node: the chain's genesis file, which names its unit; else the home's.")
+    var genesis: String?
+
+    @OptionGroup var client: ClientOptions
+}
+
+/// What a signer reads of a file. All of it comes from the bytes that are signed, from this home or
+/// from the node: the file has no words of its own.
+struct SignerView {
+    let chain: ChainInfo
+    let names: NameBook
+    private let home: String?
+    /// Nil without a node.
+    private let client: Client?
+    let parties: Parties?
+
+    init(of shared: SharedTransaction, _ options: ReadingOptions) async throws {
+        home = options.client.home
+        var connection: (client: Client, chain: ChainInfo)?
+        do {
+            if !options.offline { connection = try await options.client.connect() }
+        } catch let error as CommandError where error.code == "node.unreachable" {
+            Console.note(error.message)
+        }
+        client = connection?.client
+        chain = try connection?.chain ?? Self.chain(of: shared, options)
+        names = NameBook(chain, home: home)
+        if let client { parties = try await shared.parties(client, chain) } else { parties = nil }
+    }
+
+    /// Units come from a genesis with the file's hash alone: a wrong one could hide three zeros.
+    private static func chain(
+        of shared: SharedTransaction, _ options: ReadingOptions
+    ) throws -> ChainInfo {
+        let file = options.genesis ?? Home.path(options.client.home) + "/genesis.json"
+        let read = {
+            try Genesis(parsing: try GivenText.read(file: file, atMost: GivenText.largeBytesMax))
+        }
+        if let genesis = options.genesis == nil ? try? read() : try read() {
+            if genesis.hash == shared.genesisHash {
+                return try ChainInfo(ChainJSON(ChainDescription(genesis), genesis.parameters))
+            }
+            guard options.genesis == nil else {
+                throw CommandError(
+                    "tx.wrong_chain", "the file is for the genesis \(shared.genesisHash)",
+                    hint: "\(file) is another one", exit: .refused)
+            }
+        }
+        Console.note("amounts are in base units; --genesis FILE would tell the chain's unit")
+        let unknown = ChainDescription(
+            chainID: shared.transaction.chainID, genesisHash: shared.genesisHash,
+            kind: ChainKind.main.name,
+            addressPrefix: ChainPrefix.of(home: Home.path(options.client.home)),
+            symbol: "base units", decimals: 0, genesisTime: Timestamp(0), validatorCount: 0)
+        return try ChainInfo(ChainJSON(unknown, Parameters(kind: .main, decimals: 0)))
+    }
+
+    /// Writes what the transaction does and who has signed, for the person.
+    ///
+    /// - Returns: the code of the dry run; nil without a node.
+    @discardableResult
+    func show(_ shared: SharedTransaction) async throws -> String? {
+        let transaction = shared.transaction
+        let actions = transaction.actions.map { ActionJSON($0, chain.description) }
+        let interfaces = await client?.interfaces(for: actions) ?? [:]
+        var book = AssetBook(chain)
+        if let client { book = try await book.adding(in: actions, interfaces, client) }
+        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
+        for (action, json) in zip(transaction.actions, actions) {
+            if case .account(let change) = action {
+                RightsText(chain: chain, names: names, book: book).lines(change).forEach(
+                    Console.note)
+            } else {
+                Console.note(text.sentence(json))
+            }
+        }
+        let trial = try await client?.simulate(transaction)
+        var warnings = await LookAlikes(chain, home: home, client).warnings(about: transaction)
+        if let client, let trial {
+            try await TransactionBuilder.movements(trial.events, book, names, client)
+                .forEach(Console.note)
+            TransactionBuilder.effects(of: trial.events).forEach(Console.note)
+            warnings += (trial.warnings ?? []).map(printable)
+        }
+        try await facts(of: shared).forEach(Console.note)
+        let outcome = trial.map { names.relabel(printable($0.error ?? $0.code)) }
+        Console.note("  dry run      \(outcome ?? "none, since no node was asked")")
+        for warning in warnings { Console.note("warning: " + warning) }
+        return trial?.code
+    }
+
+    private func facts(of shared: SharedTransaction) async throws -> [String] {
+        let transaction = shared.transaction
+        var end = "height \(transaction.validUntil)"
+        if let status = try await client?.get(Routes.status), status.height < transaction.validUntil
+        {
+            let (span, overflow) = transaction.validUntil.lowered(by: status.height.value).value
+                .multipliedReportingOverflow(by: chain.parameters.blockInterval)
+            let isFar = overflow || span > 3_650 * Milliseconds.day
+            end += isFar ? ", for ever" : ", \(WhenText.time(.now.advanced(by: span))) or later"
+        }
+        let memo = printable(String(decoding: transaction.memo, as: UTF8.self))
+        let rows: [(String, String?)] = [
+            ("from", names.long(chain.text(transaction.sender))),
+            ("chain", "\(transaction.chainID.text), genesis \(shared.genesisHash.hex.prefix(16))…"),
+            ("fee payer", transaction.otherPayer.map { names.long(chain.text($0)) }),
+            ("highest fee", chain.text(transaction.maxFee)), ("valid until", end),
+            ("memo", memo.isEmpty ? nil : memo),
+        ]
+        return rows.compactMap { name, value in value.map { "  " + name.padding(to: 13) + $0 } }
+            + shared.keys.map { "  signed by    \(names.long($0))" }
+    }
+
+    /// Prints who is missing, and what to do next.
+    func report(_ shared: SharedTransaction, in file: String, _ output: OutputOptions) {
+        let missing = parties?.missing(beside: shared.keys, for: shared.transaction, names)
+        let isComplete = missing?.isEmpty
+        let json = JSON.object([
+            "complete": isComplete.map { .bool($0) } ?? .null,
+            "signed": .array(shared.keys.map { .string($0.text) }),
+        ])
+        output.show(json, id: file) {
+            guard let missing else { return ["who else must sign, only a node can say"] }
+            return missing.isEmpty ? ["enough keys have signed"] : missing.map { "missing \($0)" }
+        }
+        guard isComplete == true else { return }
+        output.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
+    }
+}

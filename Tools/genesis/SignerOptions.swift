@@ -1,0 +1,69 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import KeyTool
+import Terminal
+
+/// The flags that name the signers of an account, in a genesis and on a running chain.
+public struct SignerOptions: ParsableArguments {
+    @Option(
+        help: """
+            Names of keys, public keys, p256:HEX or passkey:HEX, with commas; KEY=2 gives one a \
+            weight.
+            """)
+    public var keys: String?
+
+    @Option(help: "The weight that must sign; needed for more than one key.")
+    public var threshold: UInt32?
+
+    public init() {}
+
+    /// Nil if no key is named.
+    public func read(_ keystore: Keystore) throws -> SignerSet? {
+        guard let keys else {
+            guard threshold == nil else { throw ValidationError("--threshold needs --keys") }
+            return nil
+        }
+        let members = try keys.split(separator: ",").map { text in
+            let parts = text.split(separator: "=").map { String($0).trimmingInvisible }
+            guard let name = parts.first, parts.count <= 2,
+                let weight = UInt32(parts.dropFirst().first ?? "1")
+            else { throw ValidationError("--keys: `\(printable(String(text)))` is not KEY=WEIGHT") }
+            return Signer(key: try keystore.accountKey(name), weight: weight)
+        }
+        guard let threshold = threshold ?? (members.count == 1 ? members[0].weight : nil) else {
+            throw ValidationError("say with --threshold how many of the keys must sign")
+        }
+        let signers = SignerSet(keys: members.sorted { $0.key < $1.key }, threshold: threshold)
+        guard signers.isWellFormed else {
+            throw ValidationError(
+                "name 1 to \(Authority.keysMax) different keys with weights above 0, and a "
+                    + "threshold from 1 to their sum")
+        }
+        return signers
+    }
+
+    public func require(_ keystore: Keystore) throws -> SignerSet {
+        guard let signers = try read(keystore) else {
+            throw ValidationError("name the keys with --keys")
+        }
+        return signers
+    }
+}
+
+extension Keystore {
+    /// The key that a person means: by its name here, or written out.
+    public func accountKey(_ text: String) throws -> AccountKey {
+        let word = text.trimmingInvisible
+        if let key = AccountKey(text: word.lowercased()), key.isUsable { return key }
+        let isContact = try contacts.address(named: word) != nil
+        guard isContact || word.utf8.count > 32 else { return .ed25519(try entry(word).publicKey) }
+        let isAddress = isContact || word.wholeMatch(of: /[a-z]+1[a-z0-9]{58}/) != nil
+        throw CommandError(
+            "key.invalid",
+            "`\(printable(word))` is " + (isAddress ? "an account, not a key" : "no public key"),
+            hint: isAddress
+                ? "its owner finds the public key with `althing keys show NAME`"
+                : "copy it whole: 64 digits, or 66 behind p256: or passkey:", exit: .usage)
+    }
+}
