@@ -57,6 +57,7 @@ public enum Swarm {
             invalidPermille: random.chance(600) ? random.within(0...300) : 0,
             accounts: random.within(2...16))
         plan.load.poolPermille = 300
+        plan.load.rightsPermille = 200
     }
 
     private static func drawEpochs(of plan: inout WorldPlan, _ random: inout SeededRandom) {

@@ -38,6 +38,8 @@ public struct WorldPlan: Sendable {
         public var gasLimit: UInt64 = 200_000
         /// How many of them deal with a pool, where the rules have contracts.
         public var poolPermille: UInt64 = 0
+        /// How many of them change keys or use session keys, where the rules have those.
+        public var rightsPermille: UInt64 = 0
 
         public init(
             perSecondThousandths: UInt64, invalidPermille: UInt64 = 0, accounts: Int = 12

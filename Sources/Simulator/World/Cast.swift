@@ -120,10 +120,16 @@ struct Cast: Sendable {
 
     /// A transaction with the one signature of a client or an operator.
     func sign(_ content: Transaction, with key: PublicKey) -> SignedTransaction {
-        let signature = ToySignature.sign(content.signBytes(genesisHash: genesisHash), with: key)
+        sign(content, with: [key])
+    }
+
+    func sign(_ content: Transaction, with keys: [PublicKey]) -> SignedTransaction {
+        let message = content.signBytes(genesisHash: genesisHash)
         return SignedTransaction(
             transaction: content,
-            signatures: [TransactionSignature(key: key, signature: signature)])
+            signatures: keys.map {
+                TransactionSignature(key: $0, signature: ToySignature.sign(message, with: $0))
+            })
     }
 
     /// The node with a consensus key.

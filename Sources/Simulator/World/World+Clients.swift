@@ -55,7 +55,14 @@ extension World {
             ])
         let permille = plan.revision >= .two ? plan.load.poolPermille : 0
         if permille > 0, chances.clients.chance(permille) { usePool(by: &content, at: node) }
-        guard isInvalid else { return cast.sign(content, with: client.key) }
+        var keys = [client.key]
+        if plan.revision >= .two, plan.load.rightsPermille > 0 {
+            let isAboutRights = chances.clients.chance(plan.load.rightsPermille)
+            keys =
+                (isAboutRights ? useRights(by: &content, at: node) : nil)
+                ?? signers(of: content, first: client.key, at: node)
+        }
+        guard isInvalid else { return cast.sign(content, with: keys) }
         switch chances.clients.below(7) {
         case 0: content.sequence = next + chances.clients.within(1...80)
         case 1: content.sequence = next > 0 ? next - 1 : next
@@ -78,7 +85,7 @@ extension World {
                         signature: ToySignature.sign([1, 2, 3], with: other.key))
                 ])
         }
-        return cast.sign(content, with: client.key)
+        return cast.sign(content, with: keys)
     }
 
     private func nextSequence(of client: Cast.Client, at node: SimulatedNode) -> UInt64 {
