@@ -102,13 +102,16 @@ public final class NodeClient: Sendable {
     }
 
     /// Has the node find sequence, gas and fee for actions, and try them.
+    ///
+    /// - Parameter lane: of a session key, if one is to sign.
     public func prepare(
-        _ actions: [Action], from sender: Address, feeLimit: Amount, memo: String = ""
+        _ actions: [Action], from sender: Address, lane: UInt16 = 0, feeLimit: Amount,
+        memo: String = ""
     ) async throws -> Transaction {
         let chain = ChainDescription(genesis)
         let intent = Intent(
             sender: sender.text(prefix: genesis.prefix),
-            actions: actions.map { ActionJSON($0, chain) }, memo: memo)
+            actions: actions.map { ActionJSON($0, chain) }, memo: memo, lane: lane)
         var request = try connection.request(Routes.build)
         request.post(API.json(intent), as: "application/json")
         let built: BuildJSON = try await answer(to: request)
@@ -116,7 +119,7 @@ public final class NodeClient: Sendable {
             throw NodeClientError.wouldFail(built.simulation)
         }
         let wanted = Transaction(
-            chainID: genesis.chainID, sender: sender, sequence: built.sequence.value,
+            chainID: genesis.chainID, sender: sender, sequence: built.sequence.value, lane: lane,
             validUntil: built.validUntil, maxFee: built.maxFee, gasLimit: built.gasLimit.value,
             actions: actions, memo: Array(memo.utf8))
         guard built.unsigned == wanted.encoded().hex else { throw NodeClientError.otherTransaction }
@@ -128,6 +131,7 @@ public final class NodeClient: Sendable {
         let sender: String
         let actions: [ActionJSON]
         let memo: String
+        let lane: UInt16
     }
 
     public func sign(_ transaction: Transaction, with key: borrowing SigningKey)

@@ -43,6 +43,8 @@ public enum Limits {
         revision >= .two ? 2_000_000 : 20_000
     }
     public static let lanesPerAccountMax = 64
+    /// With those of session keys, which take none from the signers.
+    public static let allLanesMax = lanesPerAccountMax + Session.perAccountMax
 
     // State (<doc:StateAndEncoding#State-tree>).
     public static let stateKeyBytesMax = 256

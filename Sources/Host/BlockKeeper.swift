@@ -169,8 +169,8 @@ public struct BlockKeeper<Disk: Tables> {
             .committed(
                 CommittedBlock(
                     block: block, execution: execution, certificate: certificate, state: state)))
-        let rights = execution.narrowedAccounts.map { Queries.signingRights(of: $0, over: state) }
-        if !rights.isEmpty { outputs.append(.replica(.rightsChanged(rights))) }
+        let accounts = execution.narrowedAccounts
+        if !accounts.isEmpty { outputs.append(.replica(.rightsChanged(accounts))) }
         return true
     }
 

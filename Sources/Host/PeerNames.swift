@@ -42,7 +42,7 @@ public struct PeerNames: Sendable {
             return (.forgedTransaction(from: named(peer)), peer.key)
         case .start, .epochBegan, .renamed, .transaction, .built, .buildFailed, .stored, .executed,
             .durable, .signed, .refused, .committed, .replayed, .replayFailed, .timer,
-            .rightsChanged:
+            .rightsChanged, .unfit:
             return (input, nil)
         }
     }

@@ -42,7 +42,8 @@ struct Admission {
         let lanes =
             transaction.lane == 0
             ? nil : state.read(.lanes(transaction.sender), as: LaneTable.self)
-        let next = try nextSequence(of: transaction, account: account, lanes: lanes, at: height)
+        let next = try nextSequence(
+            of: transaction, account: account, lanes: lanes, at: height, in: state)
         try checkSequence(transaction.sequence, next: next, window: sequenceWindow)
 
         var intrinsicGas = GasSchedule.intrinsic(
@@ -111,12 +112,19 @@ struct Admission {
     }
 
     private static func nextSequence(
-        of transaction: Transaction, account: Account?, lanes: LaneTable?, at height: Height
+        of transaction: Transaction, account: Account?, lanes: LaneTable?, at height: Height,
+        in state: State
     ) throws(Rejection) -> UInt64 {
         guard transaction.lane != 0 else { return account?.sequence ?? 0 }
         guard let lanes else { return 0 }
         if let next = lanes.nextSequence(of: transaction.lane, at: height) { return next }
-        guard lanes.liveCount(at: height) < Limits.lanesPerAccountMax else {
+        let count = lanes.liveCount(at: height)
+        guard count >= Limits.lanesPerAccountMax else { return 0 }
+        let reserved = Sessions.all(of: transaction.sender, in: state).map(\.session.lane)
+        let own = lanes.lanes.count { $0.validUntil >= height && !reserved.contains($0.number) }
+        guard count < Limits.allLanesMax,
+            own < Limits.lanesPerAccountMax || reserved.contains(transaction.lane)
+        else {
             throw .tooManyLanes(limit: UInt64(Limits.lanesPerAccountMax))
         }
         return 0

@@ -59,14 +59,6 @@ public enum Queries {
         State(over: reader).read(.rights(address))
     }
 
-    public static func signingRights(
-        of address: Address, over reader: some StateReader
-    ) -> SigningRights {
-        SigningRights(
-            of: address, signers: rights(of: address, over: reader)?.custody.signers,
-            sessions: Sessions.all(of: address, in: State(over: reader)).map(\.session))
-    }
-
     public static func balance(
         of address: Address, asset: AssetID = .native, over reader: some StateReader
     ) -> Amount {

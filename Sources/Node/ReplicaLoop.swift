@@ -220,6 +220,8 @@ actor ReplicaLoop {
             machinery.verifier.verify(
                 job, in: instance, from: Peer(key: names.connection(to: peer.key, of: sender)),
                 credit: credit)
+        case .recheck(let transactions):
+            machinery.verifier.recheck(transactions)
         case .build(let job):
             machinery.executor.send(.build(job))
         case .store(let block):

@@ -14,6 +14,19 @@ public enum Departure: Hashable, Sendable {
     /// still have it.
     case dropped(DropReason)
 
+    /// For a transaction that the door refuses when it is asked again; nil if that says nothing.
+    init?(_ rejection: Rejection) {
+        if case .wrongSigners(let account) = rejection {
+            self = .lostRight(account)
+        } else if case .cannotPayFee = rejection {
+            self = .dropped(.refused)
+        } else if case .account = rejection {
+            self = .dropped(.refused)
+        } else {
+            return nil
+        }
+    }
+
     /// What the sender is told.
     var refusal: Refusal { Refusal(reason, mayBeCuredByWaiting: mayStillHappen) }
 
@@ -22,7 +35,7 @@ public enum Departure: Hashable, Sendable {
         case .expired(let validUntil): Reason("tx.expired", ["validUntil": .height(validUntil)])
         case .replaced(let other, let isFinal):
             Reason(isFinal ? "tx.superseded" : "tx.replaced", ["other": .word(other.hex)])
-        case .lostRight(let account): Rejection.wrongSigners(account).reason
+        case .lostRight(let account): Reason("tx.wrong_signers", ["changed": .account(account)])
         case .dropped(let cause): Reason("tx.dropped", cause.facts)
         }
     }

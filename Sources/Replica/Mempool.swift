@@ -70,10 +70,12 @@ public struct Mempool: Sendable {
     /// The entries by the last height at which they wait.
     private var deadlines: [Height: Set<Digest>] = [:]
     /// Of the last final block that the pool has heard of.
-    private var height = Height.genesis
+    private(set) var height = Height.genesis
     /// No deadline is at or below this height.
     private var expiredTo = Height.genesis
-    private var nextArrival: UInt64 = 0
+    private(set) var nextArrival: UInt64 = 0
+    /// When `takeOverdue` has looked last, and what had come until then.
+    var lastLook = (height: Height.genesis, arrival: UInt64(0))
     /// What came before this arrival came in an earlier epoch.
     private var firstOfEpoch: UInt64 = 0
     private var recent: RecentIDs
@@ -536,19 +538,22 @@ public struct Mempool: Sendable {
         sweepOrder()
     }
 
-    /// Lets go of what has lost its right, so that it holds no sequence against the new keys.
-    ///
-    /// - Complexity: O(transactions in the pool).
-    public mutating func recheck(_ changed: [SigningRights]) {
-        let rights = Dictionary(changed.map { ($0.account, $0) }) { $1 }
-        for place in order.places {
-            guard let signed = entries[place.id]?.transaction.value else { continue }
-            for account in [signed.transaction.sender, signed.transaction.otherPayer] {
-                guard let account, rights[account]?.allow(signed) == false else { continue }
-                remove(place.id, .lostRight(account))
-            }
-        }
+    /// Lets go of what has lost its right or its money, so that it holds no sequence against the
+    /// account's owner. Other refusals may come of a state that lags behind the pool.
+    public mutating func drop(_ id: Digest, for rejection: Rejection) {
+        guard let departure = Departure(rejection) else { return }
+        spare(id, departure)
         sweepOrder()
+    }
+
+    /// Entries of the best offers, at most so many as are looked at after one block.
+    func first(where isWanted: (Entry) -> Bool) -> [SignedTransaction] {
+        var found: [SignedTransaction] = []
+        for place in order.places where found.count < limits.perAccount {
+            guard let entry = entries[place.id], entry.arrival == place.arrival else { continue }
+            if isWanted(entry) { found.append(entry.transaction.value) }
+        }
+        return found
     }
 
     /// The cheapest offer of a full pool, which a newcomer must exceed; nil while there is room, or

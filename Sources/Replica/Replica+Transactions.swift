@@ -43,6 +43,10 @@ extension Replica {
         tell(transaction.value, source: facts.source, at: now, into: &effects)
     }
 
+    func recheck(_ transactions: [SignedTransaction], into effects: inout [ReplicaEffect]) {
+        if !transactions.isEmpty { effects.append(.recheck(transactions)) }
+    }
+
     /// Whether the blocks above the last final one leave a lane where this transaction stands.
     private func followsUnfinalized(_ signed: SignedTransaction) -> Bool {
         let content = signed.transaction

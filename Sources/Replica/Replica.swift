@@ -111,10 +111,12 @@ public struct Replica: Sendable {
             effects.append(.penalize(peer.key, .forged))
         case .transaction(let transaction, let facts, let ticket):
             admit(transaction, facts: facts, ticket: ticket, at: now, into: &effects)
-        case .rightsChanged(let rights):
-            mempool.recheck(rights)
+        case .rightsChanged(let accounts): recheck(mempool.waiting(of: accounts), into: &effects)
+        case .unfit(let id, let rejection):
+            mempool.drop(id, for: rejection)
             isWorkStale = true
         case .committed(let height):
+            recheck(mempool.takeOverdue(), into: &effects)
             takeCommitted(height, at: now, into: &effects)
         case .replayed(let blocks):
             takeReplayed(blocks, at: now, into: &effects)
@@ -182,7 +184,7 @@ public struct Replica: Sendable {
             step(.refused(instance: instance, kind: kind, view: view), at: now, into: &effects)
         case .start, .epochBegan, .connected, .disconnected, .renamed, .received, .verified,
             .verificationFailed, .forgedTransaction, .transaction, .committed, .replayed,
-            .rightsChanged, .replayFailed, .timer:
+            .rightsChanged, .unfit, .replayFailed, .timer:
             preconditionFailure("not a result of the shell's work: \(input)")
         }
     }

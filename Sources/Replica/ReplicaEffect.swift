@@ -16,6 +16,8 @@ public enum ReplicaEffect: Sendable {
     /// Check what a peer sent: `Door`. Transactions are checked against the state too, and come
     /// back as `transaction` inputs.
     case verify(VerificationJob, in: Instance, from: Peer)
+    /// Ask the committed state once more about transactions that wait; answer `unfit`.
+    case recheck([SignedTransaction])
     /// Fill, execute and answer `built`, or `buildFailed`.
     case build(BlockDraft)
     /// Write a block's bytes durably.

@@ -50,7 +50,9 @@ public enum ReplicaInput: Sendable {
     /// `ticket` names who waits for the answer.
     case transaction(Verified<SignedTransaction>, AdmissionFacts, ticket: UInt64?)
     /// A committed block has changed who may sign for these accounts.
-    case rightsChanged([SigningRights])
+    case rightsChanged([Address])
+    /// The answer to `recheck`, for each transaction that the door would refuse now.
+    case unfit(Digest, Rejection)
 
     /// The answers to `build`. Dropped are the ids of candidates, transactions and evidence, that
     /// can be in no later block either.

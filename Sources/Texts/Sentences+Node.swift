@@ -34,6 +34,9 @@ extension Sentences {
         tx.expired
             The transaction was valid until height {validUntil} and is in no block.
             - Nothing of it happened; sign a new one.
+        tx.wrong_signers
+            The keys of {changed} have changed while the transaction waited, and it is in no block.
+            - Send it anew in its lane with its sequence: then only one of the two can ever happen.
         tx.replaced
             The transaction {other}, which has the same sequence, offers more and took its place.
             - Only one of the two can happen; ask for the fate of the other one.
@@ -51,7 +54,7 @@ extension Sentences {
             The node has let go of the transaction: it was in none of {blocks} blocks.
             - Send the same transaction again; it happens once, however often it is sent.
         tx.dropped cause=notExecutable
-            The node has let go of the transaction: it could not be executed when a block was built.
+            The node has let go of the transaction: it could not be executed when it was tried.
             - Send the same transaction again; it happens once, however often it is sent.
         node.stopping
             The node stops.

@@ -50,10 +50,10 @@ public enum Sentences {
             - Shorten the memo.
         tx.wrong_signers
             The signatures are not those of the authority of {account}.
-            - Sign with the account's own key or keys, in their order.
+            - List each key once, none too many: the sender's, the payer's, then new signers'.
         tx.bad_signature
             A signature is missing, or does not match the transaction and its key.
-            - Check the chain and its genesis hash, and sign again.
+            - Check the genesis hash. P-256 takes a low s, and a passkey a verified person.
         tx.module_cannot_sign
             The account {account} belongs to the ledger; nobody signs for it.
             - Use a proposal.

@@ -41,6 +41,7 @@ struct NameBook {
         }
         for contact in (try? keystore?.contacts.all()) ?? [] {
             names[chain.text(contact.address)] = names[chain.text(contact.address)] ?? contact.name
+            if let key = contact.key { keys[.ed25519(key)] = keys[.ed25519(key)] ?? contact.name }
         }
         self.names = names.merging(signers) { $1 }
         self.signers = signers

@@ -84,7 +84,9 @@ struct ProfileCommand: ParsableCommand {
             if let from {
                 // A group is as good as a key.
                 if !from.isEmpty, !from.hasPrefix("@") {
-                    _ = try Keystore.open(home: home).entry(from)
+                    _ = try Keystore.open(home: home)
+                        .account(
+                            from, prefix: profile.prefix ?? ChainPrefix.of(home: Home.path(home)))
                 }
                 profile.from = from.isEmpty ? nil : from
             }

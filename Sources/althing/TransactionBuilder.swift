@@ -317,7 +317,8 @@ struct TransactionBuilder {
                 "tx.signatures_missing", "a file for other signers holds one transaction",
                 hint: "write one for \(plan.sender) alone", exit: .refused)
         }
-        try SharedTransaction.checkLoss(in: file, keeping: shared.keys)
+        try SharedTransaction.checkLoss(
+            in: file, keeping: shared.keys, sparesOthers: options.save != nil)
         try Self.write([shared.text], to: file)
         options.note(
             shared.transaction.createdAccounts.map { "  account      \(chain.text($0))" }

@@ -25,11 +25,11 @@ struct TransactionCommand: ParsableCommand {
         func run() async throws {
             let options = reading.client
             if (try? TransactionCommand.digest(hash)) == nil,
-                FileManager.default.fileExists(atPath: hash)
+                FileManager.default.fileExists(atPath: hash) || hash.contains(".")
             {
                 let shared = try SharedTransaction(file: hash)
                 let view = try await SignerView(of: shared, reading)
-                try await view.show(shared)
+                if let error = CommandError.spent(try await view.show(shared)) { throw error }
                 for one in shared.invalid { Console.note("warning: \(one) is not valid") }
                 return view.report(shared, in: hash, options.output)
             }
@@ -181,6 +181,13 @@ struct TransactionCommand: ParsableCommand {
                 throw CommandError(
                     "tx.signatures_missing", "more must sign " + missing.joined(separator: "; "),
                     hint: "each adds a signature with the command `tx sign`", exit: .refused)
+            }
+            let trial = try await client.simulate(shared.transaction)
+            // The very same bytes may be sent again: a script asks so what became of them.
+            if let error = CommandError.spent(trial.code),
+                (try? await client.trusting.get(Routes.transaction, signed.id)) == nil
+            {
+                throw error
             }
             return [signed.encoded()]
         }

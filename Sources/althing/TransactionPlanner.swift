@@ -43,6 +43,8 @@ struct TransactionPlanner {
     private static let validityHeights: ClosedRange<UInt64> = 1_000...9_999
     /// Another process may take the same sequence between the question and the answer.
     static let attemptsMax = 50
+    /// How many times its usual fee an urgent transaction offers without being told to.
+    private static let outbidFactor: UInt64 = 1_000
     static let takenSequence: Set = ["tx.sequence_too_low", "pool.replacement_underpriced"]
 
     let options: WriteOptions
@@ -139,7 +141,8 @@ struct TransactionPlanner {
                     simulation.code == "gov.mixed_topics"
                         ? Self.topics(of: transaction.actions, chain.parameters)
                         : await message(of: simulation.value),
-                    hint: (simulation.hint.map { $0 + " " } ?? "") + "Nothing was sent.",
+                    hint: (hint(for: simulation.value, standing).map { $0 + " " } ?? "")
+                        + "Nothing was sent.",
                     exit: .failed))
         }
         var plan = TransactionPlan(
@@ -154,6 +157,19 @@ struct TransactionPlanner {
         if isUrgent, plan.isUnwelcome { try await outbid(&plan) }
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
+    }
+
+    private func hint(for simulation: SimulationJSON, _ standing: Standing) -> String? {
+        guard simulation.code == "fee.cannot_pay", standing.payer == nil else {
+            return simulation.hint
+        }
+        // What is put into an account that a thief can sign for is his.
+        if isUrgent { return "Let another account pay: --fee-payer NAME." }
+        guard standing.balance == .zero, standing.parties.sender == nil else {
+            return simulation.hint
+        }
+        return (simulation.hint.map { $0 + " " } ?? "")
+            + "If the key signs for another account, name that one with --from."
     }
 
     /// The ledger's refusal names no topics, so the program finds them by the same rules.
@@ -228,6 +244,14 @@ struct TransactionPlanner {
             gasLimit: 0, feePayer: standing.payer,
             actions: (try? actions(.zero, standing.balance)) ?? [])
         let own = standing.keys.map(\.accountKey)
+        if !account.isSigned(by: own, at: sender), account.recovery?.stopped == false,
+            account.recovery?.authority?.signers?.isReached(by: own) == true
+        {
+            throw CommandError(
+                "tx.signatures_missing",
+                "the keys here sign for \(name) from \(WhenText.print(at: account.recovery?.atMs))",
+                hint: "until then only its present keys do", exit: .refused)
+        }
         let session = session(for: draft, of: account, among: own)
         standing.parties.session = session?.accountKey
         let isShared = options.save != nil || standing.parties.choose(from: own, for: draft) == nil
@@ -248,8 +272,7 @@ struct TransactionPlanner {
         let all = try keystore.readableEntries(preferring: name)
         guard let list = options.signingKeys else { return all }
         func isOfAccount(_ entry: KeyEntry) -> Bool {
-            account.authority.signers?.contains(entry.accountKey) ?? (entry.address == address)
-                || (account.sessions ?? []).contains { $0.accountKey == entry.accountKey }
+            account.isSigned(by: [entry.accountKey], at: address)
         }
         let named = try list.split(separator: ",").map { try keystore.entry(String($0)) }
         if let stranger = named.first(where: { !isOfAccount($0) }) {
@@ -309,7 +332,7 @@ struct TransactionPlanner {
 
     func liveLanes(of account: Address) async throws -> [LaneJSON] {
         try await client.trusting
-            .list(Routes.lanes, chain.text(account), limit: Limits.lanesPerAccountMax).map(\.value)
+            .list(Routes.lanes, chain.text(account), limit: Limits.allLanesMax).map(\.value)
     }
 
     /// No node knows of the files that wait for signatures, so each takes a free lane by chance.
@@ -335,7 +358,7 @@ struct TransactionPlanner {
         // The node lists no lane whose first transaction still waits.
         let isUnlisted = old.lane != 0 && next == 0
         plan.transaction.sequence = isUnlisted ? old.sequence.advanced(clampingBy: 1) : next
-        if isUrgent { try await outbid(&plan) }
+        if isUrgent, old.lane == 0 { try await outbid(&plan) }
     }
 
     /// Offers what it takes to replace the transaction that waits with the same sequence.
@@ -343,8 +366,27 @@ struct TransactionPlanner {
         guard let pool = try await client.simulate(plan.transaction).pool,
             pool.code == "pool.replacement_underpriced", let fee = pool.leastFee
         else { return }
-        plan.replaces = true
-        if options.fee == nil { try plan.offer(fee) }
+        let most = plan.transaction.maxFee.value.multipliedReportingOverflow(by: Self.outbidFactor)
+        guard options.fee == nil, !most.overflow, fee.value > most.partialValue else {
+            plan.replaces = true
+            if options.fee == nil { try plan.offer(fee) }
+            return
+        }
+        // The thief offers what he need not pay, or what is not his: the owner goes around him.
+        let sender = plan.transaction.sender
+        let sessions = try await client.trusting.get(Routes.account, chain.text(sender)).sessions
+        let taken = try await liveLanes(of: sender).map(\.lane) + (sessions ?? []).map(\.lane)
+        var beside = plan.transaction
+        (beside.lane, beside.sequence) = (Self.freeLane(beside: taken), 0)
+        let trial = try await client.simulate(beside)
+        guard trial.code == "ok", trial.pool == nil else {
+            throw CommandError(
+                pool.code, "what waits in this account's place offers much, and no lane is free",
+                hint: "try again in a few blocks, or outbid it: --fee "
+                    + AmountText.number(fee, decimals: chain.decimals) + chain.symbol,
+                exit: .refused)
+        }
+        plan.transaction = beside
     }
 }
 

@@ -61,7 +61,7 @@ struct TransactionWaiter {
             if transaction.lane == 0 {
                 try? await node.get(Routes.account, sender).pendingSequence.value
             } else {
-                try? await node.list(Routes.lanes, sender, limit: Limits.lanesPerAccountMax)
+                try? await node.list(Routes.lanes, sender, limit: Limits.allLanesMax)
                     .first { $0.lane == transaction.lane }?.pendingSequence.value
             }
         return next.flatMap { $0 < transaction.sequence.value ? $0 : nil }
@@ -70,7 +70,7 @@ struct TransactionWaiter {
     /// What a node says of a transaction that it takes again.
     private static let curable: Set = ["tx.dropped", "tx.not_found"]
     /// What a node says of a transaction that no block can contain any more.
-    private static let certain: Set = ["tx.expired", "tx.superseded"]
+    private static let certain: Set = ["tx.expired", "tx.superseded", "tx.wrong_signers"]
 
     /// - Throws: what the node says if that is certain.
     private func checkFate(_ error: CommandError) throws {

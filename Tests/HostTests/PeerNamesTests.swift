@@ -25,7 +25,7 @@ import Testing
         case .verificationFailed(_, _, let peer): "failed \(peer.key.bytes[0])"
         case .forgedTransaction(let peer): "forged \(peer.key.bytes[0])"
         case .start, .epochBegan, .transaction, .built, .buildFailed, .stored, .executed, .durable,
-            .signed, .refused, .committed, .replayed, .replayFailed, .rightsChanged, .timer:
+            .signed, .refused, .committed, .replayed, .replayFailed, .rightsChanged, .unfit, .timer:
             "other"
         }
     }

@@ -108,7 +108,7 @@ struct OneValidator: ~Copyable {
             }
         case .admitted(_, let ticket): log.append("admitted \(ticket)")
         case .refused(_, let refusal, let ticket): log.append("refused \(ticket) \(refusal.code)")
-        case .send, .verify, .replay, .serve, .penalize, .report, .keyInUse: break
+        case .send, .verify, .replay, .serve, .recheck, .penalize, .report, .keyInUse: break
         }
     }
 

@@ -29,27 +29,33 @@ import Testing
         return signed.id
     }
 
+    @Test mutating func `what a changed account sends or pays for is asked about again`() throws {
+        let doubted = [try admit(by: old), try admit(from: 2, by: bot, old, payer: account)]
+        _ = try admit(from: 3, by: old)
+        #expect(pool.waiting(of: [account]).map(\.id) == doubted)
+    }
+
     @Test mutating func `what lost its right goes, and frees its sequence for the new key`() throws
     {
-        let lost = [
-            try admit(by: old), try admit(lane: 1, by: new, old), try admit(lane: 2, by: bot),
-            try admit(from: 2, by: bot, old, payer: account),
-            try admit(from: 3, lane: 3, by: bot, payer: account),
-        ]
-        let kept = [
-            try admit(lane: 3, by: bot), try admit(lane: 4, by: new), try admit(from: 4, by: old),
-            try admit(from: 5, by: bot, new, payer: account),
-        ]
-        let session = Session(
-            key: .ed25519(bot), may: [.pay], until: Timestamp(.max), lane: 3, daily: [])
-        pool.recheck([SigningRights(of: account, signers: SignerSet(new), sessions: [session])])
-        #expect(pool.isConsistent && kept.allSatisfy(pool.contains))
-        for id in lost {
-            #expect(pool.departure(id) == .lostRight(account))
-        }
-        #expect(Departure.lostRight(account).refusal.code == "tx.wrong_signers")
+        let lost = try admit(by: old)
+        pool.drop(lost, for: .sequenceTooHigh(expected: 0, found: 1))
+        #expect(throws: MempoolError.replacementUnderpriced) { try admit(by: new) }
+        pool.drop(lost, for: .wrongSigners(account))
+        #expect(pool.isConsistent && pool.departure(lost)?.refusal.code == "tx.wrong_signers")
         let next = try admit(by: new)
         #expect(pool.contains(next))
+    }
+
+    @Test mutating func `what stays first in its lane is asked about every four blocks`() throws {
+        let stuck = try admit(by: old)
+        try MempoolTests.admit(&pool, MempoolTests.transaction(1, 1))
+        let asked = (11...20).map { (height: UInt64) in
+            pool.blockFinalized([], height: Height(height))
+            return pool.takeOverdue().map(\.id)
+        }
+        #expect(asked == [[], [], [], [], [stuck], [], [], [], [stuck], []])
+        pool.drop(stuck, for: .cannotPayFee(payer: account, balance: .zero, needed: Amount(1)))
+        #expect(pool.departure(stuck) == .dropped(.refused))
     }
 
     @Test mutating func `a thief who fills the account's places leaves the next one of lane 0`()

@@ -160,14 +160,21 @@ extension GenesisCommand {
                 GenesisAccount(
                     address: found.address, balances: [AssetBalance(amount: balance)],
                     name: isNamed ? found.name : nil))
-            if let keys = try signers.read(keystore.keystore()) {
+            let keys = try signers.read(keystore.keystore())
+            if let keys {
+                guard genesis.revision >= .two else {
+                    throw CommandError(
+                        "tx.needs_version", "the rules of version 1 know one key for an account",
+                        exit: .refused)
+                }
                 genesis.authorities.removeAll { $0.address == found.address }
                 genesis.authorities.append(
                     GenesisAuthority(address: found.address, custody: Custody(keys)))
             }
             try options.write(
                 genesis.sorted,
-                "\(found.address.text(prefix: genesis.prefix)) has \(genesis.print(balance))")
+                "\(found.address.text(prefix: genesis.prefix)) has \(genesis.print(balance))"
+                    + (keys.map { ", and \($0.keys.count) keys in place of its own" } ?? ""))
         }
     }
 

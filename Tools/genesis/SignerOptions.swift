@@ -56,7 +56,9 @@ extension Keystore {
     public func accountKey(_ text: String) throws -> AccountKey {
         let word = text.trimmingInvisible
         if let key = AccountKey(text: word.lowercased()), key.isUsable { return key }
-        let isContact = try contacts.address(named: word) != nil
+        let contact = try contacts.all().first { $0.name == word }
+        if let key = contact?.key { return .ed25519(key) }
+        let isContact = contact != nil
         guard isContact || word.utf8.count > 32 else { return .ed25519(try entry(word).publicKey) }
         let isAddress = isContact || word.wholeMatch(of: /[a-z]+1[a-z0-9]{58}/) != nil
         throw CommandError(

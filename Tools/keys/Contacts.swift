@@ -8,6 +8,22 @@ public struct Contacts: Sendable {
     public struct Contact: Hashable, Sendable {
         public let name: String
         public let address: Address
+        /// Where it was given by its first key, which can then be made a signer by this name.
+        public var key: PublicKey?
+
+        public init(name: String, address: Address) {
+            self.name = name
+            self.address = address
+        }
+
+        /// From a public key, or an address with whatever prefix: a home may not know its chain's.
+        init?(name: String, text: String) {
+            let word = text.trimmingInvisible
+            let prefix = String(word.lowercased().prefix { $0 != "1" })
+            guard let address = Address(given: word, prefix: prefix) else { return nil }
+            self.init(name: name, address: address)
+            key = PublicKey(hex: word.lowercased())
+        }
     }
 
     private let home: String
@@ -27,10 +43,9 @@ public struct Contacts: Sendable {
             throw damage
         }
         return try members.map { member in
-            guard Keystore.isName(member.name),
-                let address = member.value.text.flatMap(Self.address)
-            else { throw damage }
-            return Contact(name: member.name, address: address)
+            let contact = member.value.text.flatMap { Contact(name: member.name, text: $0) }
+            guard Keystore.isName(member.name), let contact else { throw damage }
+            return contact
         }.sorted { $0.name < $1.name }
     }
 
@@ -38,26 +53,26 @@ public struct Contacts: Sendable {
         try all().first { $0.name == name }?.address
     }
 
-    /// Gives a name an address, or takes the name away for nil.
-    public func set(_ name: String, to address: Address?) throws {
-        let contacts =
-            try all().filter { $0.name != name }
-            + (address.map { [Contact(name: name, address: $0)] } ?? [])
+    public func add(_ contact: Contact) throws {
+        try write(try all().filter { $0.name != contact.name } + [contact])
+    }
+
+    func remove(_ name: String) throws {
+        try write(try all().filter { $0.name != name })
+    }
+
+    private func write(_ contacts: [Contact]) throws {
         let prefix = ChainPrefix.of(home: home)
         let json = JSON.object(
             contacts.sorted { $0.name < $1.name }
-                .map { JSON.Member($0.name, .string($0.address.text(prefix: prefix))) })
+                .map {
+                    JSON.Member($0.name, .string($0.key?.hex ?? $0.address.text(prefix: prefix)))
+                })
         do {
             try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
             try PrivateFile.replace(file, bytes: Array((json.pretty + "\n").utf8))
         } catch {
             throw CommandError("contacts.write", "\(file) cannot be written")
         }
-    }
-
-    /// With whatever prefix it has: a home may not know its chain's.
-    static func address(_ text: String) -> Address? {
-        let word = text.trimmingInvisible
-        return try? Address(text: word, prefix: String(word.lowercased().prefix { $0 != "1" }))
     }
 }

@@ -17,12 +17,23 @@ public struct ContactsCommand: ParsableCommand {
             discussion: "Example:\n  althing contacts add landlord alth1…")
 
         @Argument(help: "1 to 32 of a-z, 0-9, - and _.") var name: String
-        @Argument(help: "The address, whole.") var address: String
+        @Argument(
+            help: "The address, whole; or a public key, which --keys then takes by this name.")
+        var address: String
         @OptionGroup var options: KeystoreOptions
+        @OptionGroup var output: OutputOptions
 
         func run() throws {
             let keystore = try options.keystore()
-            let found = try Contacts.address(address) ?? options.address(of: address).address
+            guard Keystore.isName(name) else {
+                throw CommandError(
+                    "contacts.name", "`\(printable(name))` cannot be a name",
+                    hint: "1 to 32 of a-z, 0-9, - and _", exit: .usage)
+            }
+            let contact =
+                try Contacts.Contact(name: name, text: address)
+                ?? Contacts.Contact(name: name, address: options.address(of: address).address)
+            let found = contact.address
             try keystore.checkIsFree(name)
             let (text, known) = (found.text(prefix: options.prefix), try keystore.knownAddresses())
             for (other, address) in known where address.looksLike(found, prefix: options.prefix) {
@@ -30,8 +41,10 @@ public struct ContactsCommand: ParsableCommand {
                     "warning: it looks like the address of \(other), and is another one: "
                         + address.text(prefix: options.prefix))
             }
-            try keystore.contacts.set(name, to: found)
-            Console.note("\(name) is \(text)")
+            try keystore.contacts.add(contact)
+            output.show(JSON.object(["name": .string(name), "address": .string(text)]), id: text) {
+                ["\(name) is \(text)"]
+            }
         }
     }
 
@@ -75,7 +88,7 @@ public struct ContactsCommand: ParsableCommand {
                     "contacts.not_found", "there is no contact \(printable(name))",
                     hint: "`althing contacts list` shows the names", exit: .notFound)
             }
-            try contacts.set(name, to: nil)
+            try contacts.remove(name)
             Console.note("\(name) was \(address.text(prefix: options.prefix))")
         }
     }

@@ -32,6 +32,13 @@ extension Keystore {
 
     private func address(called name: String) throws -> Address {
         let small = name.lowercased()
+        if try !names().contains(name),
+            let near = nearest(to: small, in: try contacts.all().map(\.name))
+        {
+            throw CommandError(
+                "keys.not_found", "there is no key or contact \(printable(name))",
+                hint: "did you mean `\(near)`?", exit: .notFound)
+        }
         guard !Keystore.isName(name), Keystore.isName(small), try names().contains(small) else {
             return try address(named: name)
         }

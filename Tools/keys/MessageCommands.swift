@@ -85,6 +85,7 @@ struct VerifyMessage: ParsableCommand {
         try output.deliver(
             JSON.object(["address": .string(address), "valid": .bool(true)]), id: address,
             fields: [("valid", "yes"), ("address", address)])
+        output.note(["it proves the key; whether that still signs for the account, a node knows"])
     }
 
     private func signerKey() throws -> PublicKey {

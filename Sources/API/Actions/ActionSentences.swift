@@ -67,7 +67,7 @@ public struct ActionSentences {
 
     /// From basis points.
     func percent(_ points: UInt16) -> String {
-        RatioText.print(Ratio(UInt32(points), 10_000))
+        AmountText.number(Amount(UInt64(points)), decimals: 2) + " %"
     }
 
     /// What only a newer program has words for.

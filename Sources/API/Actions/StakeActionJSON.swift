@@ -102,13 +102,16 @@ public enum StakeActionJSON: Codable, Sendable {
 extension ActionSentences {
     func sentence(_ action: StakeActionJSON) -> String {
         switch action {
-        case .createValidator(_, _, let profile, let commission, let selfBond):
+        case .createValidator(let key, _, let profile, let commission, let selfBond):
             "Become the validator “\(line(profile.moniker))” with a stake of \(native(selfBond)) "
-                + "and a commission of \(percent(commission))."
-        case .editValidator(_, let commission):
-            commission.wrappedValue.map {
-                "Change your validator; its commission becomes \(percent($0))."
-            } ?? "Change what your validator says of itself."
+                + "and a commission of \(percent(commission)). It has the consensus key \(key), "
+                + "\(facts(profile))."
+        case .editValidator(let profile, let commission):
+            "Change your validator."
+                + (commission.wrappedValue.map { " Its commission becomes \(percent($0))." } ?? "")
+                + (profile.wrappedValue.map {
+                    " It is called “\(line($0.moniker))”, and has \(facts($0))."
+                } ?? "")
         case .unjail: "End the jail of your validator."
         case .leaveValidator: "Give up your validator for good; its own stake leaves."
         case .rotateKey(let key, _): "Give your validator the consensus key \(key)."
@@ -119,7 +122,8 @@ extension ActionSentences {
         case .cancelUnbonding(let validator, _, _, let amount):
             "Put \(stake(amount)) that is leaving back to \(account(validator))."
         case .redelegate(let place, let validator, let amount):
-            "Move \(stake(amount)) from \(account(place.validator)) to \(account(validator))."
+            "Move \(stake(amount)) from the validator \(account(place.validator)) to the validator "
+                + "\(account(validator))."
         case .setStakeMode(let validator, let mode):
             mode == StakeMode.paying
                 ? "Have the rewards of \(account(validator)) paid."
@@ -127,6 +131,15 @@ extension ActionSentences {
         case .claimStake: "Take all rewards that are due."
         case .claimReturn(let escrow): "Take back slashed stake of escrow \(escrow)."
         }
+    }
+
+    private func facts(_ profile: ProfileJSON) -> String {
+        let texts = [
+            ("endpoint", profile.endpoint), ("website", profile.website),
+            ("contact", profile.contact),
+        ]
+        let told = texts.map { $1.isEmpty ? "no \($0)" : "the \($0) “\(line($1))”" }
+        return told.joined(separator: ", ") + " and the network key \(profile.networkKey)"
     }
 
     private func stake(_ amount: StakeAmountJSON) -> String {

@@ -3,7 +3,7 @@ import Cryptography
 
 /// What a person looks for in an account's history.
 public enum HistoryKind: String, CaseIterable, Sendable {
-    case all, transfers, stake, votes, rewards
+    case all, transfers, stake, votes, rewards, keys
 
     /// nil for everything.
     public var activity: Activity? {
@@ -13,6 +13,7 @@ public enum HistoryKind: String, CaseIterable, Sendable {
         case .stake: .stake
         case .votes: .votes
         case .rewards: .rewards
+        case .keys: .keys
         }
     }
 }

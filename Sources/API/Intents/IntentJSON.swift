@@ -16,11 +16,13 @@ public struct IntentJSON: Codable, Sendable {
     public let lane: UInt16?
     /// Without it the next one that is free.
     public let sequence: Digits<UInt64>?
+    /// The last height at which a block may contain it; without it some thousand blocks ahead.
+    public let validUntil: Height?
     /// Who pays, if not the sender; signs too.
     public let feePayer: AddressJSON?
 
     enum CodingKeys: String, CodingKey, CaseIterable {
-        case sender, actions, memo, maxFee, lane, sequence, feePayer
+        case sender, actions, memo, maxFee, lane, sequence, feePayer, validUntil
     }
 }
 
@@ -57,6 +59,7 @@ public struct TransactionIntent: Sendable {
     public let lane: UInt16
     public let sequence: UInt64?
     public let feePayer: Address?
+    public let validUntil: Height?
 
     public static let bytesMax = 256 * 1_024
 
@@ -77,6 +80,7 @@ public struct TransactionIntent: Sendable {
             try chain.address(address, "feePayer")
         }
         (maxFee, lane, sequence) = (intent.maxFee, intent.lane ?? 0, intent.sequence?.value)
+        validUntil = intent.validUntil
         memo = Array((intent.memo ?? "").utf8)
         guard memo.count <= Limits.memoBytesMax else {
             throw IntentProblem("memo", "it has more than \(Limits.memoBytesMax) bytes")

@@ -37,7 +37,8 @@ extension Handlers {
         var transaction = Transaction(
             chainID: node.chain.chainID, sender: intent.sender,
             sequence: intent.sequence ?? max(stored, pending), lane: intent.lane,
-            validUntil: status.height.advanced(by: .random(in: Handlers.validityHeights)),
+            validUntil: intent.validUntil
+                ?? status.height.advanced(by: .random(in: Handlers.validityHeights)),
             maxFee: .zero, gasLimit: 0, feePayer: intent.feePayer, actions: intent.actions,
             memo: intent.memo)
         let parameters = Queries.parameters(over: state)

@@ -14,12 +14,15 @@ public struct Activity: OptionSet, Hashable, Sendable {
     /// All that has to do with proposals: ballots, deposits, petitions, representatives.
     public static let votes = Activity(rawValue: 1 << 2)
     public static let rewards = Activity(rawValue: 1 << 3)
+    /// Keys, guardians and session keys, apart as well: a flood of payments must not hide them.
+    public static let keys = Activity(rawValue: 1 << 4)
 }
 
 extension Event {
     public var activity: Activity {
         switch self {
-        case .transferred, .contract, .token, .account: .transfers
+        case .transferred, .contract, .token: .transfers
+        case .account: [.transfers, .keys]
         case .validators: .stake
         case .staking(.rewardsClaimed), .staking(.rewarded): .rewards
         case .staking: .stake
@@ -33,7 +36,8 @@ extension Action {
     /// What its sender meant to do, whether or not it came to that.
     public var activity: Activity {
         switch self {
-        case .transfer, .claimStream, .contract, .token, .account: .transfers
+        case .transfer, .claimStream, .contract, .token: .transfers
+        case .account: [.transfers, .keys]
         case .staking(.claim): .rewards
         case .staking: .stake
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,

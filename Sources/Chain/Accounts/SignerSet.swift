@@ -86,13 +86,25 @@ public struct SignerSet: CanonicalCodable, Hashable, Sendable {
     /// - Returns: nil if they miss a threshold.
     public static func choose(from signers: [AccountKey], for sets: [SignerSet]) -> [AccountKey]? {
         var chosen: [AccountKey] = []
-        for key in sets.flatMap(\.keys).map(\.key) where signers.contains(key) {
-            if !chosen.contains(key) { chosen.append(key) }
+        // For each chosen key what it weighs in each set: the door runs this for strangers.
+        var weights: [[(set: Int, weight: Int64)]] = []
+        var surplus = sets.map { -Int64($0.threshold) }
+        for (index, set) in sets.enumerated() {
+            for signer in set.keys where signers.contains(signer.key) {
+                let place = chosen.firstIndex(of: signer.key) ?? chosen.count
+                if place == chosen.count {
+                    chosen.append(signer.key)
+                    weights.append([])
+                }
+                weights[place].append((index, Int64(signer.weight)))
+                surplus[index] += Int64(signer.weight)
+            }
         }
-        guard sets.allSatisfy({ $0.isReached(by: chosen) }) else { return nil }
-        for key in chosen.reversed() {
-            let rest = chosen.filter { $0 != key }
-            if sets.allSatisfy({ $0.isReached(by: rest) }) { chosen = rest }
+        guard zip(sets, surplus).allSatisfy({ $0.threshold > 0 && $1 >= 0 }) else { return nil }
+        for place in chosen.indices.reversed()
+        where weights[place].allSatisfy({ $0.weight <= surplus[$0.set] }) {
+            for (set, weight) in weights[place] { surplus[set] -= weight }
+            chosen.remove(at: place)
         }
         return chosen
     }

@@ -62,8 +62,12 @@ enum Custodies {
         _ custody: Custody, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let account = context.sender
-        try check(custody, of: account, context.rules, in: &state)
         let old: Rights? = state.read(.rights(account))
+        // A guardian whose address has become a contract must not keep the others from helping.
+        let isKept = custody.guardians != nil && custody.guardians == old?.custody.guardians
+        try isKept
+            ? check(custody.signers, in: &state)
+            : check(custody, of: account, context.rules, in: &state)
         guard var rights = old, let guardians = rights.custody.guardians,
             rights.agreed?.signers != custody.signers || custody.guardians != guardians
         else { return change(to: custody, of: account, from: old, in: &state) }

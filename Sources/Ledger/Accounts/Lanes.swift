@@ -31,7 +31,7 @@ struct Lane: CanonicalCodable, Hashable, Sendable {
 struct LaneTable: CanonicalCodable, Hashable, Sendable {
     /// The height after which the sweep looks at the account.
     var dueAfter: Height
-    /// Ascending by number, at most 64 of them live.
+    /// Ascending by number, at most 64 of them live besides those of session keys.
     var lanes: [Lane]
 
     init(dueAfter: Height, lanes: [Lane]) {
@@ -41,7 +41,7 @@ struct LaneTable: CanonicalCodable, Hashable, Sendable {
 
     init(from reader: inout ByteReader) throws(DecodeError) {
         dueAfter = try Height(from: &reader)
-        lanes = try reader.readList(limit: Limits.lanesPerAccountMax, minimumElementSize: 18)
+        lanes = try reader.readList(limit: Limits.allLanesMax, minimumElementSize: 18)
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -73,7 +73,7 @@ struct LaneTable: CanonicalCodable, Hashable, Sendable {
             lanes[position].nextSequence = sequence + 1
             lanes[position].validUntil = max(lanes[position].validUntil, validUntil)
         } else {
-            precondition(lanes.count < Limits.lanesPerAccountMax, "a new lane has room")
+            precondition(lanes.count < Limits.allLanesMax, "a new lane has room")
             lanes.insert(
                 Lane(number: number, nextSequence: sequence + 1, validUntil: validUntil),
                 at: position)

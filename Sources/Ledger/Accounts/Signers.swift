@@ -22,7 +22,6 @@ enum Signers {
         let parties = parties(of: transaction, sender: sender, in: state)
         do {
             try checkSigners(keys, of: parties, transaction, in: state)
-            return nil
         } catch {
             // Beside enough of the sender's own keys, a session key could be left out.
             guard let first = keys.first,
@@ -32,6 +31,12 @@ enum Signers {
             try checkSets(keys, [SignerSet(first)], and: parties[1...], transaction, in: state)
             return session
         }
+        // Where the payer signs with the session key of this lane, the signers could be left out.
+        for key in keys where transaction.lane != 0 && parties.count > 1 {
+            let record = Sessions.record(key, of: transaction.sender, in: state)
+            if record?.session.lane == transaction.lane { throw .wrongSigners(transaction.sender) }
+        }
+        return nil
     }
 
     /// The dearest signatures that a transaction can need, for the gas of a simulation.

@@ -22,6 +22,7 @@ final class Verifier: Sendable {
     let signatures: SignatureCheck
     private let loop: Mailbox<LoopInput>
     private let budget = Mutex(RefusalBudget())
+    private let isRechecking = Atomic(false)
     private let urgent = DispatchQueue(
         label: "althing.verify.urgent", qos: .userInitiated, attributes: .concurrent)
     private let bulk = DispatchQueue(
@@ -171,6 +172,27 @@ final class Verifier: Sendable {
         }
         if let source, refusedCount > 0 { note(refused: refusedCount, of: source) }
         loop.send(contentsOf: inputs)
+    }
+
+    /// Asks the state about transactions that wait. One such job runs at a time, and what comes
+    /// meanwhile is left out: the pool asks again.
+    func recheck(_ transactions: [SignedTransaction]) {
+        guard !isRechecking.exchange(true, ordering: .acquiring) else { return }
+        bulk.async { [self] in
+            let current = view.current
+            let inputs = transactions.compactMap { transaction -> LoopInput? in
+                do throws(Rejection) {
+                    try Ledger.admit(
+                        transaction, at: current.head.height.advanced(by: 1),
+                        time: current.head.timestamp, over: current.snapshot, rules: current.rules)
+                    return nil
+                } catch {
+                    return .replica(.unfit(transaction.id, error))
+                }
+            }
+            isRechecking.store(false, ordering: .releasing)
+            loop.send(contentsOf: inputs)
+        }
     }
 
     /// What became of transactions that a peer sent.

@@ -72,6 +72,7 @@ enum Describe {
         case .transaction(let transaction, _, _):
             "transaction \(short(transaction.value.id))"
         case .rightsChanged(let rights): "rights of \(rights.count) accounts changed"
+        case .unfit(let id, let rejection): "unfit \(short(id)): \(rejection.code)"
         case .built(_, let view, let block, _): "built in \(view) \(text(block))"
         case .stored(let hash): "stored \(short(hash))"
         case .executed(_, let hash, let result): "executed \(short(hash)) \(result)"
@@ -106,6 +107,7 @@ enum Describe {
         case .send(let message, let to): "send \(text(message)) to \(text(to))"
         case .verify(let job, _, let peer):
             "verify \(signatures(of: job)) from \(peer.key.hex.prefix(4))"
+        case .recheck(let transactions): "recheck \(transactions.count)"
         case .build(let job): "build \(job.view) on \(short(job.parent.hash))"
         case .store(let block): "store \(text(block))"
         case .execute(let request, _): "execute \(short(request.hash))"

@@ -14,6 +14,7 @@ enum Occurrence: Sendable {
     case verification(VerificationJob, in: Instance, from: Peer)
     /// Transactions are checked against the state; of a peer, or of a client here.
     case admission([SignedTransaction], from: PublicKey?)
+    case recheck([SignedTransaction])
     /// The vote disk, the block disk or the executor is done with what it had at hand.
     case votesDone
     case blocksDone

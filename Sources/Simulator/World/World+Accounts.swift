@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Ledger
+import Replica
 
 // Clients change their keys, recover each other's accounts and use session keys, while what the old
 // keys signed still waits in the pools.
@@ -28,8 +29,8 @@ extension World {
                     until: node.head.timestamp.advanced(by: 10_000), lane: Self.sessionLane,
                     daily: [AssetBalance(amount: Amount(5_000))]))
         default:
-            let sessions = Queries.signingRights(of: own, over: node.published).sessions
-            guard let key = sessions.first?.key.ed25519 else { return nil }
+            let sessions = Queries.account(own, over: node.published).sessions
+            guard let key = sessions.first?.session.key.ed25519 else { return nil }
             transaction.lane = Self.sessionLane
             transaction.sequence = Queries.nextSequence(
                 of: own, lane: Self.sessionLane, at: node.head.height.advanced(by: 1),
@@ -38,6 +39,18 @@ extension World {
         }
         transaction.actions = [.account(action)]
         return nil
+    }
+
+    func recheck(_ transactions: [SignedTransaction], by node: SimulatedNode) {
+        for transaction in transactions {
+            do throws(Rejection) {
+                try Ledger.admit(
+                    transaction, at: node.head.height.advanced(by: 1), time: node.head.timestamp,
+                    over: node.published, rules: node.rules)
+            } catch {
+                give(.unfit(transaction.id, error), to: node)
+            }
+        }
     }
 
     /// The account's key as a node knows it, and a new one that signs along.

@@ -29,6 +29,7 @@ extension World {
         case .verify(let job, let instance, let peer):
             let connection = node.names.connection(to: peer.key, of: sender)
             verify(job, in: instance, Peer(key: connection), by: node)
+        case .recheck(let waiting): schedule(.recheck(waiting), to: node, after: 100_000)
         case .build(let job): enqueue(.build(job), at: node)
         case .store(let block):
             checker.stored(block.header, in: node.instance, by: node.member)

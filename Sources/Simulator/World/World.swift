@@ -189,6 +189,7 @@ public final class World {
         case .input(let input): give(input, to: node)
         case .verification(let job, let instance, let peer):
             finishVerification(job, in: instance, from: peer, by: node)
+        case .recheck(let transactions): recheck(transactions, by: node)
         case .admission(let transactions, let source): admit(transactions, from: source, to: node)
         case .votesDone: finishVotes(of: node)
         case .blocksDone: finishBlocks(of: node)
@@ -256,7 +257,7 @@ extension ReplicaInput {
         case .start, .epochBegan: true
         case .connected, .disconnected, .renamed, .received, .verified, .verificationFailed,
             .forgedTransaction, .transaction, .built, .buildFailed, .stored, .executed, .durable,
-            .signed, .refused, .committed, .replayed, .replayFailed, .timer, .rightsChanged:
+            .signed, .refused, .committed, .replayed, .replayFailed, .timer, .rightsChanged, .unfit:
             false
         }
     }

@@ -33,7 +33,8 @@ struct AccountCommand: ParsableCommand {
             if options.format == .table, !options.quiet {
                 let names = NameBook(chain, home: options.home)
                 let book = try await AssetBook(chain).adding(in: account.sessions ?? [], client)
-                let text = AccountText(chain: chain, names: names, book: book)
+                let keys = try Keystore.open(home: options.home).readableEntries().map(\.accountKey)
+                let text = AccountText(chain: chain, names: names, book: book, ownKeys: keys)
                 lines += text.changes(of: account.value, called: names.short(address))
                 lines += await text.wards(of: address, client)
                 lines += [
@@ -49,7 +50,7 @@ struct AccountCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show the accounts of the keys in the keystore.",
+            abstract: "Show the accounts of the keys here, and the contacts that they sign for.",
             discussion: "Example:\n  althing account list")
 
         @OptionGroup var options: ClientOptions
@@ -58,9 +59,15 @@ struct AccountCommand: ParsableCommand {
             let (client, chain) = try await options.connect()
             let keystore = try Keystore.open(home: options.home)
             var list: [Owned<AccountJSON>] = []
-            for name in try keystore.names() {
-                let address = chain.text(try keystore.address(named: name))
-                let account = try await client.get(Routes.account, address)
+            let keys = try keystore.readableEntries().map(\.accountKey)
+            let own = try keystore.names().map { ($0, try keystore.address(named: $0)) }
+            for (name, address) in try own + keystore.contacts.all().map({ ($0.name, $0.address) })
+            {
+                let account = try await client.get(Routes.account, chain.text(address))
+                if !account.value.isSigned(by: keys, at: address) {
+                    guard own.contains(where: { $0.0 == name }) else { continue }
+                    Console.note("warning: no key here signs for \(name) any more")
+                }
                 if account.change != nil || account.recovery?.stopped == false {
                     let show = NextCommand.text(["account", "show", name])
                     Console.note("warning: the keys of \(name) may be about to change: `\(show)`")

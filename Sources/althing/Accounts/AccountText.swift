@@ -9,6 +9,8 @@ struct AccountText {
     let chain: ChainInfo
     let names: NameBook
     let book: AssetBook
+    /// Those of the home.
+    let ownKeys: [AccountKey]
 
     /// What would take the account away. It stands first, with what stops it.
     ///
@@ -20,12 +22,23 @@ struct AccountText {
             lines += (keys(change.authority) + guardians(change.guardians)).map { "  " + $0 }
         }
         if let recovery = account.recovery { lines += self.recovery(recovery, of: account) }
-        guard
-            account.change != nil
-                || account.recovery?.atMs != nil && account.recovery?.stopped == false
-        else { return lines.isEmpty ? [] : lines + [""] }
-        let stop = NextCommand.text(["account", "stop"], from: [name])
-        return lines + ["not yours? Stop it, and call the guardians: \(stop)", ""]
+        if let agreed = account.recovery?.authority?.signers, agreed.isReached(by: ownKeys),
+            account.authority.signers?.isReached(by: ownKeys) == true
+        {
+            let keys = agreed.keys.map {
+                names.short($0.key) + ($0.weight == 1 ? "" : "=\($0.weight)")
+            }
+            let words = [
+                "--keys", keys.joined(separator: ","), "--threshold", "\(agreed.threshold)",
+            ]
+            let take = NextCommand.text(["account", "authority"] + words, from: [name])
+            lines.append("yours? It counts at once with: \(take)")
+        }
+        if account.isChanging {
+            let stop = NextCommand.text(["account", "stop"], from: [name])
+            lines.append("not yours? Call the guardians, and: \(stop)")
+        }
+        return lines.isEmpty ? [] : lines + [""]
     }
 
     private func recovery(_ recovery: RecoveryJSON, of account: AccountJSON) -> [String] {
@@ -40,8 +53,12 @@ struct AccountText {
         }
         for vote in recovery.votes {
             let same = recovery.votes.count { $0.signersHash == vote.signersHash }
+            let own = ownKeys.first { SignerSet($0).hash == vote.signersHash }
+            let keys =
+                own.map { "the key \(names.short($0))" }
+                ?? "keys \(RightsText.mark(vote.signersHash))"
             lines.append(
-                "VOTE      of \(names.short(vote.guardian.text)) for other keys, \(same) of "
+                "VOTE      of \(names.short(vote.guardian.text)) for \(keys), \(same) of "
                     + "\(account.guardians?.needed ?? 0), until \(WhenText.time(vote.until))")
         }
         return lines
@@ -83,14 +100,14 @@ struct AccountText {
     /// The accounts that this one guards and that something is about to happen to.
     func wards(of guardian: String, _ client: Client) async -> [String] {
         let history = try? await client.trusting.list(
-            Routes.history, guardian, query: [("kind", HistoryKind.transfers.rawValue)], limit: 100)
+            Routes.history, guardian, query: [("kind", HistoryKind.keys.rawValue)], limit: 100)
         var wards: Set<String> = []
         for event in (history ?? []).flatMap(\.events) {
             if case .authorityPlanned(let ward, _, _) = event { wards.insert(ward.text) }
             if case .recoveryVoted(let ward, _) = event { wards.insert(ward.text) }
         }
         var lines: [String] = []
-        for ward in wards.subtracting([guardian]).sorted().prefix(16) {
+        for ward in wards.subtracting([guardian]).sorted() {
             guard let account = try? await client.get(Routes.account, ward),
                 account.change != nil || account.recovery != nil
             else { continue }
@@ -99,5 +116,20 @@ struct AccountText {
             lines.append("          " + NextCommand.text(["account", "show", name]))
         }
         return lines.isEmpty ? [] : lines + [""]
+    }
+}
+
+extension AccountJSON {
+    /// Whether something takes effect unless the signers stop it.
+    var isChanging: Bool {
+        change != nil || recovery?.authority != nil && recovery?.stopped == false
+    }
+
+    /// Whether one of the keys is a signer or a session key of the account at this address.
+    func isSigned(by keys: [AccountKey], at address: Address) -> Bool {
+        keys.contains { key in
+            authority.signers?.contains(key) ?? key.isFirst(of: address)
+                || (sessions ?? []).contains { $0.accountKey == key }
+        }
     }
 }

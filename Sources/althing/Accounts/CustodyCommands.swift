@@ -105,17 +105,24 @@ extension AccountCommand {
         func run() async throws {
             let keystore = try Keystore.open(home: options.client.home)
             let action = AccountAction.create(Custody(try signers.require(keystore)))
-            guard name == nil || options.sends && options.wait == .final else {
-                throw ValidationError(
-                    "--name needs the account to be there; `contacts add` names it afterwards")
+            let isTold = options.sends && options.wait == .final
+            guard name == nil || isTold || options.dryRun || options.save ?? "-" != "-" else {
+                throw ValidationError("--name needs --save FILE, or waiting until it is final")
             }
             try name.map(keystore.checkIsFree)
-            let desk = try await RightsDesk(options, hasOtherID: true)
-            for case .accountCreated(let group, _) in try await desk.builder.send(
-                rights: [action])
-            {
-                desk.builder.report("account", printable(group), isID: true)
-                if let name { try keystore.contacts.set(name, to: try desk.chain.address(group)) }
+            let builder = try await RightsDesk(options, hasOtherID: true).builder
+            var groups: [Address] = []
+            for case .accountCreated(let group, _) in try await builder.send(rights: [action]) {
+                builder.report("account", printable(group), isID: true)
+                groups.append(try builder.chain.address(group))
+            }
+            guard let name, !options.dryRun else { return }
+            if let file = options.save {
+                groups = try SharedTransaction(file: file).transaction.createdAccounts
+                options.note(["\(name) names it here; pay nothing to it before the file is sent"])
+            }
+            for group in groups {
+                try keystore.contacts.add(Contacts.Contact(name: name, address: group))
             }
         }
     }
@@ -140,8 +147,15 @@ extension AccountCommand {
         func run() async throws {
             let new = try signers.require(try Keystore.open(home: options.client.home))
             let builder = try await TransactionBuilder(options)
-            let action = AccountAction.recover(try builder.address(named: account), new)
-            try await builder.send(rights: [action])
+            let ward = try builder.address(named: account)
+            let votes = try await builder.client.get(Routes.account, builder.chain.text(ward))
+                .recovery?.votes
+            for vote in votes ?? [] where vote.signersHash != new.hash {
+                Console.note(
+                    "warning: \(builder.names.short(vote.guardian.text)) has voted for other keys "
+                        + "than these; compare each digit with the owner")
+            }
+            try await builder.send(rights: [.recover(ward, new)])
         }
     }
 
@@ -154,11 +168,9 @@ extension AccountCommand {
 
         func run() async throws {
             let desk = try await RightsDesk(options, isUrgent: true)
-            let recovery = desk.account.recovery
-            if desk.account.change == nil, recovery?.authority == nil || recovery?.stopped == true {
-                Console.note("no change is on its way now")
-            }
+            if !desk.account.isChanging { Console.note("no change is on its way now") }
             try await desk.builder.send(rights: [.stop])
+            try await desk.checkIsStopped()
         }
     }
 }

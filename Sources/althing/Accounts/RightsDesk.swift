@@ -41,6 +41,31 @@ struct RightsDesk {
                     + "signed then and nobody has sent counts again, until it expires.")
         }
         try await builder.send(rights: [.stop, .setAuthority(custody)])
+        let gone = (account.authority.signers?.keys ?? []).filter {
+            !custody.signers.contains($0.key)
+        }
+        guard !gone.isEmpty, builder.options.sends else { return }
+        builder.options.note([
+            "if an old key is lost, replace it also in each group that it signs for"
+        ])
+    }
+
+    /// A thief can leave a change waiting behind a gap, which the owner's own `stop` fills.
+    func checkIsStopped() async throws {
+        guard builder.options.sends, builder.options.wait == .final else { return }
+        for _ in 0..<40 {
+            let now = try await builder.client.trusting.get(Routes.account, chain.text(address))
+                .value
+            guard !now.isChanging else {
+                throw CommandError(
+                    "account.change_returned",
+                    "it was stopped, and a change is on its way again: somebody else has the key",
+                    hint: "stop it once more, and have the guardians vote for a new key")
+            }
+            if now.pendingSequence == now.sequence { return }
+            try await Task.sleep(for: .milliseconds(250))
+        }
+        Console.note("warning: more transactions of the account wait; look at it again in a minute")
     }
 
     /// Keys that signed for the account once, as far as the node's history reaches, and do not now.
@@ -48,7 +73,7 @@ struct RightsDesk {
         guard let present = account.authority.signers else { return [] }
         let (client, own) = (builder.client.trusting, chain.text(address))
         let history = try? await client.list(
-            Routes.history, own, query: [("kind", HistoryKind.transfers.rawValue)], limit: 300)
+            Routes.history, own, query: [("kind", HistoryKind.keys.rawValue)], limit: 300)
         var earlier: [AccountKey] = []
         for entry in history ?? [] where entry.sender?.text == own && entry.code == "ok" {
             guard entry.actions.contains("setAuthority"), let hash = entry.tx,

@@ -13,12 +13,15 @@ struct RightsText {
     func lines(_ action: AccountAction) -> [String] {
         switch action {
         case .setAuthority(let custody):
-            return ["give the account, with all that it has, to these keys; session keys end"]
+            return ["let these keys and guardians alone control the account; session keys end"]
                 + rows(keys(custody.signers) + guardians(custody.guardians))
         case .stop: return ["stop every change of the account's keys that is on its way"]
         case .recover(let account, let signers):
             return ["vote as a guardian that an account, with all that it has, goes to these keys"]
-                + rows([("account", names.long(chain.text(account)))] + keys(signers))
+                + rows(
+                    [("account", names.long(chain.text(account)))] + keys(signers) + [
+                        ("known as", "keys " + Self.mark(signers.hash))
+                    ])
         case .create(let custody):
             return ["create an account that belongs to these keys"]
                 + rows(keys(custody.signers) + guardians(custody.guardians))
@@ -35,6 +38,9 @@ struct RightsText {
         case .revoke(let key): return ["end a session key"] + rows([("key", names.long(key))])
         }
     }
+
+    /// The chain keeps only a hash of what a guardian has voted for.
+    static func mark(_ signers: Digest) -> String { String(signers.hex.prefix(8)) }
 
     func keys(_ signers: SignerSet) -> [(name: String, value: String)] {
         let isPlain = signers.keys.allSatisfy { $0.weight == 1 }

@@ -74,6 +74,9 @@ extension AccountCommand {
             let sessions = desk.account.sessions ?? []
             if let own = sessions.first(where: { $0.accountKey == key }) { return own.lane }
             let live = try await desk.builder.planner.liveLanes(of: desk.address)
+            // A thief may have opened all that there can be; the key goes on in one of those then.
+            let open = live.map(\.lane).first { !sessions.map(\.lane).contains($0) }
+            if live.count >= Limits.allLanesMax, let open { return open }
             return TransactionPlanner.freeLane(beside: live.map(\.lane) + sessions.map(\.lane))
         }
 

@@ -19,6 +19,11 @@ struct LookAlikes {
     func warnings(about transaction: Transaction) async -> [String] {
         var paid: [Address] = []
         for case .transfer(let recipient, _, _) in transaction.actions { paid.append(recipient) }
+        for draft in transaction.actions.compactMap(\.proposalDraft) {
+            for case .spend(let spend) in draft.decisions {
+                paid += spend.payments.map(\.recipient)
+            }
+        }
         guard !paid.isEmpty else { return [] }
         var known = (try? Keystore.open(home: home).knownAddresses()) ?? []
         known.append(("the sender", transaction.sender))

@@ -66,13 +66,25 @@ struct SharedTransaction {
 extension SharedTransaction {
     /// Refuses to let a file be overwritten that has signatures of other keys than these, which
     /// the writer could not make again.
-    static func checkLoss(in file: String, keeping signers: [AccountKey]) throws {
+    ///
+    /// - Parameter transaction: where the writer has no keys, but only their signatures of this.
+    /// - Parameter sparesOthers: whether a file of another kind is kept as well.
+    static func checkLoss(
+        in file: String, keeping signers: [AccountKey], of transaction: Transaction? = nil,
+        sparesOthers: Bool = false
+    ) throws {
         // A reader of a pipe or a terminal would wait for ever.
         let path = URL(fileURLWithPath: file).resolvingSymlinksInPath().path
-        let type = try? FileManager.default.attributesOfItem(atPath: path)[.type]
-        guard file != "-", type as? FileAttributeType == .typeRegular,
-            let old = try? SharedTransaction(file: file), !old.keys.allSatisfy(signers.contains)
-        else { return }
+        let facts = try? FileManager.default.attributesOfItem(atPath: path)
+        guard file != "-", facts?[.type] as? FileAttributeType == .typeRegular else { return }
+        guard let old = try? SharedTransaction(file: file) else {
+            guard sparesOthers, facts?[.size] as? UInt64 != 0 else { return }
+            throw CommandError(
+                "file.exists", "\(file) is there already, and is no transaction",
+                hint: "name another file, or remove this one", exit: .refused)
+        }
+        let isOther = old.transaction != transaction ?? old.transaction
+        guard !old.keys.isEmpty, isOther || !old.keys.allSatisfy(signers.contains) else { return }
         throw CommandError(
             "file.exists", "\(file) has signatures that others gave, which would be lost",
             hint: "name another file, or remove this one", exit: .refused)
@@ -92,16 +104,22 @@ extension SharedTransaction {
 
     /// Nil if the bytes are not of this format.
     init?(file name: String, _ bytes: [UInt8]) throws {
-        guard let text = try? GivenText.decode(bytes),
-            let json = try? JSON(parsing: Array(text.utf8)), json["format"]?.text == Self.format
-        else { return nil }
+        let text = (try? GivenText.decode(bytes)) ?? ""
+        guard let json = try? JSON(parsing: Array(text.utf8)), json["format"]?.text == Self.format
+        else {
+            let letters = String(decoding: bytes.filter { $0 != 0 }, as: UTF8.self)
+            guard letters.contains(Self.format) else { return nil }
+            throw CommandError(
+                "tx.malformed", "\(name) is cut, or something was added to it on its way",
+                hint: "ask for it again, as an attachment", exit: .usage)
+        }
         func hex(_ json: JSON?) -> [UInt8] {
             json?.text.flatMap { [UInt8](hex: $0.trimmingInvisible.lowercased()) } ?? []
         }
         // What the program cannot read to the last byte, it cannot show, and so does not sign.
         guard let hash = try? Digest(decoding: hex(json["genesisHash"])),
             let transaction = try? Transaction(decoding: hex(json["transaction"])),
-            let list = json["signatures"]?.items
+            transaction.newSigners.allSatisfy(\.isWellFormed), let list = json["signatures"]?.items
         else {
             throw CommandError(
                 "tx.malformed", "\(name) is damaged, or does what this program does not know",
@@ -127,5 +145,21 @@ extension SharedTransaction {
             "\(file) was changed after it was signed, or is damaged: \(first) is not valid",
             hint: "ask for the file again; `althing tx combine` drops what is not valid",
             exit: .usage)
+    }
+}
+
+extension CommandError {
+    /// Why a file can never be sent, by the code of its refusal; nil for another code.
+    static func spent(_ code: String?) -> CommandError? {
+        if code == "tx.expired" {
+            return CommandError(
+                "tx.expired", "the file has expired",
+                hint: "unless a copy of it was sent in time, write a new file")
+        }
+        guard code == "tx.sequence_too_low" else { return nil }
+        return CommandError(
+            "tx.sequence_too_low",
+            "its place in the lane is used: most likely a copy of it was sent",
+            hint: "look at the account before you write a new file, or it may pay twice")
     }
 }

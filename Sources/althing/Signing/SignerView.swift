@@ -90,6 +90,7 @@ struct SignerView {
                 Console.note(text.sentence(json))
             }
         }
+        await subjects(of: actions).forEach(Console.note)
         let trial = try await client?.simulate(transaction)
         var warnings = await LookAlikes(chain, home: home, client).warnings(about: transaction)
         if let client, let trial {
@@ -103,6 +104,33 @@ struct SignerView {
         Console.note("  dry run      \(outcome ?? "none, since no node was asked")")
         for warning in warnings { Console.note("warning: " + warning) }
         return trial?.code
+    }
+
+    /// What the node calls the proposals and validators that the bytes name by number and address.
+    private func subjects(of actions: [ActionJSON]) async -> [String] {
+        let json = JSON(sent: actions)
+        var lines: [String] = []
+        for id in Set(json.values(named: "proposal").compactMap(\.integer)).sorted() {
+            guard let found = try? await client?.get(Routes.proposal, id) else { continue }
+            lines.append("  proposal \(id)".padding(to: 14) + " “\(printable(found.value.title))”")
+        }
+        for address in Set(json.values(named: "validator").compactMap(\.text)).sorted() {
+            guard let found = try? await client?.get(Routes.validator, address),
+                let moniker = found.json["moniker"]?.text
+            else { continue }
+            lines.append("  validator    \(printable(address)) calls itself \(printable(moniker))")
+        }
+        return lines
+    }
+
+    /// Without a node nobody can say that the chain's tokens are worth nothing.
+    func confirm() throws {
+        guard client != nil || chain.kind != .main || Console.isInputTerminal else {
+            throw CommandError(
+                "confirm.required", "this may be a main chain, and there is no terminal to ask",
+                hint: "add --yes to sign it", exit: .refused)
+        }
+        try chain.confirm("Sign it?")
     }
 
     private func facts(of shared: SharedTransaction) async throws -> [String] {

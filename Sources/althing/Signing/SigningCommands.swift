@@ -31,14 +31,8 @@ extension TransactionCommand {
                     "tx.wrong_signers", "the key \(key) does not sign for the account",
                     hint: "`\(NextCommand.text(["tx", "show", file]))` says who is missing")
             }
-            if let code = try await view.show(shared),
-                ["tx.sequence_too_low", "tx.expired"].contains(code)
-            {
-                throw CommandError(
-                    code, "the file has expired, or its place in the account's lane is taken",
-                    hint: "unless that was this transaction, write a new file")
-            }
-            if !yes { try view.chain.confirm("Sign it?") }
+            if let error = CommandError.spent(try await view.show(shared)) { throw error }
+            if !yes { try view.confirm() }
             shared.sign(with: try keystore.signingKey(named: key, password: password))
             try TransactionBuilder.write([shared.text], to: file)
             options.client.output.note(["signed with \(key)"])
@@ -71,7 +65,8 @@ extension TransactionCommand {
                 }
                 all.add(copy.signatures)
             }
-            try SharedTransaction.checkLoss(in: save, keeping: all.keys)
+            try SharedTransaction.checkLoss(
+                in: save, keeping: all.keys, of: all.transaction, sparesOthers: true)
             let view = try await SignerView(of: all, options)
             if let counting = view.parties?.counting(all.keys, for: all.transaction) {
                 for key in all.keys where !counting.contains(key) {

@@ -85,7 +85,7 @@ struct ReplicaHost: ~Copyable {
         case .report(.safetyHalt), .report(.localDivergence):
             // With three of four against it a node may well stop.
             isStopped = true
-        case .report, .admitted, .refused, .penalize, .serve, .keyInUse: return
+        case .report, .admitted, .refused, .recheck, .penalize, .serve, .keyInUse: return
         case .persist, .sign, .verify, .build, .store, .execute, .commit, .replay:
             work.append(effect)
         }
@@ -137,7 +137,8 @@ struct ReplicaHost: ~Copyable {
             try endEpoch(FinalizedHead(header: last, certificate: certificate))
         case .replay(let blocks, let head):
             try replay(blocks, head: head, isWell: isWell)
-        case .send, .setTimer, .cancelTimer, .serve, .admitted, .refused, .penalize, .report,
+        case .send, .setTimer, .cancelTimer, .serve, .admitted, .refused, .recheck, .penalize,
+            .report,
             .keyInUse:
             return
         }

@@ -113,6 +113,15 @@ import Testing
         #expect(!Guardians.delays(on: .test).contains(World.day - 1))
     }
 
+    @Test mutating func `a guardian that became a contract keeps no other from helping`() {
+        world = .guarded
+        let contract = Account(sequence: 0, authority: .module(ContractRecord.moduleID))
+        world.chain.edit { $0.write(.account(World.guardians.accounts[2]), contract) }
+        world.agree(on: World.laptop)
+        world.act(.setAuthority(Custody(SignerSet(World.laptop), guardians: World.guardians)))
+        #expect(world.signers == SignerSet(World.laptop))
+    }
+
     @Test mutating func `a key of P-256 is a point, and stands once`() {
         let twin = World.key("passkey:" + World.card.bytes.hex)
         let twice = World.signers(World.card, twin, threshold: 2)

@@ -84,6 +84,28 @@ import Testing
         #expect(world.act(.grant(session(bot, lane: 0))) == .failed("account.session"))
     }
 
+    @Test mutating func `it takes none of the signers' 64 lanes, and they not its own`() {
+        world.act(.grant(session(bot)), .grant(session(World.laptop, lane: 2)))
+        #expect(world.send(payment(1), by: [bot]) == .ok)
+        let stops = (100...164).map { world.transaction([.account(.stop)], lane: $0) }
+        let built = world.block(stops.map { World.signed($0, by: [World.first]) }, after: 1)
+        #expect(built.included.count == 64)
+        #expect(built.dropped.map(\.rejection.code) == ["tx.too_many_lanes"])
+        #expect(
+            world.send(world.transaction(payment(1).actions, lane: 2), by: [World.laptop]) == .ok)
+    }
+
+    @Test mutating func `where it signs for the payer too, one list of signatures is valid`() {
+        let key = AccountKey.ed25519(World.payer.key)
+        world.act(.grant(session(key)))
+        var paid = payment(1)
+        paid.feePayer = World.payer.address
+        for keys in [[World.first, key], [key, World.first]] {
+            #expect(world.send(paid, by: keys) == .refused("tx.wrong_signers"))
+        }
+        #expect(world.send(paid, by: [key]) == .ok)
+    }
+
     @Test mutating func `a dry run in its lane is tried with its limits and its gas`() throws {
         world.act(.grant(session(bot)))
         func tried(_ amount: UInt64, by keys: [AccountKey] = []) throws -> Receipt {

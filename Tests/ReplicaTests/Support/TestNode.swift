@@ -236,7 +236,7 @@ final class TestNode {
         case .penalize(let peer, let offence): penalties.append((peer, offence))
         case .report(let report): reports.append(report)
         case .keyInUse(let view): usedElsewhere.append(view)
-        case .admitted, .refused: return
+        case .admitted, .refused, .recheck: return
         }
     }
 
