@@ -16,48 +16,34 @@ public struct BytesKey: Hashable, Comparable, Sendable {
     }
 
     public static func == (a: BytesKey, b: BytesKey) -> Bool {
-        let left = a.bytes.span.bytes
-        let right = b.bytes.span.bytes
-        let count = left.byteCount
-        guard count == right.byteCount else { return false }
-        var offset = 0
-        while offset + 8 <= count {
-            // Safe because eight bytes are left in both, and any pattern is a number.
-            let word = left.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self)
-            let other = right.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self)
-            guard word == other else { return false }
-            offset += 8
-        }
-        while offset < count {
-            // Safe because the offset is below the count of both.
-            let byte = left.unsafeLoad(fromByteOffset: offset, as: UInt8.self)
-            let other = right.unsafeLoad(fromByteOffset: offset, as: UInt8.self)
-            guard byte == other else { return false }
-            offset += 1
-        }
-        return true
+        a.bytes.count == b.bytes.count && order(a.bytes, b.bytes) == 0
     }
 
     /// Byte order, a prefix first.
-    public static func < (a: BytesKey, b: BytesKey) -> Bool {
-        let left = a.bytes.span.bytes
-        let right = b.bytes.span.bytes
-        let common = min(left.byteCount, right.byteCount)
-        var offset = 0
-        while offset + 8 <= common {
-            // Safe because eight bytes are left in both, and any pattern is a number.
-            let word = left.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self)
-            let other = right.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt64.self)
-            if word != other { return UInt64(bigEndian: word) < UInt64(bigEndian: other) }
-            offset += 8
+    public static func < (a: BytesKey, b: BytesKey) -> Bool { order(a.bytes, b.bytes) < 0 }
+
+    /// Below 0 if `a` is first. Spans would retain both arrays, which takes a quarter of a look-up
+    /// (measured).
+    @inline(__always)
+    private static func order(_ a: [UInt8], _ b: [UInt8]) -> Int {
+        // Safe because only bytes below both counts are read, and any pattern is a number.
+        unsafe a.withUnsafeBytes { left in
+            unsafe b.withUnsafeBytes { right in
+                let common = min(left.count, right.count)
+                var offset = 0
+                while offset + 8 <= common {
+                    let word = unsafe left.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+                    let other = unsafe right.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+                    if word != other { return word.bigEndian < other.bigEndian ? -1 : 1 }
+                    offset += 8
+                }
+                while offset < common {
+                    let difference = unsafe Int(left[offset]) - Int(right[offset])
+                    if difference != 0 { return difference }
+                    offset += 1
+                }
+                return left.count - right.count
+            }
         }
-        while offset < common {
-            // Safe because the offset is below the count of both.
-            let byte = left.unsafeLoad(fromByteOffset: offset, as: UInt8.self)
-            let other = right.unsafeLoad(fromByteOffset: offset, as: UInt8.self)
-            if byte != other { return byte < other }
-            offset += 1
-        }
-        return left.byteCount < right.byteCount
     }
 }

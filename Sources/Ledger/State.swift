@@ -21,8 +21,11 @@ public struct State {
     public private(set) var workGas: UInt64 = 0
     /// What the action at work may cost; nil for the steps of a block, which have no price.
     private var budget: GasBudget?
-    /// The keys whose change the action at work has paid for; nil where bytes alone are charged.
-    private var paidChanges: Set<BytesKey>?
+    /// How many actions have paid for each record that they changed, and whether one does now.
+    private var chargedActionCount = 0
+    private var isChargingChanges = false
+    /// By the overlay's number of a key, the last of these actions that has paid for it.
+    private var paidChanges: [Int] = []
 
     /// The account whose outflow is counted, and what has left it, whatever came in.
     private var outflow: (account: Address, sums: [AssetBalance])?
@@ -63,7 +66,7 @@ public struct State {
         let keyBytes = key.bytes
         writtenByteCount &+= UInt64(keyBytes.count + bytes.count)
         record(keyBytes)
-        overlay.set(keyBytes, to: bytes)
+        charge(change: overlay.set(keyBytes, to: bytes))
     }
 
     public mutating func remove(_ key: StateKey) {
@@ -74,7 +77,7 @@ public struct State {
     public mutating func remove(key: [UInt8]) {
         writtenByteCount &+= UInt64(key.count)
         record(key)
-        overlay.remove(key)
+        charge(change: overlay.remove(key))
     }
 
     public func contains(_ key: StateKey) -> Bool {
@@ -166,10 +169,18 @@ public struct State {
     mutating func chargingChanges<Value>(
         _ body: (inout State) throws(Rejection) -> Value
     ) throws(Rejection) -> Value {
-        precondition(paidChanges == nil, "one action at a time")
-        paidChanges = []
-        defer { paidChanges = nil }
+        precondition(!isChargingChanges, "one action at a time")
+        (chargedActionCount, isChargingChanges) = (chargedActionCount + 1, true)
+        defer { isChargingChanges = false }
         return try body(&self)
+    }
+
+    private mutating func charge(change number: Int) {
+        guard isChargingChanges else { return }
+        while paidChanges.count <= number { paidChanges.append(0) }
+        guard paidChanges[number] != chargedActionCount else { return }
+        paidChanges[number] = chargedActionCount
+        workGas &+= GasSchedule.Contract.changedRecord
     }
 
     /// Whether an account pays for what is at work.
@@ -351,9 +362,6 @@ public struct State {
     }
 
     private mutating func record(_ key: [UInt8]) {
-        if paidChanges?.insert(BytesKey(key)).inserted == true {
-            workGas &+= GasSchedule.Contract.changedRecord
-        }
         guard recording?.keys.insert(key).inserted == true else { return }
         recording?.entries.append((key: key, old: overlay.value(for: key)))
     }

@@ -63,19 +63,23 @@ public struct Overlay {
         return below
     }
 
+    /// - Returns: the key's number among all that were ever written here, from 0 without gaps.
     /// - Precondition: the key and the value are within `StateLimits`.
-    public mutating func set(_ key: [UInt8], to value: [UInt8]) {
+    @discardableResult
+    public mutating func set(_ key: [UInt8], to value: [UInt8]) -> Int {
         precondition(key.count <= StateLimits.keyBytesMax, "a state key has at most 258 bytes")
         precondition(
             value.count <= StateLimits.valueBytesMax, "a state value has at most 64 KiB")
-        write(.value(value), at: key)
+        return write(.value(value), at: key)
     }
 
-    public mutating func remove(_ key: [UInt8]) {
+    /// - Returns: as `set` does.
+    @discardableResult
+    public mutating func remove(_ key: [UInt8]) -> Int {
         write(.removed, at: key)
     }
 
-    private mutating func write(_ content: Content, at key: [UInt8]) {
+    private mutating func write(_ content: Content, at key: [UInt8]) -> Int {
         let slot: Int
         let indexed = BytesKey(key)
         if let known = slotByKey[indexed] {
@@ -90,6 +94,7 @@ public struct Overlay {
             undo.append(Undo(slot: slot, content: slots[slot]))
         }
         slots[slot] = content
+        return slot
     }
 
     /// Opens a checkpoint.
