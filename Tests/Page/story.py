@@ -418,6 +418,7 @@ def meet_liar(browser, net, address):
         browser.open(f"{liar.address}/#/accounts/{address}", "9,000 ALT")
         browser.wait("This node does not tell the truth", "#notice")
         browser.wait("has 9,000 ALT", "#notice")
+        assert browser.run("return document.getElementById('notice').offsetHeight"), "It is not seen"
         browser.leave()
         browser.check()
 
