@@ -20,7 +20,8 @@ const node = {
   'v1/chain': { chainID: vectors.chainID, genesisHash: vectors.genesisHash, kind: 'test',
     asset: { symbol: 'alt', decimals: 6 }, parameters: [] },
   'v1/treasury': { address: addressText(new Uint8Array(32), 'alth'), balances: [] },
-  'v1/validators': { items: [] },
+  'v1/validators': { items: [{ operator: 'one', moniker: 'olga' },
+    { operator: 'thief', moniker: alice }] },
   'v1/genesis': fromHex(vectors.genesis),
   'v1/epochs/0/proof': fromHex(vectors.epochs),
   'v1/accounts/right': balance('999922999321'),
@@ -38,7 +39,7 @@ globalThis.fetch = async ({ pathname }) => {
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
 };
 
-const { begin } = await import('../../Sources/PageFiles/www/js/session.js');
+const { addressNamed, begin } = await import('../../Sources/PageFiles/www/js/session.js');
 const seal = await import('../../Sources/PageFiles/www/js/light/seal.js');
 const { Lie, account, treasury } = await import('../../Sources/PageFiles/www/js/light/answers.js');
 
@@ -56,6 +57,10 @@ test('a number that the validators have signed has no mark', { timeout: 60_000 }
   assert.equal(seal.sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
   assert.equal(seal.known.height, 11);
+});
+
+test('a validator cannot take an address as its name', () => {
+  assert.deepEqual(['olga', alice].map(addressNamed), ['one', alice]);
 });
 
 test('a number without a proof has a mark, and is no lie', async () => {

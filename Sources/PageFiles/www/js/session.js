@@ -1,6 +1,6 @@
 // What all pages share: the chain, the accounts of this browser, and what people call each address.
 
-import { addressText } from './address.js';
+import { addressBytes, addressText } from './address.js';
 import { fromHex, hasCrypto } from './bytes.js';
 import { asTyped, inUnits, rounded } from './format.js';
 import { storedKeys } from './keys.js';
@@ -82,7 +82,8 @@ export function nameOf(address) {
 export function addressNamed(text) {
   const wanted = text.trim();
   const known = [...given, ...monikers, ...common].find(([, name]) => name === wanted);
-  return known ? known[0] : wanted;
+  // A validator may call itself by the address of somebody else.
+  return known && !addressBytes(wanted) ? known[0] : wanted;
 }
 
 export const getMine = (path = '') => me && get(`accounts/${me.address}${path}`);
