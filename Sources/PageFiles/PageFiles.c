@@ -26,6 +26,9 @@ static const struct PageFile files[] = {
     {"js/bytes.js", (const unsigned char[]){
 #embed "www/js/bytes.js" suffix(, 0)
     }},
+    {"js/codec.js", (const unsigned char[]){
+#embed "www/js/codec.js" suffix(, 0)
+    }},
     {"js/deeds.js", (const unsigned char[]){
 #embed "www/js/deeds.js" suffix(, 0)
     }},
@@ -40,6 +43,9 @@ static const struct PageFile files[] = {
     }},
     {"js/forms.js", (const unsigned char[]){
 #embed "www/js/forms.js" suffix(, 0)
+    }},
+    {"js/intents.js", (const unsigned char[]){
+#embed "www/js/intents.js" suffix(, 0)
     }},
     {"js/keys.js", (const unsigned char[]){
 #embed "www/js/keys.js" suffix(, 0)
@@ -58,6 +64,9 @@ static const struct PageFile files[] = {
     }},
     {"js/light/genesis.js", (const unsigned char[]){
 #embed "www/js/light/genesis.js" suffix(, 0)
+    }},
+    {"js/light/rights.js", (const unsigned char[]){
+#embed "www/js/light/rights.js" suffix(, 0)
     }},
     {"js/light/seal.js", (const unsigned char[]){
 #embed "www/js/light/seal.js" suffix(, 0)
@@ -80,6 +89,9 @@ static const struct PageFile files[] = {
     {"js/pages/blocks.js", (const unsigned char[]){
 #embed "www/js/pages/blocks.js" suffix(, 0)
     }},
+    {"js/pages/book.js", (const unsigned char[]){
+#embed "www/js/pages/book.js" suffix(, 0)
+    }},
     {"js/pages/contracts.js", (const unsigned char[]){
 #embed "www/js/pages/contracts.js" suffix(, 0)
     }},
@@ -91,6 +103,9 @@ static const struct PageFile files[] = {
     }},
     {"js/pages/home.js", (const unsigned char[]){
 #embed "www/js/pages/home.js" suffix(, 0)
+    }},
+    {"js/pages/keys.js", (const unsigned char[]){
+#embed "www/js/pages/keys.js" suffix(, 0)
     }},
     {"js/pages/leave.js", (const unsigned char[]){
 #embed "www/js/pages/leave.js" suffix(, 0)
@@ -125,6 +140,9 @@ static const struct PageFile files[] = {
     {"js/pages/send.js", (const unsigned char[]){
 #embed "www/js/pages/send.js" suffix(, 0)
     }},
+    {"js/pages/sign.js", (const unsigned char[]){
+#embed "www/js/pages/sign.js" suffix(, 0)
+    }},
     {"js/pages/streams.js", (const unsigned char[]){
 #embed "www/js/pages/streams.js" suffix(, 0)
     }},
@@ -146,8 +164,14 @@ static const struct PageFile files[] = {
     {"js/parts.js", (const unsigned char[]){
 #embed "www/js/parts.js" suffix(, 0)
     }},
+    {"js/passkeys.js", (const unsigned char[]){
+#embed "www/js/passkeys.js" suffix(, 0)
+    }},
     {"js/proposals.js", (const unsigned char[]){
 #embed "www/js/proposals.js" suffix(, 0)
+    }},
+    {"js/rights.js", (const unsigned char[]){
+#embed "www/js/rights.js" suffix(, 0)
     }},
     {"js/say.js", (const unsigned char[]){
 #embed "www/js/say.js" suffix(, 0)
@@ -155,11 +179,17 @@ static const struct PageFile files[] = {
     {"js/session.js", (const unsigned char[]){
 #embed "www/js/session.js" suffix(, 0)
     }},
+    {"js/signers.js", (const unsigned char[]){
+#embed "www/js/signers.js" suffix(, 0)
+    }},
     {"js/tally.js", (const unsigned char[]){
 #embed "www/js/tally.js" suffix(, 0)
     }},
     {"js/transaction.js", (const unsigned char[]){
 #embed "www/js/transaction.js" suffix(, 0)
+    }},
+    {"js/wire.js", (const unsigned char[]){
+#embed "www/js/wire.js" suffix(, 0)
     }},
     {"js/wordlist.js", (const unsigned char[]){
 #embed "www/js/wordlist.js" suffix(, 0)

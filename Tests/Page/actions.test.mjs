@@ -4,10 +4,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { argumentBytes, argumentsIn, writeActions, writeContent }
+import { argumentBytes, argumentsIn, writeContent }
   from '../../Sources/PageFiles/www/js/actions.js';
 import { addressText } from '../../Sources/PageFiles/www/js/address.js';
 import { Writer, toHex } from '../../Sources/PageFiles/www/js/bytes.js';
+import { decoded } from '../../Sources/PageFiles/www/js/codec.js';
+import { actions as writeActions } from '../../Sources/PageFiles/www/js/wire.js';
 
 const recorded = new Map();
 for (const file of ['GoldenVectors', 'GoldenActionVectors']) {
@@ -63,6 +65,15 @@ for (const [type, fields] of Object.entries(actions)) {
     assert.equal(toHex(writer.bytes), `01${recorded.get(type)}`);
   });
 }
+
+test('what is read of an action is what was written', () => {
+  const asTexts = (value) => JSON.parse(JSON.stringify(value, (_, part) =>
+    (typeof part === 'number' ? String(part) : part ?? undefined)));
+  for (const [type, fields] of Object.entries(actions)) {
+    assert.deepEqual(asTexts(decoded(writeActions, `01${recorded.get(type)}`, 'alth')),
+      asTexts([{ type, ...fields }]));
+  }
+});
 
 test('representatives have their bytes', () => {
   const writer = new Writer();

@@ -43,6 +43,14 @@ test('a genesis has the hash by which people know the chain', async () => {
   assert.equal(known.chainID, vectors.chainID);
 });
 
+test('keys and guardians of accounts may follow the name of the version', async () => {
+  const plain = await fromGenesis(fromHex(vectors.genesis));
+  const authority = `01${'22'.repeat(32)}0100${'11'.repeat(32)}010000000100000000`;
+  const known = await fromGenesis(fromHex(`${vectors.genesis}0132${authority}`));
+  assert.equal(known.next.setHash, plain.next.setHash);
+  assert.notEqual(known.genesisHash, plain.genesisHash);
+});
+
 test('the validators are followed from the genesis', async () => {
   const start = await fromGenesis(fromHex(vectors.genesis));
   assert.ok(isAhead(start, vectors.valid[0]));

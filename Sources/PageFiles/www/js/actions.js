@@ -1,67 +1,24 @@
-// The bytes of what people ask for on this page, and of all that a proposal may decide. An action
-// has the form that the node's API shows it in; the page never takes these bytes from a node.
+// The bytes of all that a proposal may decide, in the form that the node's API shows it in.
 
-import { addressBytes, addressText } from './address.js';
-import { Reader, Writer, digest, fromHex, integer, toHex, utf8 } from './bytes.js';
+import { Reader, digest, fromHex, integer, toHex, utf8 } from './bytes.js';
+import { address, blob, both, bytes, choice, encoded, list, oneOf, optional, struct, text, u32, u64,
+  u8 } from './codec.js';
 
-const [u8, u16, u64, text] = ['u8', 'u16', 'u64', 'text'].map((type) => (writer, value) =>
-  writer[type](value));
-const bytes = (writer, value) => writer.raw(fromHex(value));
-const blob = (writer, value = '') => writer.blob(fromHex(value));
-const optional = (type) => (writer, value) =>
-  (value == null ? writer.u8(0) : type(writer.u8(1), value));
-const list = (type) => (writer, items) => {
-  writer.count(items.length);
-  for (const item of items) type(writer, item);
-};
-const struct = (fields) => (writer, value) => {
-  for (const [name, type] of Object.entries(fields)) type(writer, value[name]);
-};
-const choice = (...names) => (writer, value) => {
-  if (!names.includes(value)) throw new RangeError(`${value} is none of ${names.join(', ')}.`);
-  writer.u8(names.indexOf(value));
-};
+const ratio = struct({ numerator: u32, denominator: u32 });
+const parameterValue = both(
+  (writer, value) => (typeof value === 'object' ? ratio(writer.u8(1), value)
+    : writer.u8(0).u64(value)),
+  (reader) => (reader.u8() ? ratio : u64).read(reader));
 
-function address(writer, value) {
-  const plain = addressBytes(value);
-  if (!plain) throw new RangeError(`${value} is no address.`);
-  writer.raw(plain);
-}
-
-const parameterValue = (writer, value) => (typeof value === 'object'
-  ? writer.count(1).u32(value.numerator).u32(value.denominator)
-  : writer.count(0).u64(value));
-
-const quantity = (writer, value) => (value === 'all' ? writer.count(0)
-  : writer.count(1).u64(value));
-const origin = struct({ validator: address, exitEpoch: u64 });
-const place = (writer, { validator, origin: source }) => {
-  address(writer.count(source ? 1 : 0), validator);
-  if (source) origin(writer, source);
-};
-
-function schedule(writer, value) {
-  if (value.kind === 'linear') {
-    writer.count(0).u64(value.amount).u64(value.startMs).u64(value.cliffMs).u64(value.endMs);
-  } else {
-    list(struct({ timeMs: u64, amount: u64 }))(writer.count(1), value.tranches);
-  }
-}
+const schedule = oneOf({
+  linear: [[0], { amount: u64, startMs: u64, cliffMs: u64, endMs: u64 }],
+  tranches: [[1], { tranches: list(struct({ timeMs: u64, amount: u64 })) }],
+}, 'kind');
 
 export const topicNames = ['default', 'treasury', 'protocol', 'people'];
-const topic = choice(...topicNames);
 const module = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
 
-/** A value of one of several forms, by `type`: its tags, then its fields. */
-const oneOf = (forms) => (writer, value) => {
-  if (!Object.hasOwn(forms,
-    value.type)) throw new RangeError(`This page does not know ${value.type}.`);
-  const [tags, fields] = forms[value.type];
-  for (const tag of tags) writer.count(tag);
-  struct(fields)(writer, value);
-};
-
-const sum = { asset: u64, amount: u64 };
+export const sum = { asset: u64, amount: u64 };
 
 const condition = oneOf({
   treasuryAtLeast: [[0], sum],
@@ -69,9 +26,16 @@ const condition = oneOf({
   executed: [[2], { proposal: u64 }],
 });
 
-const keeper = optional(address);
+export const keeper = optional(address);
 const terms = { arguments: blob, payments: list(struct(sum)), depositMax: u64 };
-const call = { contract: address, code: optional(bytes), method: text, ...terms };
+
+/** Accounts and the treasury deal with contracts in the same bytes, behind different tags. */
+export const contracts = (tag) => ({
+  createContract: [[tag, 1], { code: bytes, keeper, ...terms }],
+  callContract: [[tag, 2], { contract: address, code: optional(bytes), method: text, ...terms }],
+  migrateContract: [[tag, 3], { contract: address, code: bytes, arguments: blob, depositMax: u64 }],
+  setKeeper: [[tag, 4], { contract: address, keeper }],
+});
 
 const decision = oneOf({
   setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
@@ -89,93 +53,46 @@ const decision = oneOf({
   cancelQueued: [[42], { proposal: u64 }],
   upgrade: [[43], { name: text, version: bytes, firstEpoch: u64, lastEpoch: u64 }],
   cancelUpgrade: [[44], { version: bytes }],
-  createContract: [[45, 1], { code: bytes, keeper, ...terms }],
-  callContract: [[45, 2], call],
-  migrateContract: [[45, 3], { contract: address, code: bytes, arguments: blob, depositMax: u64 }],
-  setKeeper: [[45, 4], { contract: address, keeper }],
+  ...contracts(45),
   pauseContract: [[46], { contract: address, duration: u64 }],
   resumeContract: [[47], { contract: address }],
 });
 
-const content = { title: text, body: text, actions: list(decision), conditions: list(condition) };
-
-const action = oneOf({
-  transfer: [[0], { to: address, ...sum }],
-  submitProposal: [[1], { ...content, deposit: u64 }],
-  addDeposit: [[2], { proposal: u64, amount: u64 }],
-  castBallot: [[3], {
-    proposal: u64, contentHash: bytes,
-    weights: struct({ yes: u16, no: u16, abstain: u16, veto: u16 }), reason: text,
-  }],
-  cancelProposal: [[4], { proposal: u64 }],
-  claimDeposit: [[5], { proposal: u64 }],
-  setRepresentatives: [[7], { topic,
-    representatives: list(struct({ account: address, weight: u16 })) }],
-  executeProposal: [[8], { proposal: u64 }],
-  signPetition: [[9], { proposal: u64, kind: choice('reopen', 'cancel') }],
-  claimStream: [[10], { stream: u64 }],
-  callContract: [[11, 2], call],
-  createToken: [[12, 0], { name: text, symbol: text, decimals: u8, minter: keeper, supply: u64 }],
-
-  delegate: [[6, 5], { validator: address, amount: u64 }],
-  undelegate: [[6, 6], { from: place, amount: quantity }],
-  cancelUnbonding: [[6, 7], {
-    validator: address, exitEpoch: u64, origin: optional(origin), amount: quantity,
-  }],
-  redelegate: [[6, 8], { from: place, to: address, amount: quantity }],
-  claimStake: [[6, 10], {}],
-});
+export const content =
+  { title: text, body: text, actions: list(decision), conditions: list(condition) };
 
 const argument = {
-  u8, u64, asset: u64, address, bytes, bool: choice('false', 'true'),
-  text: (writer, value) => writer.raw(utf8(value), new Uint8Array(64 - utf8(value).length)),
+  u8, u64, asset: u64, address, bool: choice('false', 'true'),
+  bytes: both((writer, value) => bytes(writer, value), (reader) => toHex(reader.raw(reader.rest))),
+  text: both((writer, value) => writer.raw(utf8(value), new Uint8Array(64 - utf8(value).length)),
+    (reader) => String.fromCharCode(...reader.raw(64)).match(/^[ -~]*/)[0]),
 };
 
-export function argumentBytes(fields) {
-  const writer = new Writer();
-  for (const { type, value } of fields) argument[type](writer, value);
-  return toHex(writer.bytes);
-}
-
-const readers = {
-  address: (reader, prefix) => addressText(reader.raw(32), prefix),
-  u8: (reader) => reader.u8(), u64: (reader) => reader.u64(), asset: (reader) => reader.u64(),
-  bool: (reader) => reader.u8() > 0, bytes: (reader) => toHex(reader.raw(reader.rest)),
-  text: (reader) => String.fromCharCode(...reader.raw(64)).match(/^[ -~]*/)[0],
-};
+export const argumentBytes = (fields) =>
+  fields.map(({ type, value }) => toHex(encoded(argument[type], value))).join('');
 
 /** The fields with their values; nothing unless these give the same bytes, so that none hides. */
 export function argumentsIn(hex, fields, prefix) {
   try {
-    const reader = new Reader(fromHex(hex));
-    const all = fields.map((each) => ({ ...each, value: `${readers[each.type](reader, prefix)}` }));
+    const reader = new Reader(fromHex(hex), prefix);
+    const all = fields.map((each) => ({ ...each, value: `${argument[each.type].read(reader)}` }));
     return argumentBytes(all) === hex ? all : null;
   } catch {
     return null;
   }
 }
 
-export const writeActions = list(action);
-
 export const writeContent = struct({ id: u64, proposer: address, ...content });
+export const contentBytes = (proposal) => encoded(writeContent, proposal);
 
-export function contentBytes(proposal) {
-  const writer = new Writer();
-  writeContent(writer, proposal);
-  return writer.bytes;
-}
-
-export function documentBytes(documents) {
-  const writer = new Writer().count(documents.length);
-  for (const { name, length, root } of documents) bytes(writer.text(name).u32(length), root);
-  return writer.bytes;
-}
+const documents = list(struct({ name: text, length: u32, root: bytes }));
+export const documentBytes = (all) => encoded(documents, all);
 
 /** What a ballot names. */
 export async function contentHash(proposal) {
   const hash = await digest('alt.proposal.v1', contentBytes(proposal));
-  const { documents } = proposal;
-  return toHex(documents ? await digest('alt.docs.v1', hash, documentBytes(documents)) : hash);
+  const all = proposal.documents;
+  return toHex(all ? await digest('alt.docs.v1', hash, documentBytes(all)) : hash);
 }
 
 export async function rootOf(bytes) {

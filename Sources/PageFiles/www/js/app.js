@@ -11,10 +11,11 @@ import { Problem, bdi, begin, beginSeal, caution, chain, contact, date, draw, du
 const pages = {
   '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
+  keys: [null, 'keys'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
-  'search']) pages[name] = [name, name];
+  'search', 'sign', 'book']) pages[name] = [name, name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse'].map((id) =>
   [id, document.getElementById(id)]));
@@ -25,7 +26,7 @@ let status;
 let news = new Set();
 
 function parse(hash) {
-  const [path, query] = hash.replace(/^#\/?/, '').split('?');
+  const [path, query] = hash.replace('#sign=', 'sign?file=').replace(/^#\/?/, '').split('?');
   const [section = '', id] = path.split('/').map(decodeURIComponent);
   return { section, id, query: new URLSearchParams(query) };
 }

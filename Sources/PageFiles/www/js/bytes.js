@@ -10,6 +10,12 @@ export function fromHex(text) {
   return Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 }
 
+/** In the letters that an address of a page can have. */
+export const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte))
+  .join('')).replace(/[+/=]/g, (sign) => ({ '+': '-', '/': '_' })[sign] ?? '');
+export const fromBase64 = (text) => Uint8Array.from(
+  atob(text.replace(/-/g, '+').replace(/_/g, '/')), (letter) => letter.charCodeAt(0));
+
 export const concat = (...parts) => Uint8Array.from(parts.flatMap((part) => [...part]));
 
 export const isEqual = (one, other) => toHex(one) === toHex(other);
@@ -63,7 +69,7 @@ export class Writer {
 export class Reader {
   #at = 0;
 
-  constructor(bytes) { this.source = bytes; }
+  constructor(source, prefix) { Object.assign(this, { source, prefix }); }
 
   raw(count) {
     if (this.#at + count > this.source.length) throw new RangeError('The bytes end too early.');

@@ -6,8 +6,11 @@ import { caveat, held } from './documents.js';
 import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
-  parseAmount, plan, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
+  parseAmount, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
   who, whoText, written } from './kit.js';
+import { intents, likeness } from './intents.js';
+import { learnKeys } from './rights.js';
+import { plan } from './transaction.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
 
@@ -26,6 +29,7 @@ export async function send({ to = '', amount: text = '', asset = 0, memo }) {
     lead: html`to ${who(to)}.`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">Nobody has used this account yet. Is the address right?</p>`}`],
+    await likeness(me.address, to),
     authority.module === 'contract' && ['It is a contract',
       caution('care', 'What it gets without a call may be lost for good.')],
     memo && ['Everybody reads', bdi(memo)]],
@@ -77,6 +81,13 @@ export function token() {
     command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
       quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
   };
+}
+
+// MARK: Keys
+
+export async function rights() {
+  const draft = await learnKeys(draftOf('rights'));
+  return { done: 'It is settled', ...draft, terms: intents(draft.actions) };
 }
 
 // MARK: Stake
@@ -272,7 +283,7 @@ const submission = (draft, deposit) => ({ ...draft, type: 'submitProposal', depo
 
 /** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
 async function tried(draft) {
-  const trial = (deposit) => plan(me, [submission(draft, deposit)]);
+  const trial = (deposit) => plan(me.address, [submission(draft, deposit)]);
   const { simulation } = await trial('1').catch((problem) => {
     if (problem.code !== 'gov.deposit_too_low') throw problem;
     return trial(problem.facts.minimum.value);

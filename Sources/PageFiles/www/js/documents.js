@@ -2,7 +2,7 @@
 
 import { rootOf } from './actions.js';
 import { bdi, button, caution, get, getBytes, hasCrypto, html, listed, pageProblem, paragraph,
-  section, trouble } from './kit.js';
+  save, section, trouble } from './kit.js';
 
 /** What the chain names, with what the node says it has of it. */
 export async function held({ id, documents }) {
@@ -17,15 +17,13 @@ export function caveat(all) {
     lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
 }
 
-async function save({ name, length, root }, page) {
+async function download({ name, length, root }, page) {
   try {
     const bytes = await getBytes(`documents/${root}/${length}`);
     if (hasCrypto && await rootOf(bytes) !== root) {
       throw pageProblem('other_document', 'This node sent another file than the chain names.');
     }
-    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-    Object.assign(document.createElement('a'), { href, download: name }).click();
-    URL.revokeObjectURL(href);
+    save(name, bytes);
     page.set({ unsaved: null });
   } catch (unsaved) {
     page.set({ unsaved });
@@ -34,5 +32,5 @@ async function save({ name, length, root }, page) {
 
 export const documentList = (page) => page.data.documents.length > 0 && section('documents',
   'Documents', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
-    <p>${each.length} bytes, ${each.text}</p>${button('Save', () => save(each, page))}`),
+    <p>${each.length} bytes, ${each.text}</p>${button('Save', () => download(each, page))}`),
   page.state.unsaved && trouble(page.state.unsaved)]);

@@ -45,7 +45,8 @@ export const part = (value, whole) => (Number(whole) ? Number(value) / Number(wh
 function writer(more) {
   const { format } = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long',
     hour: '2-digit', minute: '2-digit', hourCycle: 'h23', ...more });
-  return (time) => format(time).replace(' at ', ', ');
+  // Anybody can sign a time that no calendar has.
+  return (time) => format(Math.min(time, 8e15)).replace(' at ', ', ');
 }
 const [near, far, withSeconds] = [{}, { year: 'numeric' }, { second: '2-digit' }].map(writer);
 const away = (time) => Math.abs(time - Date.now());
@@ -71,3 +72,10 @@ export function duration(milliseconds) {
 }
 
 export const left = (time) => (time > Date.now() ? `${duration(away(time))} left` : 'ends now');
+
+/** The time from one block to the next, in the middle of the last ones. */
+export function pace(blocks) {
+  const gaps = blocks.slice(1).map(({ timeMs }, index) => blocks[index].timeMs - timeMs)
+    .sort((one, other) => one - other);
+  return gaps[Math.floor(gaps.length / 2)];
+}

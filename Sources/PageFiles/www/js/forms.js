@@ -11,6 +11,12 @@ export class Mistake extends Error {
   }
 }
 
+/** A name that led to two addresses would send money to the wrong one. */
+export function unused(name, address, place) {
+  if (!name || [name, address].includes(addressNamed(name))) return name;
+  throw new Mistake(place, 'Another address has this name.');
+}
+
 const lengths = [86_400_000, 3_600_000, 60_000, 1_000, 1];
 
 /** Each unit once, the greatest first: `1h2h` is a slip. */
@@ -35,7 +41,8 @@ const units = { ms: 'duration', ratio: 'ratio', baseUnits: 'amount' };
 const types = {
   text: [(text, { bytesMax = Infinity }) => (utf8(text).length <= bytesMax ? text : null),
     'This is too long.'],
-  account: [(text) => (addressBytes(addressNamed(text), chain.prefix) ? addressNamed(text) : null),
+  account: [(text) => (addressBytes(addressNamed(text), chain.prefix)
+    ? addressNamed(text).toLowerCase() : null),
     'This is no address of this chain, and no name that this page knows.'],
   asset: [(text) => Number(text || 0)],
   integer: [matching(/^\d+$/), 'Write a whole number.'],

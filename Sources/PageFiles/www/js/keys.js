@@ -2,7 +2,7 @@
 // page's own: it can only ask for signatures.
 
 import { addressOfKey } from './address.js';
-import { concat, fromHex, keyFor, random, toHex, utf8 } from './bytes.js';
+import { concat, fromBase64, fromHex, keyFor, random, toHex, utf8 } from './bytes.js';
 
 /** What stands before the 32 bytes of a seed in PKCS #8 (RFC 8410). */
 const envelope = fromHex('302e020100300506032b657004220420');
@@ -12,9 +12,7 @@ export async function keyFrom(seed) {
   const key = (isOpen) =>
     crypto.subtle.importKey('pkcs8', concat(envelope, seed), 'Ed25519', isOpen, ['sign']);
   const { x } = await crypto.subtle.exportKey('jwk', await key(true));
-  const publicKey = Uint8Array.from(atob(x.replace(/-/g, '+').replace(/_/g, '/')), (letter) =>
-    letter.charCodeAt(0));
-  return { publicKey, privateKey: await key(false) };
+  return { publicKey: fromBase64(x), privateKey: await key(false) };
 }
 
 /** Whether this browser knows Ed25519 and keeps keys; some do neither in private windows. */
@@ -44,7 +42,10 @@ async function store(mode, use) {
   }
 }
 
-/** @returns `{ id, name, publicKey, privateKey }` of each, where `id` has the address's digits. */
+/**
+ * @returns `{ id, name }` of each. Wallets have the address's digits as `id`, and `publicKey` and
+ *   `privateKey` unless they only act for an account; passkeys have a `credential`.
+ */
 export const storedKeys = () => store('readonly', (keys) => keys.getAll());
 
 export async function keepKey(name, seed) {

@@ -14,4 +14,3 @@ export * from './proposals.js';
 export * from './say.js';
 export * from './session.js';
 export * from './tally.js';
-export * from './transaction.js';

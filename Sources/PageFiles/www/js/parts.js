@@ -79,14 +79,20 @@ export const written = (text) =>
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
 
-export const copy = (address) => button(
-  html`<span role="status">Copy address</span>`,
+export const copy = (text, name = 'Copy address', tone = 'plain slim') => button(
+  html`<span role="status">${name}</span>`,
   async ({ currentTarget: { firstElementChild: label } }) => {
-    await navigator.clipboard.writeText(address);
+    await navigator.clipboard.writeText(text);
     label.textContent = 'Copied';
     await sleep(2_000);
-    label.textContent = 'Copy address';
-  }, 'plain slim');
+    label.textContent = name;
+  }, tone);
+
+export function save(download, content) {
+  const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download }).click();
+  URL.revokeObjectURL(href);
+}
 
 export const heading = (title, lead, above, below) =>
   html`<section class="head">${paragraph(above, 'meta')}
@@ -142,14 +148,15 @@ export const select = (name, label, options, chosen, change) => html`<div class=
   ${options.map(([value, text]) => html`<option value="${value}"
     .selected="${String(value) === chosen}">${text}</option>`)}</select></div>`;
 
+export const column = (...content) => html`<div class="narrow stack">${content}</div>`;
+
 export const form = (act, text, content, tone, beside) => html`<form class="narrow stack"
   @submit="${act}">${content}<p class="row"><button class="button ${tone}">${text}</button>
   ${beside}</p></form>`;
 
 /** A page of the wallet that asks what is to be signed. */
-export const asking = (title, lead, review, content) => html`<div class="narrow stack">
-  ${heading(title, lead, link('wallet', 'Back to the wallet'))}
-  ${form(review, 'Review it', content)}</div>`;
+export const asking = (title, lead, review, content, text = 'Review it') => column(
+  heading(title, lead, link('wallet', 'Back to the wallet')), form(review, text, content));
 
 /** What is needed lies at 60 % of every bar, so that nobody has to read a scale. */
 const place = (value, needed) => (value <= needed ? (60 * value) / (needed || 1)

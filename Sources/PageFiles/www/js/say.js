@@ -3,8 +3,8 @@
 
 import { argumentsIn } from './actions.js';
 import { addressBytes, bdi, chain, date, descriptions, duration, folded, grouped, html, inFull,
-  inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
-  sure, units, who } from './kit.js';
+  inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell, short, small,
+  soft, sure, units, who } from './kit.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',
@@ -36,8 +36,8 @@ export function series(items) {
     [index > 0 && (index === shown.length - 1 ? ' and ' : ', '), item]);
 }
 
-const plain = (value) => (typeof value === 'object' && value ? JSON.stringify(value)
-  : addressBytes(String(value), chain.prefix) ? who(value) : String(value));
+const plain = (value, named = who) => (typeof value === 'object' && value ? JSON.stringify(value)
+  : addressBytes(String(value), chain.prefix) ? named(value) : String(value));
 
 /** In full, since a validator may call itself “nobody”. */
 export const holder = (address) => (address ? inFull(address) : 'nobody');
@@ -83,10 +83,11 @@ const writers = {
   payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
   arguments: argumentsText,
   keeper: holder, minter: holder, name: bdi, code: mono, untilMs: date, duration,
+  atMs: date, key: (key) => mono(short(key)),
 };
 
-export const fill = (sentence, fields) => sentence.split(/[{}]/).map((part, index) =>
-  (index % 2 ? (writers[part] ?? plain)(fields[part], fields) : part));
+export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
+  (index % 2 ? writers[part]?.(fields[part], fields) ?? plain(fields[part], named) : part));
 
 const end = ({ kind, endMs, tranches }) => (kind === 'linear' ? endMs : tranches.at(-1).timeMs);
 
@@ -172,7 +173,14 @@ const sentences = {
   tokenBurned: '{account} destroyed {amount}',
   minterChanged: 'From then on {minter} can make more of {asset}',
   tokenClosed: 'Nothing is left of {asset}',
-  authorityChanged: '{account} changed its keys',
+  accountCreated: '{creator} made the group {account}',
+  authorityPlanned: '{account} changes its keys or guardians on {atMs}',
+  authorityChanged: '{account} changed its keys or guardians',
+  changeStopped: '{account} stopped a change of its keys',
+  recoveryVoted: '{guardian} voted to give {account} new keys',
+  recoveryAgreed: 'The guardians of {account} agreed: it gets new keys on {atMs}',
+  sessionGranted: '{account} granted the session key {key}',
+  sessionRevoked: '{account} revoked the session key {key}',
 };
 
 /** An event that this page has no words for, field by field. */

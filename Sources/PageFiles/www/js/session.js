@@ -1,16 +1,17 @@
 // What all pages share: the chain, the accounts of this browser, and what people call each address.
 
 import { addressBytes, addressText } from './address.js';
-import { fromHex, hasCrypto } from './bytes.js';
+import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { asTyped, inUnits, rounded } from './format.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
 import { get, getBytes, list } from './node.js';
 
 export let chain;
-/** The accounts whose keys are in this browser, and the one that acts. */
+/** The accounts of this browser, the one that acts, and all keys that can sign for any. */
 export let accounts = [];
 export let me = null;
+export let keyring = [];
 
 let given = new Map();
 export let monikers = new Map();
@@ -50,7 +51,11 @@ export async function learnValidators(question = get) {
 /** Reads the keys of this browser again, after one came or went. */
 export async function openAccounts() {
   const keys = hasCrypto ? await storedKeys().catch(() => []) : [];
-  accounts = keys.map((key) => ({ ...key, address: addressText(fromHex(key.id), chain.prefix) }));
+  accounts = keys.filter((key) => !key.credential).map((key) =>
+    ({ ...key, address: addressText(fromHex(key.id), chain.prefix) }));
+  keyring = keys.filter((key) => key.publicKey ?? key.credential).map((key) => ({ ...key,
+    kind: key.credential ? 'passkey' : 'ed25519',
+    publicKey: key.credential ? key.id.slice(8) : toHex(key.publicKey) }));
   const chosen = localStorage.getItem('account');
   me = accounts.find(({ id }) => id === chosen) ?? accounts[0] ?? null;
   given = new Map(Object.entries(book()));
@@ -62,7 +67,7 @@ export function actAs(id) {
   return openAccounts();
 }
 
-const book = () => JSON.parse(localStorage.getItem('names') ?? '{}');
+export const book = () => JSON.parse(localStorage.getItem('names') ?? '{}');
 
 /** Remembers what the person at this browser calls an account. */
 export function callIt(address, name) {

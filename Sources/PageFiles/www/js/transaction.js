@@ -1,22 +1,58 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
-import { writeActions } from './actions.js';
-import { Problem, Writer, addressBytes, chain, concat, digest, fromHex, get, pageProblem, post,
-  sign, sleep, toHex, utf8 } from './kit.js';
+import { encoded } from './codec.js';
+import { Problem, chain, concat, digest, duration, fromHex, get, keyring, list, pace, post, sign,
+  sleep, toBase64, toHex, utf8 } from './kit.js';
+import { signWithPasskey } from './passkeys.js';
+import { keyOf, keysOf } from './rights.js';
+import { alone, among, choose, fileText, weightOf, withSignatures } from './signers.js';
+import * as wire from './wire.js';
 
-/** What a signature adds to the gas of a dry run without one. */
-const signatureGas = 10_000 + 96 * 10;
+/** What a signature adds to the gas of a dry run without one, with its bytes. */
+const signatureGas = { ed25519: 10_960, p256: 21_000, passkey: 24_000 };
 /** In this order: the highest fee is set aside first, so that who has little needs less gas. */
 const trialGas = [10_000_000, 1_000_000, 200_000, 60_000];
-const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.cannot_pay'];
+const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.cannot_pay',
+  'account.daily_limit'];
+/** What a session key must be allowed for each action. */
+const needs = { castBallot: 'vote', signPetition: 'vote', claimStream: 'claim',
+  claimDeposit: 'claim', claimStake: 'claim', transfer: 'pay', delegate: 'stake' };
 
-function bytesOf(transaction) {
-  const writer = new Writer()
-    .text(transaction.chainID).raw(addressBytes(transaction.sender))
-    .u64(transaction.sequence).u16(0).u64(transaction.validUntil)
-    .u64(transaction.maxFee).u64(transaction.gasLimit).u8(0);
-  writeActions(writer, transaction.actions);
-  return writer.blob(utf8(transaction.memo ?? '')).bytes;
+export const bytesOf = (transaction) => encoded(wire.transaction, transaction);
+export const messageOf = (transaction) =>
+  digest('alt.tx.v1', fromHex(chain.genesisHash), bytesOf(transaction));
+export const simulate = (transaction) => post('txs/simulate', concat(bytesOf(transaction), [0]));
+
+export const linkTo = (transaction, signatures) => `${location.href.split('#')[0]}#sign=${
+  toBase64(utf8(fileText(chain.genesisHash, bytesOf(transaction), signatures)))}`;
+
+/** All who have to sign, in the order in which a transaction has them. */
+export async function setsOf({ lane, actions }, sender, payer, known) {
+  const own = await keysOf(sender, known);
+  const session = !choose(known, [own]) && sender.sessions?.find((each) => each.lane === lane);
+  return [{ ...session ? alone(keyOf(session)) : own, role: 'For the account' },
+    payer && { ...await keysOf(payer, known), role: 'For the fee' },
+    ...actions.map(({ type, signers }) => /^(set|create)A/.test(type)
+      && { ...signers, role: 'As new keys' })].filter(Boolean);
+}
+
+/** Those of some keys that are still missed. Passkeys come last, since each asks the person. */
+export const useful = (keys, sets, signed = []) => keys.reduce((added, key) =>
+  (!among(signed, key) && sets.some((set) => among(set.keys, key)
+    && weightOf(set, [...signed, ...added]) < set.threshold) ? [...added, key] : added), []);
+
+export const blockTime = async () => pace(await list('blocks', {}, 100)) || 500;
+
+const lanesOf = ({ address }) => list(`accounts/${address}/lanes`);
+
+/** By chance, since no node knows the lanes of files that are still being signed. */
+export async function freeLane(account, isForFile) {
+  const live = await lanesOf(account);
+  const taken = account.sessions?.map(({ lane }) => lane) ?? [];
+  if (isForFile && live.length >= 64) return live.find(({ lane }) => !taken.includes(lane));
+  const lane = 1 + Math.floor(Math.random() * 65_535);
+  return taken.includes(lane) || live.some((each) => each.lane === lane) ? freeLane(account)
+    : { lane, pendingSequence: 0 };
 }
 
 const atPrice = (gas, { numerator, denominator }) =>
@@ -25,28 +61,40 @@ const atPrice = (gas, { numerator, denominator }) =>
 /**
  * Tries what an account asks for, and settles its gas and its highest fee.
  *
- * @returns `{ transaction, simulation }`
+ * @returns also `isWhole`: whether the keys suffice.
  * @throws the problem that sending it would meet.
  */
-export async function plan({ address: sender, publicKey: own }, actions, memo) {
+export async function plan(sender, actions, { memo = '', keys = keyring } = {}) {
   const [account, { height }] = await Promise.all([get(`accounts/${sender}`), get('status')]);
-  const { publicKey, keys = [{ publicKey, weight: 1 }], threshold = 1 } = account.authority;
-  const signs = (key) => key.publicKey === toHex(own) && key.weight >= threshold;
-  if (keys[0].publicKey && !keys.some(signs)) {
-    throw pageProblem('other_keys', 'This account has changed its keys.',
-      'The one in this browser is not enough. Sign in a terminal.');
-  }
   const floor = chain.parameter('fees.priceFloor');
+  // What saves an account takes the place of whatever a thief lets wait.
+  const isUrgent = /^(stop|revoke)/.test(actions[0].type);
   const transaction = {
-    chainID: chain.chainID, sender, sequence: account.pendingSequence, actions, memo,
+    chainID: chain.chainID, sender, lane: 0, actions, memo: toHex(utf8(memo)),
+    sequence: isUrgent ? account.sequence : account.pendingSequence,
     // What a lost transaction can still do ends soon. By chance, so that two windows that send the
     // same do not make the same bytes.
     validUntil: height + 1_000 + Math.floor(Math.random() * 9_000),
   };
+  const goOn = ({ lane, pendingSequence: sequence }) =>
+    Object.assign(transaction, { lane, sequence });
+  const session = !choose(keys, [await keysOf(account, keys)]) && account.sessions?.find((each) =>
+    among(keys, keyOf(each)) && actions.every(({ type }) => each.may.includes(needs[type])));
+  if (session) {
+    goOn((await lanesOf(account)).find(({ lane }) => lane === session.lane)
+      ?? { ...session, pendingSequence: 0 });
+  }
+  const sets = await setsOf(transaction, account, null, keys);
+  const chosen = choose(useful(keys, sets), sets);
+  if (!chosen) {
+    // Others need time, and no other payment of the account may end it meanwhile.
+    if (!session) goOn(await freeLane(account, true));
+    transaction.validUntil = height + Math.min(1_999_000, Math.round(6048e5 / await blockTime()));
+  }
   let simulation;
   for (const gas of trialGas) {
     Object.assign(transaction, { gasLimit: gas, maxFee: atPrice(gas, floor) });
-    const answer = await post('txs/simulate', concat(bytesOf(transaction), [0]));
+    const answer = await simulate(transaction);
     // With less gas it may be the gas that does not suffice; the money is what the person lacks.
     if (simulation && answer.code !== 'ok' && !shortOfFunds.includes(answer.code)) break;
     simulation = answer;
@@ -55,22 +103,31 @@ export async function plan({ address: sender, publicKey: own }, actions, memo) {
   if (simulation.code !== 'ok') throw new Problem({ ...simulation, detail: simulation.error }, 422);
   // What others do meanwhile can lead a contract to write more than in its trial.
   const spare = actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
-  const gasLimit = Math.ceil((Number(simulation.gasUsed) + signatureGas) * 1.25) + spare;
+  const gasLimit = spare + Math.ceil(1.25 * (chosen ?? sets.flatMap((set) => set.keys)).reduce(
+    (gas, { kind }) => gas + signatureGas[kind], Number(simulation.gasUsed)));
   let maxFee = atPrice(gasLimit, floor);
   if (simulation.pool) {
     const { leastFee } = simulation.pool;
     if (!leastFee) throw new Problem({ ...simulation.pool, detail: simulation.pool.error }, 503);
     maxFee = atPrice(gasLimit, { numerator: leastFee, denominator: transaction.gasLimit });
   }
-  return { transaction: { ...transaction, gasLimit, maxFee }, simulation };
+  return { transaction: { ...transaction, gasLimit, maxFee }, simulation, sets, session,
+    isWhole: Boolean(chosen) };
 }
 
-/** @returns the bytes to send. */
-export async function signed(transaction, key) {
-  const plain = bytesOf(transaction);
-  const signature = await sign(key, await digest('alt.tx.v1', fromHex(chain.genesisHash), plain));
-  return concat(plain, [1], key.publicKey, signature);
+export async function signWith(keys, transaction) {
+  const message = await messageOf(transaction);
+  const signatures = [];
+  for (const key of keys) {
+    signatures.push(key.credential ? await signWithPasskey(key, message)
+      : { kind: key.kind, publicKey: key.publicKey, signature: toHex(await sign(key, message)) });
+  }
+  return signatures;
 }
+
+/** @returns the bytes to send, of a plan that is whole. */
+export const signed = async ({ transaction, sets }, keys = keyring) => withSignatures(
+  bytesOf(transaction), await signWith(choose(useful(keys, sets), sets), transaction));
 
 /**
  * Sends a transaction and waits until it is final.
@@ -79,13 +136,14 @@ export async function signed(transaction, key) {
  * often they arrive.
  *
  * @param onSilence is told that it is not known yet whether the transaction arrived.
- * @returns the transaction with its receipt.
+ * @returns the transaction with its receipt, and how many `seconds` it took.
  * @throws the problem of a transaction that did not happen and will not.
  */
 export async function send(bytes, onSilence) {
-  for (;;) {
+  for (const start = Date.now(); ;) {
     try {
-      return await post('txs', bytes, { wait: 'final', timeout: 10_000 });
+      return { ...await post('txs', bytes, { wait: 'final', timeout: 10_000 }),
+        seconds: duration(Date.now() - start) };
     } catch (problem) {
       const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
       if (!isOpen) throw problem;

@@ -93,7 +93,7 @@ async function judge(answer, compare, page) {
     refuseUnless(answer.proof, 'The node proves nothing.');
     const { header, signed } = await blockOf(answer.proof);
     page.block = { height: header.height, ...signed };
-    await compare(answer, new ProvenState(header.stateRoot, answer.proof.records));
+    await compare(answer, new ProvenState(header.stateRoot, answer.proof.records), header);
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message

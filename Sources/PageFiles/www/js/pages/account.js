@@ -1,17 +1,35 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { answered, bdi, callIt, chain, check, copy, date, field, figures, folded, form, gather, get,
-  happened, heading, html, icon, inUnits, instant, isMine, lentFor, link, listed, mono, more,
-  nameOf, nativeOf, paragraph, paragraphs, proven, quiet, section, series, short, small, soft, sure,
-  table, terminal, titled, topics, who } from '../kit.js';
+import { accounts, answered, bdi, button, callIt, chain, check, column, copy, date, field,
+  figures, folded, form, gather, get, happened, heading, html, icon, inUnits, instant, isMine,
+  keyring, lentFor, link, list, listed, me, more, nameOf, nativeOf, paragraph, paragraphs, proven,
+  quiet, reading, section, series, short, small, soft, sure, table, terminal, terms, titled, topics,
+  unused, who } from '../kit.js';
+import { alerts, guardiansShown, keyOf, keyShown, keysOf, review, rightsOf, safety, sessionShown,
+  signersShown } from '../rights.js';
+import { among, keyText } from '../signers.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 
-export function load({ id, query }) {
+/** The other accounts of this browser, and those of which a guardian's history has news. */
+async function watched(id, recent) {
+  const wards = (await recent).flatMap(({ events }) => events)
+    .filter(({ type }) => /^(recovery|authorityP)/.test(type)).map(({ account }) => account);
+  const all = new Set([...accounts.map(({ address }) => address), ...wards]);
+  return Promise.all([...all].filter((each) => each !== id).slice(0, 12).map(async (each) =>
+    Object.assign(await rightsOf(each), { isWard: !isMine(each) })));
+}
+
+export function load({ id, query, recall }) {
   const path = `accounts/${id}`;
   const kind = query.get('kind') ?? 'all';
+  const account = rightsOf(id);
+  const recent = account.then(({ authority, guardians }) => (guardians || isMine(id)
+    ? recall(id + JSON.stringify(authority), () => list(`${path}/history`, {}, 100)) : []));
   return gather({
-    account: proven(path, {}, check.account), staking: get('staking'),
+    account, recent, staking: get('staking'),
+    set: account.then((each) => keysOf(each, keyring)),
+    watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
     stake: proven(`${path}/stake`, { limit: 100 }, check.stake),
     representation: proven(`${path}/representatives`, {}, check.representatives),
     votes: get(`${path}/votes`, { limit: 10 }),
@@ -21,6 +39,9 @@ export function load({ id, query }) {
 
 export const act = (text, path, about) =>
   link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
+
+export const links = (all) =>
+  Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
 
 function possessions({ account, stake }, mine) {
   const free = nativeOf(account);
@@ -89,13 +110,47 @@ function representatives({ representation }, mine) {
 const kinds = { all: 'All', transfers: 'Transfers', stake: 'Stake', votes: 'Votes',
   rewards: 'Rewards' };
 
+const entries = (items) => listed('voices', items, (item) =>
+  html`<span class="small">${instant(item.timeMs)}</span><div>${happened(item)}</div>
+    <span class="small">${item.tx ? link(`txs/${item.tx}`, 'Details')
+      : link(`blocks/${item.height}`, 'Block')}</span>`);
+
+/** For 30 days after a recovery: what a thief did stays. */
+function aftermath({ recent }, address) {
+  const has = (name) => ({ events }) =>
+    events.some(({ type, account }) => type === name && account === address);
+  const since = recent.slice(0, recent.findIndex(has('recoveryAgreed')) + 1);
+  const change = since.findLastIndex(has('authorityChanged'));
+  const done = recent.slice(change + 1).filter(({ sender }) => sender === address).slice(0, 20);
+  return change >= 0 && Date.now() - since[change].timeMs < 30 * 86_400_000 && done.length > 0
+    && section('before', 'What was done before the recovery', entries(done),
+      soft('All of it stays. Look for what was not you: votes, representatives, stake, payments.'));
+}
+
+function keys({ account, staking, set }, mine) {
+  const { address, guardians, sessions = [] } = account;
+  const revoke = (key) => button('Revoke', () => review(address, 'You revoke a session key',
+    'It is revoked', `revoke ${keyText(key)}`, { type: 'revokeSession', key }), 'plain slim');
+  return section('keys', 'Who can sign', [terms([
+    [sure(account, 'Keys'), signersShown(set)],
+    [sure(account, 'Guardians'), guardiansShown(guardians)],
+    ...sessions.map((each) => [sure(account, 'Session key'),
+      [keyShown(keyOf(each)), sessionShown(each), mine && revoke(keyOf(each))]]),
+  ]), mine && paragraph(links({ 'keys/change': 'Change the keys',
+    'keys/guardians': 'Choose guardians', 'keys/grant': 'Grant a session key' }), 'row'),
+  (mine || guardians) && folded('If a key is stolen or lost', column(paragraphs([
+    `A thief can spend what is free. ${safety(staking)}`, guardians
+      ? `Call the guardians at once. Tell them the key of a new wallet. When they have agreed, the
+        old keys can take it at once; else it counts after the delay.`
+      : 'Change to the key of a new wallet at once: the first to do so wins.',
+    guardians && link(`keys/recover?account=${address}`, 'The form for guardians'),
+  ])))]);
+}
+
 function past({ history, kind }, address) {
   const { items, completeFrom } = history;
   const path = `accounts/${address}`;
-  return section('history', 'History', [items.length ? listed('voices', items, (item) =>
-    html`<span class="small">${instant(item.timeMs)}</span><div>${happened(item)}</div>
-      <span class="small">${item.tx ? link(`txs/${item.tx}`, 'Details')
-        : link(`blocks/${item.height}`, 'Block')}</span>`) : soft('Nothing yet.'),
+  return section('history', 'History', [items.length ? entries(items) : soft('Nothing yet.'),
   more(path, history, 'Older', { kind })],
   html`<p class="meta">${Object.entries(kinds).map(([id, name]) =>
     html`<a aria-current="${id === kind}" href="#/${path}?kind=${id}">${name}</a>`)}</p>
@@ -108,26 +163,34 @@ export const ballots = (title, { items }) => items.length > 0 && section('votes'
     <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(bdi(vote.reason))}</div>
     <span>${chain.has(vote.power)}</span>`));
 
-export const nameForm = (value, text, save) => form((typed) => save(typed.get('name').trim()), text,
-  field({ name: 'name', label: 'Name', value, max: 32 }), 'plain slim');
+export const nameForm = (address, text, save) => form(reading((typed) =>
+  save(unused(typed.get('name').trim(), address, 'name'))), text,
+field({ name: 'name', label: 'Name', value: nameOf(address), max: 32 }), 'plain slim');
 
 const naming = (address, page) => folded('Give it a name',
-  nameForm(nameOf(address), 'Save', (name) => callIt(address, name).then(page.redraw)),
+  nameForm(address, 'Save', (name) => callIt(address, name).then(page.redraw)),
   small('Only you see it.'));
 
 export function view(page) {
   const { id: address, data } = page;
-  const mine = isMine(address);
-  const { keys, threshold, module } = data.account.authority;
-  return html`${heading(bdi(nameOf(address) ?? 'Without a name'), '',
+  const { account, staking, set } = data;
+  const { authority: { module }, guardians, sessions = [] } = account;
+  const mine = address === me?.address;
+  const hasKey = [...set.keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
+  return html`${[account, ...data.watched].map((each) => alerts(each, staking))}
+    ${heading(bdi(nameOf(address) ?? 'Without a name'), '',
     mine ? 'Your wallet' : 'Account', html`
       <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
-      ${keys && folded(sure(null, `Keys of weight ${threshold} together sign for it`),
-        paragraphs(keys.map(({ publicKey, weight }) => mono(`${weight}: ${publicKey}`))))}
+      ${mine ? !hasKey && paragraph([icon('alert', 'care'), ' This browser has none of its keys.'])
+    : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Act for it' }))}
+      ${mine && account.exists && !guardians && set.keys.length < 2 && html`<p class="soft">One key
+        holds all of it. ${link('keys/change', 'Add a second key')} or
+        ${link('keys/guardians', 'name guardians')}.</p>`}
       ${!data.account.exists && html`<p>${icon('ring')} Nobody has used it yet.</p>`}`)}
-    ${possessions(data, mine)}${stakes(data, mine)}${representatives(data, mine)}
+    ${possessions(data, mine)}${aftermath(data, address)}${stakes(data, mine)}
+    ${representatives(data, mine)}${!module && keys(data, mine)}
     ${ballots('Votes', data.votes)}${past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}
-    ${!mine && naming(address, page)}`;
+    ${!isMine(address) && naming(address, page)}`;
 }

@@ -1,7 +1,8 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
 import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, keyFrom, link,
-  me, mono, nativeOf, plan, section, send, shell, signed, table, trouble, who } from '../kit.js';
+  me, mono, nativeOf, section, shell, table, toHex, trouble, who } from '../kit.js';
+import { plan, send, signed } from '../transaction.js';
 
 /** The faucet of `althing devnet up`, whose key is public; nothing if it cannot pay. */
 export async function load() {
@@ -16,9 +17,9 @@ const gift = () => 1000n * 10n ** BigInt(chain.decimals);
 async function give({ data: faucet, set }) {
   set({ result: 'Sending …' });
   try {
-    const { transaction } = await plan(faucet,
-      [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }]);
-    const { error } = await send(await signed(transaction, faucet));
+    const keys = [{ ...faucet, kind: 'ed25519', publicKey: toHex(faucet.publicKey) }];
+    const { error } = await send(await signed(await plan(faucet.address,
+      [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }], { keys }), keys));
     set({ result: error ?? 'They are in your wallet.' });
   } catch (problem) {
     set({ result: trouble(problem) });

@@ -1,7 +1,7 @@
 // Is the chain alive, and what can be decided now?
 
 import { bar, chain, check, draw, duration, figures, gather, get, html, learnValidators, link, list,
-  nativeOf, percent, proposalList, proven, quiet, section, sure } from '../kit.js';
+  nativeOf, pace, percent, proposalList, proven, quiet, section, sure } from '../kit.js';
 import { load as newest } from './proposals.js';
 
 export function load({ recall, query, state }) {
@@ -13,13 +13,6 @@ export function load({ recall, query, state }) {
     staking: recall('staking', () => proven('staking', {}, check.staking)),
     treasury: recall('treasury', () => proven('treasury', {}, check.treasury)),
   });
-}
-
-/** The time from one block to the next, in the middle of the last ones. */
-function pace(blocks) {
-  const gaps = blocks.slice(1).map(({ timeMs }, index) => blocks[index].timeMs - timeMs)
-    .sort((one, other) => one - other);
-  return gaps[Math.floor(gaps.length / 2)];
 }
 
 /** At this need a bar is true to scale; the style sheet moves its line to two thirds. */

@@ -2,11 +2,13 @@
 // not be undone, in this order, every time.
 
 import * as deeds from '../deeds.js';
-import { Problem, accounts, actAs, caution, chain, contact, duration, eventText, field, folded,
-  hasCrypto, heading, html, icon, inFull, lie, link, me, note, numbered, pageProblem, paragraphs,
-  plan, quoted, select, send, signed, small, terminal, terms, trouble } from '../kit.js';
+import { Problem, accounts, actAs, caution, chain, contact, eventText, field, folded,
+  hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
+  paragraphs, quoted, select, small, terminal, terms, trouble } from '../kit.js';
+import { linkTo, plan, send, signWith, signed, useful } from '../transaction.js';
 
-const planOf = ({ action, memo }, reason) => plan(me, [{ ...action, reason }], memo);
+const planOf = ({ sender = me.address, action, actions, memo }, reason) =>
+  plan(sender, actions ?? [{ ...action, reason }], { memo });
 
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
@@ -22,7 +24,7 @@ export async function load(page) {
 }
 
 async function act(page, typed) {
-  const { deed, transaction } = page.data;
+  const { deed, transaction, isWhole } = page.data;
   const reason = typed.get('reason')?.trim() ?? '';
   page.set({ step: 'sending', problem: null });
   try {
@@ -33,10 +35,13 @@ async function act(page, typed) {
       throw pageProblem('fee_rose', 'It has become dearer.',
         'Look at the cost above, then sign if you still want to.');
     }
-    const bytes = await signed(fresh.transaction, me);
-    const start = Date.now();
-    const result = await send(bytes, () => page.set({ isSilent: true }));
-    page.set({ step: 'done', result, seconds: duration(Date.now() - start) });
+    if (isWhole && fresh.isWhole) {
+      const result = await send(await signed(fresh), () => page.set({ isSilent: true }));
+      page.set({ step: 'done', result });
+    } else {
+      location.href = linkTo(fresh.transaction,
+        await signWith(useful(keyring, fresh.sets), fresh.transaction));
+    }
     sessionStorage.removeItem(page.id);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
@@ -50,17 +55,20 @@ const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
   : 'This page came without encryption, so that browsers let it hold no key.')}
   <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
 
-function receipt({ data: { deed }, state: { result, seconds } }) {
+export function receipt(result, deed) {
+  const made = result.events?.find(({ type }) => type === 'accountCreated')?.account;
   const place = html`<p>Final in ${numbered('block', result.height)}, after
-    ${seconds}. It cost ${chain.exact(result.fee)}. ${link(`txs/${result.hash}`, 'Details')}</p>`;
+    ${result.seconds}. It cost ${chain.exact(result.fee)}.
+    ${link(`txs/${result.hash}`, 'Details')}</p>`;
   return html`<div id="result" tabindex="-1">${result.status === 'ok'
-    ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${link(...deed.next)}</p>`)
+    ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${made
+      ? link(`keys/use?account=${made}`, 'Add the group to the wallet') : link(...deed.next)}</p>`)
     : note('bad', 'cross', html`<h2>It did not happen</h2><p>${result.error} ${result.hint}</p>
       ${place}${small(result.code)}`)}</div>`;
 }
 
-function signer() {
-  if (accounts.length < 2) return inFull(me.address);
+function signer({ sender }) {
+  if (sender || accounts.length < 2) return inFull(sender ?? me.address);
   const choose = async ({ target }) => {
     await actAs(target.value);
     location.reload();
@@ -70,7 +78,7 @@ function signer() {
 }
 
 function form(page) {
-  const { data: { deed, problem }, state } = page;
+  const { data: { deed, problem, isWhole, sets }, state } = page;
   const back = link(...deed.back, 'button plain');
   if (problem) {
     return html`${trouble(problem, 'Nothing was signed and nothing was paid.')}<p>${back}</p>`;
@@ -82,11 +90,13 @@ function form(page) {
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
     'Nothing was sent.')}</div>`}
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
-    ? 'Sent, waiting until it is final …' : 'Sign and send'}</button>${!isBusy && back}</p>
+    ? 'Sent, waiting until it is final …' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
+      ? 'Sign, then ask the others' : 'Ask those who sign'}</button>${!isBusy && back}</p>
     ${state.isSilent && caution('care', 'Nobody knows yet whether it arrived.', `The node does not
       answer. This page sends the same again and again; it happens once, however often it
       arrives.`)}
-    ${small('The key signs in this browser and never leaves it.')}</form>`;
+    ${small(isWhole ? 'The key signs in this browser and never leaves it.'
+    : 'The keys in this browser are not enough. You get a file and a link for the others.')}</form>`;
 }
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */
@@ -95,14 +105,16 @@ const tried = ({ simulation, deed }) => simulation && ['The chain tried it',
   [icon('seal', 'good'), ' It works now.']];
 
 export function view(page) {
-  const { data: { deed, transaction }, state } = page;
+  const { data: { deed, transaction, isWhole, session }, state } = page;
   if (!deed) return withoutKey();
   const cost = transaction && ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`,
     deed.costRemark];
-  const commands = [deed.command].flat().map((command) => `${command} --from ${quoted(me.name)}`);
+  const from = `--from ${deed.sender ?? (me.publicKey ? quoted(me.name) : me.address)}`;
+  const commands = [deed.command].flat().map((command) => (isWhole === false
+    ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
     ${terms([...deed.terms, cost, ...(deed.after ?? []), tried(page.data),
-    ['You sign as', signer()]])}
-    ${state.step === 'done' ? receipt(page) : form(page)}${terminal(...commands)}
+    ['You sign as', signer(deed), session && 'With a session key.']])}
+    ${state.step === 'done' ? receipt(state.result, deed) : form(page)}${terminal(...commands)}
     ${deed.file && folded('The file for it', html`<code>${deed.file}</code>`)}</div>`;
 }

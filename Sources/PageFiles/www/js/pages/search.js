@@ -1,8 +1,9 @@
 // What a search found.
 
-import { bdi, get, heading, html, link, listed, paragraph, soft } from '../kit.js';
+import { addressNamed, bdi, get, heading, html, link, listed, paragraph, soft } from '../kit.js';
 
-export const load = async ({ query }) => (await get('search', { q: query.get('q') })).items;
+export const load = async ({ query }) =>
+  (await get('search', { q: addressNamed(query.get('q') ?? '') })).items;
 
 const places = { parameter: 'parameters?name=', transaction: 'txs/', code: 'contracts?code=' };
 for (const type of ['account', 'validator', 'block', 'epoch', 'proposal', 'asset', 'contract']) {

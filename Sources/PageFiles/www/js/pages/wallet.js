@@ -3,9 +3,10 @@
 // leaves the page.
 
 import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded, forgetKey, form,
-  fromHex, hasCrypto, heading, html, icon, keepKey, link, listed, me, openAccounts, renameKey,
-  sealed, section, shell, short, small, soft, unsealed } from '../kit.js';
+  fromHex, hasCrypto, heading, html, icon, keepKey, keyring, link, listed, me, openAccounts,
+  renameKey, save, sealed, section, shell, short, small, soft, unsealed } from '../kit.js';
 import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
+import { keyShown } from '../rights.js';
 import * as account from './account.js';
 
 export const title = () => 'Wallet';
@@ -38,12 +39,18 @@ function settings(page) {
       <p class="code">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">In use</span>`
         : button('Use it', () => change(actAs(id)), 'plain slim')}`)}
-    ${account.nameForm(me.name, 'Rename', (name) => change(renameKey(me, name || me.name)))}
-    <p class="row">${link('wallet?new', 'Add another', 'button plain slim')}
-      ${button('Remove this one', () => page.set({ isForgetting: true }), 'plain slim')}</p>
+    ${account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
+    <p class="row">${account.links({ 'wallet?new': 'Add another', 'keys/use': 'Act for an account',
+    'keys/group': 'Make a group', sign: 'Sign a file', book: 'Address book' })}
+      ${button('Remove this one', () => (me.publicKey ? page.set({ isForgetting: true })
+    : change(forgetKey(me.id))), 'plain slim')}</p>
     ${page.state.isForgetting && caution('care', 'Are its 24 words on paper?',
-      `Without them or a backup file nobody can ever use ${me.name} again.`,
-      button('Remove it from this browser', () => change(forgetKey(me.id)), 'slim'))}`);
+      `Without them or a backup file the key of ${me.name} is gone for good, for every account
+        that it signs for.`,
+      button('Remove it from this browser', () => change(forgetKey(me.id)), 'slim'))}
+    <h3>Keys in this browser</h3>${small('They are public. Others can add them to accounts.')}
+    ${keyring.map((key) => keyShown(key,
+    key.credential && button('Forget it', () => change(forgetKey(key.id)), 'plain slim')))}`);
 }
 
 export function view(page) {
@@ -86,7 +93,8 @@ function trust(page) {
       key in a program of your own:`,
       shell('althing keys new wallet'))}
     <p class="row">${button('Make a new wallet', start, '')}
-      ${button('I have 24 words already', () => go(page, 'open'))}</p>`;
+      ${button('I have 24 words already', () => go(page, 'open'))}
+      ${link('keys/use', 'Act for an account', 'button plain')}</p>`;
 }
 
 function write(page) {
@@ -126,18 +134,14 @@ function compare(page) {
 /** A file kept apart from its password is a second paper. */
 function backup(page) {
   const { seed, wrong } = page.state;
-  const save = async (typed) => {
+  const seal = async (typed) => {
     const password = typed.get('password');
     page.set({ wrong: password.length < 10
       ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {} });
     if (page.state.wrong.password) return;
-    const file = new Blob([await sealed(me.name, seed, password)], { type: 'application/json' });
-    const link = Object.assign(document.createElement('a'),
-      { href: URL.createObjectURL(file), download: `${me.name}.althing-wallet` });
-    link.click();
-    URL.revokeObjectURL(link.href);
+    save(`${me.name}.althing-wallet`, await sealed(me.name, seed, password));
   };
-  return folded('Save an encrypted copy besides', form(save, 'Save the file', field({
+  return folded('Save an encrypted copy besides', form(seal, 'Save the file', field({
     label: 'A password for the file', name: 'password', type: 'password', wrong: wrong.password,
     hint: 'The file opens with it alone, on this page.' }), 'plain'));
 }
@@ -191,9 +195,9 @@ function reopen(page) {
 const advice = [
   ['If this device breaks', 'Type the 24 words on another one. Everything is there.'],
   ['If the paper is lost',
-    'This browser still works. Make a new wallet and send everything to it.'],
+    'This browser still works. Make a new wallet and give its key to the account.'],
   ['If both are lost',
-    'Nobody can bring it back, no validator and no vote. Two papers in two places help.'],
+    'Only guardians whom you named before can bring it back. Two papers in two places help.'],
   ['If somebody asks for the words', 'They want to steal it. Nobody who helps you needs them.'],
 ];
 

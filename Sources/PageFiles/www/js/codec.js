@@ -1,0 +1,75 @@
+// Types of the canonical encoding. Each is a function that writes a value, and its `read` is the
+// way back.
+
+import { addressBytes, addressText } from './address.js';
+import { Reader, Writer, fromHex, toHex } from './bytes.js';
+
+export const both = (write, read) => Object.assign(write, { read });
+
+export const [u8, u16, u32, text] = ['u8', 'u16', 'u32', 'text'].map((type) =>
+  both((writer, value) => writer[type](value), (reader) => reader[type]()));
+export const u64 = both((writer, value) => writer.u64(value), (reader) => {
+  const value = reader.u64();
+  return value < 2 ** 53 ? Number(value) : String(value);
+});
+export const fixed = (count) =>
+  both((writer, value) => writer.raw(fromHex(value)), (reader) => toHex(reader.raw(count)));
+export const bytes = fixed(32);
+export const blob =
+  both((writer, value = '') => writer.blob(fromHex(value)), (reader) => toHex(reader.blob()));
+
+export const optional = (type) => both(
+  (writer, value) => (value == null ? writer.u8(0) : type(writer.u8(1), value)),
+  (reader) => reader.optional(type.read));
+
+export const list = (type) => both((writer, items) => {
+  writer.count(items.length);
+  for (const item of items) type(writer, item);
+}, (reader) => reader.list(type.read));
+
+export const struct = (fields) => both((writer, value) => {
+  for (const [name, type] of Object.entries(fields)) type(writer, value[name]);
+}, (reader) =>
+  Object.fromEntries(Object.entries(fields).map(([name, type]) => [name, type.read(reader)])));
+
+export const choice = (...names) => both((writer, value) => {
+  if (!names.includes(value)) throw new RangeError(`${value} is none of ${names.join(', ')}.`);
+  writer.u8(names.indexOf(value));
+}, (reader) => names[reader.u8()]);
+
+export const address = both((writer, value) => {
+  const plain = addressBytes(value);
+  if (!plain) throw new RangeError(`${value} is no address.`);
+  writer.raw(plain);
+}, (reader) => addressText(reader.raw(32), reader.prefix));
+
+/** A value of one of several forms, which its field `by` names: one or two tags, then fields. */
+export function oneOf(forms, by = 'type') {
+  const formOf = (name) => {
+    if (!Object.hasOwn(forms, name)) throw new RangeError(`This page does not know ${name}.`);
+    return forms[name];
+  };
+  const named = (tags) => Object.keys(forms).find((name) => `${forms[name][0]}` === `${tags}`);
+  return both((writer, value) => {
+    const [tags, fields] = formOf(value[by]);
+    for (const tag of tags) writer.count(tag);
+    struct(fields)(writer, value);
+  }, (reader) => {
+    const tag = reader.count();
+    const name = named(tag) ?? named([tag, reader.count()]) ?? `the tag ${tag}`;
+    return { [by]: name, ...struct(formOf(name)[1]).read(reader) };
+  });
+}
+
+export function encoded(type, value) {
+  const writer = new Writer();
+  type(writer, value);
+  return writer.bytes;
+}
+
+/** What is read must give the same bytes again, so that none of them hides. */
+export function decoded(type, hex, prefix) {
+  const value = type.read(new Reader(fromHex(hex), prefix));
+  if (toHex(encoded(type, value)) !== hex) throw new RangeError('Some bytes mean nothing here.');
+  return value;
+}

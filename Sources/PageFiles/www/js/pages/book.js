@@ -1,0 +1,22 @@
+// One's own names for addresses.
+
+import { bdi, bold, book, button, callIt, form, heading, html, inputs, link, listed, mono, read,
+  reading, unused } from '../kit.js';
+
+const fields = [{ name: 'address', type: 'account', required: true },
+  { name: 'name', type: 'text', bytesMax: 32, required: true }];
+
+export function view({ redraw }) {
+  const add = reading(async (typed) => {
+    const { address, name } = read(fields, typed, '0', []);
+    await callIt(address, unused(name, address, '0.name'));
+    document.forms[0].reset();
+    redraw();
+  });
+  return [heading('Your address book', 'Type these names wherever an address is asked for.',
+    link('wallet', 'Back to the wallet')),
+  listed('voices', Object.entries(book()), ([address, name]) => html`${bold(bdi(name))}
+    <p>${link(`accounts/${address}`, mono(address), 'quiet')}</p>
+    ${button('Remove', () => callIt(address).then(redraw), 'plain slim')}`),
+  form(add, 'Save', inputs(fields, '0', { typed: {} }))];
+}

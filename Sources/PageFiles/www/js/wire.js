@@ -1,0 +1,71 @@
+// The bytes of transactions and of the rights of accounts. The page never takes them from a node.
+
+import { content, contracts, keeper, sum, topicNames } from './actions.js';
+import { address, blob, both, bytes, choice, fixed, list, oneOf, optional, struct, text, u16, u32,
+  u64, u8 } from './codec.js';
+
+const keyed = (more, ofPasskey) => oneOf({
+  ed25519: [[0], { publicKey: bytes, ...more }],
+  p256: [[1], { publicKey: fixed(33), ...more }],
+  passkey: [[2], { publicKey: fixed(33), ...more, ...ofPasskey }],
+}, 'kind');
+
+export const key = keyed();
+export const signature = keyed({ signature: fixed(64) }, { data: blob, rest: blob });
+export const signers = struct({ keys: list(keyed({ weight: u32 })), threshold: u32 });
+const guardians = optional(struct({ accounts: list(address), needed: u8, delayMs: u64 }));
+export const authority = { signers, guardians };
+
+const uses = ['vote', 'claim', 'pay', 'stake'];
+const may = both(
+  (writer, all) => writer.u8(all.reduce((bits, use) => bits | (1 << uses.indexOf(use)), 0)),
+  (reader) => ((bits) => uses.filter((_, index) => (bits >> index) & 1))(reader.u8()));
+export const session = { key, may, untilMs: u64, lane: u16, daily: list(struct(sum)) };
+
+const quantity = both(
+  (writer, value) => optional(u64)(writer, value === 'all' ? null : value),
+  (reader) => reader.optional(u64.read) ?? 'all');
+const origin = struct({ validator: address, exitEpoch: u64 });
+const places = [struct({ validator: address }), struct({ validator: address, origin })];
+const place = both(
+  (writer, value) => places[value.origin ? 1 : 0](writer.u8(value.origin ? 1 : 0), value),
+  (reader) => places[reader.u8()].read(reader));
+
+export const actions = list(oneOf({
+  transfer: [[0], { to: address, ...sum }],
+  submitProposal: [[1], { ...content, deposit: u64 }],
+  addDeposit: [[2], { proposal: u64, amount: u64 }],
+  castBallot: [[3], {
+    proposal: u64, contentHash: bytes,
+    weights: struct({ yes: u16, no: u16, abstain: u16, veto: u16 }), reason: text,
+  }],
+  cancelProposal: [[4], { proposal: u64 }],
+  claimDeposit: [[5], { proposal: u64 }],
+  setRepresentatives: [[7], { topic: choice(...topicNames),
+    representatives: list(struct({ account: address, weight: u16 })) }],
+  executeProposal: [[8], { proposal: u64 }],
+  signPetition: [[9], { proposal: u64, kind: choice('reopen', 'cancel') }],
+  claimStream: [[10], { stream: u64 }],
+  ...contracts(11),
+  createToken: [[12, 0], { name: text, symbol: text, decimals: u8, minter: keeper, supply: u64 }],
+
+  delegate: [[6, 5], { validator: address, amount: u64 }],
+  undelegate: [[6, 6], { from: place, amount: quantity }],
+  cancelUnbonding: [[6, 7], {
+    validator: address, exitEpoch: u64, origin: optional(origin), amount: quantity,
+  }],
+  redelegate: [[6, 8], { from: place, to: address, amount: quantity }],
+  claimStake: [[6, 10], {}],
+
+  setAuthority: [[13, 0], authority],
+  stopChange: [[13, 1], {}],
+  recoverAccount: [[13, 2], { account: address, signers }],
+  createAccount: [[13, 3], authority],
+  grantSession: [[13, 4], session],
+  revokeSession: [[13, 5], { key }],
+}));
+
+export const transaction = struct({
+  chainID: text, sender: address, sequence: u64, lane: u16, validUntil: u64, maxFee: u64,
+  gasLimit: u64, feePayer: optional(address), actions, memo: blob,
+});
