@@ -28,10 +28,11 @@ class Proxy(http.server.ThreadingHTTPServer):
     # Each request of nginx is a connection, and a page asks for many files at once.
     request_queue_size = 128
 
-    def __init__(self, node, port, change=None):
+    def __init__(self, node, port, change=None, cache="no-store"):
         super().__init__(("127.0.0.1", port), Handler)
         self.node = urllib.parse.urlsplit(node).netloc
         self.change = change
+        self.cache = cache
         self.host = f"127.0.0.1:{self.server_port}"
         self.address = f"http://{self.host}"
 
@@ -94,7 +95,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         kept = [(name, value) for name, value in headers
                 if name.lower() not in ("content-type", "etag", "cache-control")]
         kind = TYPES[file.suffix] + "; charset=utf-8"
-        return 200, [*kept, ("Content-Type", kind), ("Cache-Control", "no-store")], file.read_bytes()
+        kept += [("Content-Type", kind), ("Cache-Control", self.server.cache)]
+        return 200, kept, file.read_bytes()
 
     def stream(self, answer):
         self.send_response(answer.status)

@@ -1,0 +1,515 @@
+"""People keep accounts for life: a group, guardians, a passkey on a phone, an address book.
+
+Each device is another port of localhost, since a browser keeps keys for the address of a page. The
+fingerprint is that of Chromium's virtual authenticator. With SCREENSHOTS=FOLDER the pages that
+matter are kept there, as a desktop and as a phone shows them.
+"""
+
+import base64
+import contextlib
+import json
+import os
+import pathlib
+import tempfile
+
+from selenium.webdriver.common.keys import Keys
+
+from browser import until
+from proxy import Proxy
+from story import PORTS, ask, sign, step, visit
+
+DEVICES = "laptop", "phone", "friend", "liar"
+FOCUS = """
+const found = [...document.querySelectorAll('main :is(a, button:enabled)')]
+  .find((element) => element.innerText.trim() === arguments[0]);
+found?.focus();
+return Boolean(found);
+"""
+# Pays with the session key of this browser, in its lane, and gives the receipts.
+PAY_OFTEN = """
+const [to, count, done] = arguments;
+(async () => {
+  const [kit, tools] = await Promise.all([import('./js/kit.js'), import('./js/transaction.js')]);
+  const plan = await tools.plan(kit.me.address, [{ type: 'transfer', to, asset: 0, amount: 1 }]);
+  const hashes = [];
+  for (let index = 1; index <= count; index += 1) {
+    const bytes = await tools.signed(plan);
+    plan.transaction.sequence = Number(plan.transaction.sequence) + 1;
+    // A pool takes 64 of a lane.
+    hashes.push((await (index % 50 ? kit.post('txs', bytes) : tools.send(bytes))).hash);
+  }
+  return hashes;
+})().then(done, (error) => done(error.message));
+"""
+# An address of this chain that begins like another one.
+LOOKALIKE = """
+const [address, done] = arguments;
+import('./js/kit.js').then((kit) => done(kit.addressText(
+  kit.addressBytes(address).map((byte, index) => (index < 3 ? byte : byte ^ 1)), kit.chain.prefix)));
+"""
+
+
+class World:
+    """A network, a browser, and the devices that it stands for."""
+
+    def __init__(self, browser, net, folder, proxies):
+        self.browser, self.net, self.folder, self.liar = browser, net, folder, proxies["liar"]
+        # A passkey needs a name, and no IP address is one.
+        self.hosts = {device: f"localhost:{each.server_port}" for device, each in proxies.items()}
+        browser.allowed |= set(self.hosts.values())
+        self.keys = []
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        """A network is not erased while it has keys that somebody made."""
+        for name in self.keys:
+            self.net.run("keys", "delete", name, "-y")
+
+    def on(self, device, path, text=""):
+        self.browser.open(f"http://{self.hosts[device]}/#{path}", text)
+
+    def follow(self, device, text="The chain tried it"):
+        """Opens on another device the link that the page has now."""
+        self.browser.wait("The account")
+        self.on(device, self.browser.run("return location.hash")[1:], text)
+
+    def run(self, *words):
+        return self.net.run(*words, "-y", "-q")
+
+    def address(self, name):
+        return self.net.run("keys", "show", name, "-q")
+
+    def account(self, address):
+        return ask(self.net.node, f"accounts/{address}")
+
+    def new_key(self, name):
+        self.net.run("keys", "new", name, "--unencrypted")
+        self.keys.append(name)
+        return self.address(name)
+
+    def bring(self, device, name):
+        """Gives a device a key of the network's keystore; returns its public digits."""
+        browser = self.browser
+        self.on(device, "/wallet?new", "I have 24 words already")
+        self.press("I have 24 words already")
+        browser.wait("Open your wallet")
+        self.put("phrase", self.net.run("keys", "export", name, "-q"))
+        self.put("name", name)
+        self.press("Open it")
+        browser.wait("Your wallet is ready")
+        self.press("Open the wallet")
+        browser.wait("Keys in this browser")
+        return browser.text("[aria-labelledby=own]").split(f"{name} Ed25519")[1].split("\n")[1]
+
+    def act_for(self, device, address, name):
+        self.on(device, f"/keys/use?account={address}", "Its address")
+        self.put("0.name", name)
+        self.press("Add it to the wallet")
+        self.browser.wait("Your wallet")
+
+    def press(self, name):
+        """Goes straight to it: these pages are long, and the other story tries the tabulator."""
+        until(lambda: self.browser.run(FOCUS, name), lambda: f"No “{name}”:\n{self.browser.text()}")
+        self.browser.type(Keys.ENTER)
+
+    def put(self, name, text):
+        """Pastes into a field: rows of a list have the same labels."""
+        self.browser.run("""const field = document.getElementsByName(arguments[0])[0];
+            field.value = arguments[1]; field.dispatchEvent(new Event('input')); field.focus()""",
+                         name, text)
+
+    def upload(self, file, button):
+        self.browser.driver.find_element("name", "file").send_keys(str(file))
+        self.press(button)
+
+    def save(self):
+        file = self.folder / "saved/transaction.json"
+        file.unlink(missing_ok=True)
+        self.press("Save the file")
+        until(lambda: file.exists() and file.read_text().endswith("}"), lambda: "no file is saved")
+        return file
+
+    def send(self):
+        self.browser.wait("Enough keys have signed")
+        self.press("Send it")
+        self.browser.wait("It is done")
+        self.browser.check()
+
+    def check_proven(self):
+        """What an honest node says of keys has no mark."""
+        self.browser.wait("validators signed block", "footer")
+        until(lambda: not self.browser.run("return document.querySelector('.unsure')"),
+              lambda: self.browser.text("body"))
+        assert not self.browser.text("#notice")
+
+    def look(self, name):
+        """Nothing is wider than a phone."""
+        browser = self.browser
+        for width in 360, 1280:
+            browser.look(width, "light")
+            browser.check_width()
+            if folder := os.environ.get("SCREENSHOTS"):
+                height = browser.run("return document.documentElement.scrollHeight")
+                picture = browser.driver.execute_cdp_cmd("Page.captureScreenshot", {
+                    "captureBeyondViewport": True,
+                    "clip": {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}})
+                pathlib.Path(folder, f"{name}-{width}.png").write_bytes(
+                    base64.b64decode(picture["data"]))
+
+
+def found_group(world):
+    """Alice makes a group with bob and carol; bob signs its making on his own device."""
+    browser = world.browser
+    bob = world.bring("friend", "bob")
+    carol = world.bring("liar", "carol")
+    world.bring("laptop", "alice")
+    world.press("Make a group")
+    browser.wait("An account of several people")
+    for slip, mistake in ("alice", "twice"), ("nobody", "knows no such key"):
+        world.put("0.keys.1.key", slip)
+        world.press("Review it")
+        browser.wait_for_mistake(mistake)
+    world.put("0.keys.1.key", bob)
+    world.put("0.keys.2.key", carol)
+    world.look("group")
+    world.press("Review it")
+    browser.wait("It takes 2 of these 3 keys")
+    world.press("Sign, then ask the others")
+    browser.wait("Give the file or the link")
+    world.follow("friend", "Your signature is missing")
+    world.press("Sign")
+    world.send()
+    world.press("Add the group to the wallet")
+    browser.wait("Act for an account")
+    group = browser.run("return location.hash").split("=")[1]
+    world.run("send", group, "3000alt", "--from", "alice")
+    world.act_for("laptop", group, "club")
+    browser.wait("It takes 2 of these 3 keys")
+    return group
+
+
+def stake_together(world, group):
+    """What a wallet cannot sign alone gets a lane of its own, and a week."""
+    browser = world.browser
+    validator = ask(world.net.node, "validators")["items"][0]["operator"]
+    world.on("laptop", f"/do/delegate?validator={validator}&amount=2000", "You stake 2,000 ALT")
+    world.press("Sign, then ask the others")
+    browser.wait("Stakes\n2,000 ALT with")
+    world.follow("friend", "Your signature is missing")
+    assert browser.text().count("has signed") == 1, browser.text()
+    world.look("sign")
+    world.press("Sign")
+    world.send()
+    assert world.account(group)["bonded"] == "2000000000"
+    lane, = ask(world.net.node, f"accounts/{group}/lanes")["items"]
+    assert 500_000 < lane["validUntil"] < 2_000_000, lane
+
+
+def vote_together(world, group):
+    """The group proposes and votes as anybody does; its second signer reads both from the bytes."""
+    browser = world.browser
+
+    def agree(text):
+        browser.wait("You sign as")
+        world.press("Sign, then ask the others")
+        world.follow("friend", text)
+        world.press("Sign")
+        world.send()
+
+    world.on("laptop", "/propose/param?name=gov.spendSmallDelay", "Change a parameter")
+    world.put("0.value", "7s")
+    world.put("title", "Wait less")
+    world.press("Review my proposal")
+    agree("“Wait less”, with a deposit of")
+    world.on("laptop", "/do/vote?id=1&answer=abstain")
+    agree("abstain on proposal 1")
+    assert ask(world.net.node, f"gov/proposals/1/votes/{group}")["ballot"]["weights"]["abstain"]
+
+
+def pay_together(world, group):
+    """One builds a payment in the terminal, one signs on the page, the third sends it."""
+    browser, net = world.browser, world.net
+    built = world.folder / "built.json"
+    net.run("tx", "build", "send", "dave", "5alt", "--from", group, "--key", "carol",
+            "--save", built, "-y")
+    world.on("laptop", "/sign", "Open a transaction")
+    world.upload(net.home / "validator1/genesis.json", "Open it")
+    browser.wait("It has another format")
+    world.upload(built, "Open it")
+    browser.wait(f"5 ALT to dave {world.address('dave')}")
+    world.press("Sign")
+    browser.wait("Enough keys have signed")
+    net.run("tx", "submit", world.save())
+    world.on("laptop", "/wallet", "club sent dave 5 ALT")
+    return json.loads(built.read_text())
+
+
+def refuse_files(world, content):
+    """A forged signature is named and does not count; unknown bytes are not shown."""
+    def open_with(text, **change):
+        link = base64.urlsafe_b64encode(json.dumps(content | change).encode()).rstrip(b"=")
+        world.on("friend", f"sign={link.decode()}", text)
+
+    genuine, = content["signatures"]
+    open_with("carol Ed25519 key is not valid", signatures=[genuine[:-4] + "0000"])
+    assert "has signed" not in world.browser.text()
+    open_with("does not sign it", transaction=content["transaction"] + "00")
+    assert "The account" not in world.browser.text()
+    open_with("It is for another chain", genesisHash="00" * 32)
+    world.browser.check()
+
+
+def vote_by_phone(world):
+    """A phone without any key asks for a passkey that votes and pays a little; the laptop agrees."""
+    browser, net = world.browser, world.net
+    holder = world.new_key("holder")
+    world.run("send", holder, "500alt", "--from", "alice")
+    validator = ask(net.node, "validators")["items"][0]["operator"]
+    world.run("stake", "delegate", validator, "100alt", "--from", "holder")
+    world.bring("laptop", "holder")
+    browser.wait("Add a second key or name guardians")
+    world.act_for("phone", holder, "mine")
+    browser.wait("This browser has none of its keys")
+    world.press("Grant a session key")
+    browser.wait("A passkey works on localhost alone")
+    world.press("Make a passkey here")
+    until(lambda: browser.run("return document.getElementById('0.key').value"), browser.text)
+    browser.focus("pay", "input")
+    browser.type(Keys.SPACE)
+    world.put("0.daily.0.amount", "5")
+    world.look("grant")
+    world.press("Review it")
+    browser.wait("May vote and pay until")
+    world.press("Ask those who sign")
+    world.follow("laptop", "Up to 5 ALT a day, fees included")
+    world.press("Sign")
+    world.send()
+
+    proposal = world.run("gov", "propose", "param", "gov.spendSmallDelay=8s", "--from", "alice")
+    world.on("phone", f"/do/vote?id={proposal}&answer=no", "With a session key")
+    sign(browser, "Your vote counts")
+    assert ask(net.node, f"gov/proposals/{proposal}/votes/{holder}")["ballot"]["weights"]["no"]
+    dave = world.address("dave")
+    world.on("phone", f"/do/send?to={dave}&amount=3", "With a session key")
+    sign(browser, "It has arrived")
+    world.on("phone", f"/do/send?to={dave}&amount=3", "account.daily_limit")
+    world.on("phone", f"/do/delegate?validator={validator}&amount=1", "Ask those who sign")
+    world.on("phone", "/wallet", " left today")
+    assert "; 1.99" in browser.text(), browser.text()
+    world.check_proven()
+    world.look("wallet")
+    return holder
+
+
+def sign_often(world):
+    """The node takes 200 signatures of the browser, whatever their s and their client data."""
+    dave = world.address("dave")
+    before = int(world.account(dave)["balances"][0]["amount"])
+    world.browser.driver.set_script_timeout(300)
+    hashes = world.browser.driver.execute_async_script(PAY_OFTEN, dave, 200)
+    assert isinstance(hashes, list), hashes
+    assert int(world.account(dave)["balances"][0]["amount"]) == before + 200
+
+
+def meet_liar(world, address, text, change):
+    """A node that says something else about the rights of an account is caught."""
+    def lie(path, body):
+        if not path.startswith(f"/v1/accounts/{address}?"):
+            return body
+        answer = json.loads(body)
+        change(answer)
+        return json.dumps(answer).encode()
+
+    world.liar.change = lie
+    world.on("liar", f"/accounts/{address}")
+    world.browser.wait(f"the {text} shown here", "#notice")
+
+
+def revoke_and_add_passkey(world, owner):
+    """The session ends at once. Then a passkey becomes one of three keys, of which two sign."""
+    browser = world.browser
+    meet_liar(world, owner, "rest of the day",
+              lambda answer: answer["sessions"][0]["daily"][0].update(left="5000000"))
+    world.on("laptop", "/wallet", "Session key")
+    world.press("Revoke")
+    sign(browser, "It is revoked")
+    world.on("phone", "/wallet", "This browser has none of its keys")
+
+    world.on("laptop", "/keys/change", "Make a passkey here")
+    world.press("Make a passkey here")
+    until(lambda: browser.run("return document.getElementById('0.keys.1.key')"), browser.text)
+    world.put("0.keys.0.key", "")
+    world.press("Review it")
+    browser.wait_for_mistake("It needs a key that is no passkey")
+    world.put("0.keys.0.key", "holder")
+    world.put("0.threshold", "3")
+    world.press("Review it")
+    browser.wait_for_mistake("All keys together weigh less")
+    world.press("One more")
+    world.put("0.keys.2.key", "11" * 32)
+    world.put("0.threshold", "2")
+    world.press("Review it")
+    browser.wait(" Passkey, in this browser")
+    sign(browser, "It is settled")
+    assert world.account(owner)["authority"]["keys"][2]["kind"] == "passkey"
+    meet_liar(world, owner, "keys", lambda answer: answer["authority"].update(threshold=1))
+    world.on("laptop", f"/do/send?to={world.address('dave')}&amount=9", "You send 9 ALT")
+    sign(browser, "It has arrived")
+    browser.open(f"{world.net.page}/#/keys/use?account={owner}", "Act for an account")
+    world.put("0.name", "mine")
+    world.press("Add it to the wallet")
+    browser.wait("Your wallet")
+    browser.go("#/keys/grant", "Passkeys do not work at an IP address")
+
+
+def name_guardians(world):
+    browser = world.browser
+    owner = world.new_key("owner")
+    world.run("send", owner, "500alt", "--from", "alice")
+    world.bring("laptop", "owner")
+    world.press("name guardians")
+    browser.wait("How many must agree")
+    for place, name in enumerate(("bob", "carol", "dave")):
+        world.put(f"0.accounts.{place}.who", name)
+    world.put("0.delay", "2h")
+    world.look("guardians")
+    world.press("Review it")
+    browser.wait("2 of them can give it new keys, after 2 hours")
+    sign(browser, "It is settled")
+    return owner
+
+
+def recover(world, owner, key):
+    """Bob votes on the page, carol in a terminal."""
+    browser = world.browser
+    world.on("friend", f"/keys/recover?account={owner}", "As its guardian")
+    world.put("0.keys.0.key", key)
+    world.press("Review it")
+    browser.wait("compare them by voice")
+    sign(browser, "Your vote counts")
+    world.on("friend", "/wallet", "Guardians vote on new keys")
+    browser.go(f"#/accounts/{owner}", "Once they agree, you can stop it")
+    world.check_proven()
+    world.run("account", "recover", owner, "--keys", key, "--from", "carol")
+
+
+def stop_thief(world, owner):
+    """A thief has a copy of the key and spends. With the guardians the owner wins."""
+    browser = world.browser
+    thief = world.new_key("thief")
+    world.run("account", "authority", "--keys", "thief", "--from", "owner")
+    world.on("friend", "/wallet", "Call its owner")
+    meet_liar(world, owner, "change", lambda answer: answer.update(change=None))
+    meet_liar(world, owner, "change", lambda answer: answer["change"].update(atMs=2**42))
+    meet_liar(world, owner, "guardians", lambda answer: answer["guardians"].update(needed=3))
+    world.on("laptop", "/wallet", "call the guardians at once. Bonded stake is safe until")
+    assert browser.text().startswith("owner changes its keys or guardians on"), browser.text()
+    world.check_proven()
+    world.look("planned")
+    world.press("Stop it")
+    sign(browser, "It is stopped")
+    assert world.account(owner)["change"] is None
+    world.run("send", thief, "400alt", "--from", "owner")
+
+    world.new_key("fresh")
+    fresh = world.bring("laptop", "fresh")
+    recover(world, owner, fresh)
+    meet_liar(world, owner, "recovery", lambda answer: answer["recovery"].update(stopped=True))
+    world.on("laptop", "/wallet", "Its guardians give owner new keys on")
+    world.look("agreed")
+    world.press("Take these keys now")
+    browser.wait("You take the new keys")
+    sign(browser, "The keys are changed")
+    assert world.account(owner)["authority"]["publicKey"] == fresh
+    world.act_for("laptop", owner, "owner")
+    browser.wait(f"owner sent {thief[:13]}", "[aria-labelledby=before]")
+    world.look("recovered")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
+    sign(browser, "It has arrived")
+
+
+def lose_everything(world, owner):
+    """Without any old key the account comes back after its delay."""
+    browser = world.browser
+    world.new_key("last")
+    last = world.bring("phone", "last")
+    recover(world, owner, last)
+    world.on("friend", "/wallet", "new keys on")
+    world.net.run("devnet", "warp", "3h")
+    until(lambda: world.account(owner)["authority"]["publicKey"] == last,
+          lambda: f"The recovery does not count: {world.account(owner)}")
+    world.on("phone", f"/accounts/{owner}", "Act for it")
+    world.act_for("phone", owner, "back")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
+    sign(browser, "It has arrived")
+
+
+def keep_book(world):
+    """A name stands for an address, and one that only looks like it is pointed out once."""
+    browser = world.browser
+    landlord = world.new_key("landlord")
+    world.on("friend", "/book", "Your address book")
+    world.put("0.address", landlord)
+    world.put("0.name", "alice")
+    world.press("Save")
+    browser.wait_for_mistake("Another address has this name")
+    world.put("0.name", "rent")
+    world.press("Save")
+    browser.wait(landlord)
+    world.look("book")
+    browser.go("#/send", "Out of")
+    world.put("to", "rent")
+    world.put("amount", "2")
+    world.press("Review it")
+    browser.wait(f"rent {landlord}")
+    assert "Look twice" not in browser.text()
+    alike = browser.driver.execute_async_script(LOOKALIKE, landlord)
+    world.on("friend", f"/do/send?to={alike}&amount=2", f"Compare every letter with:\n\nrent {landlord}")
+    world.look("alike")
+    sign(browser, "It has arrived")
+    world.on("friend", f"/do/send?to={alike}&amount=2", "You sign as")
+    assert "Look twice" not in browser.text()
+    # Now that one is known too, though it has no name.
+    world.on("friend", f"/do/send?to={landlord}&amount=2", alike)
+
+
+def tell(folder):
+    step("a network with four validators")
+    with visit(folder, "gov.paramPeriod=1h") as (browser, net), contextlib.ExitStack() as stack:
+        world = stack.enter_context(World(browser, net, folder, {
+            device: stack.enter_context(Proxy(net.node, port, cache="max-age=600"))
+            for port, device in enumerate(DEVICES, PORTS + 185)}))
+        command = browser.driver.execute_cdp_cmd
+        command("Browser.setDownloadBehavior",
+                {"behavior": "allow", "downloadPath": str(folder / "saved")})
+        command("WebAuthn.enable", {})
+        command("WebAuthn.addVirtualAuthenticator", {"options": {
+            "protocol": "ctap2", "transport": "internal", "hasResidentKey": True,
+            "hasUserVerification": True, "isUserVerified": True}})
+        step("a group")
+        group = found_group(world)
+        stake_together(world, group)
+        vote_together(world, group)
+        refuse_files(world, pay_together(world, group))
+        step("a phone with a passkey")
+        holder = vote_by_phone(world)
+        step("200 signatures of it")
+        sign_often(world)
+        step("a passkey as second key")
+        revoke_and_add_passkey(world, holder)
+        step("guardians, a thief, and all keys lost")
+        owner = name_guardians(world)
+        stop_thief(world, owner)
+        lose_everything(world, owner)
+        step("an address book")
+        keep_book(world)
+        browser.leave()
+        browser.check()
+    step("done")
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as path:
+        tell(pathlib.Path(path))
