@@ -163,7 +163,7 @@ def found_group(world):
     """Alice makes a group with bob and carol; bob signs its making on his own device."""
     browser = world.browser
     bob = world.bring("friend", "bob")
-    carol = world.bring("liar", "carol")
+    world.run("send", "dave", "1alt", "--from", "carol")
     world.bring("laptop", "alice")
     world.press("Make a group")
     browser.wait("An account of several people")
@@ -172,8 +172,12 @@ def found_group(world):
         world.press("Review it")
         browser.wait_for_mistake(mistake)
     world.put("0.keys.1.key", bob)
-    world.put("0.keys.2.key", carol)
+    world.put("0.keys.2.key", "carol")
     world.look("group")
+    world.press("Review it")
+    browser.wait("It takes 2 of these 3 keys")
+    world.press("Back to the form")
+    browser.wait("An account of several people")
     world.press("Review it")
     browser.wait("It takes 2 of these 3 keys")
     world.press("Sign, then ask the others")
@@ -328,7 +332,7 @@ def meet_liar(world, address, text, change):
 
 
 def revoke_and_add_passkey(world, owner):
-    """The session ends at once. Then a passkey becomes one of three keys, of which two sign."""
+    """The session ends at once. Then a passkey becomes the second of two keys that must sign."""
     browser = world.browser
     meet_liar(world, owner, "rest of the day",
               lambda answer: answer["sessions"][0]["daily"][0].update(left="5000000"))
@@ -347,15 +351,20 @@ def revoke_and_add_passkey(world, owner):
     world.put("0.threshold", "3")
     world.press("Review it")
     browser.wait_for_mistake("All keys together weigh less")
-    world.press("One more")
-    world.put("0.keys.2.key", "11" * 32)
-    world.put("0.threshold", "2")
+    world.put("0.threshold", "1")
     world.press("Review it")
     browser.wait(" Passkey, in this browser")
     sign(browser, "It is settled")
-    assert world.account(owner)["authority"]["keys"][2]["kind"] == "passkey"
-    meet_liar(world, owner, "keys", lambda answer: answer["authority"].update(threshold=1))
-    world.on("laptop", f"/do/send?to={world.address('dave')}&amount=9", "You send 9 ALT")
+    assert [key["kind"] for key in world.account(owner)["authority"]["keys"]] == ["ed25519", "passkey"]
+    meet_liar(world, owner, "keys", lambda answer: answer["authority"].update(threshold=2))
+    # A browser that has lost its data, or another one with the same passkeys, finds it again.
+    world.on("phone", f"/keys/use?account={owner}", "Act for an account")
+    browser.driver.execute_cdp_cmd("WebAuthn.removeCredential", {**world.device, "credentialId": min(
+        browser.driver.execute_cdp_cmd("WebAuthn.getCredentials", world.device)["credentials"],
+        key=lambda each: -each["signCount"])["credentialId"]})
+    world.press("Add it with its passkey")
+    browser.wait(" Passkey, in this browser", "[aria-labelledby=keys]")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=9", "You send 9 ALT")
     sign(browser, "It has arrived")
     browser.open(f"{world.net.page}/#/keys/use?account={owner}", "Act for an account")
     world.put("0.name", "mine")
@@ -396,7 +405,7 @@ def recover(world, owner, key):
 
 
 def stop_thief(world, owner):
-    """A thief has a copy of the key and spends. With the guardians the owner wins."""
+    """A thief has a copy of the key and empties the account. With the guardians the owner wins."""
     browser = world.browser
     thief = world.new_key("thief")
     world.run("account", "authority", "--keys", "thief", "--from", "owner")
@@ -411,21 +420,24 @@ def stop_thief(world, owner):
     world.press("Stop it")
     sign(browser, "It is stopped")
     assert world.account(owner)["change"] is None
-    world.run("send", thief, "400alt", "--from", "owner")
+    world.run("send", thief, "all", "--from", "owner")
 
-    world.new_key("fresh")
+    world.run("send", world.new_key("fresh"), "5alt", "--from", "alice")
     fresh = world.bring("laptop", "fresh")
     recover(world, owner, fresh)
     meet_liar(world, owner, "recovery", lambda answer: answer["recovery"].update(stopped=True))
     world.on("laptop", "/wallet", "Its guardians give owner new keys on")
     world.look("agreed")
     world.press("Take these keys now")
-    browser.wait("You take the new keys")
+    browser.wait("fee.cannot_pay")
+    browser.fill("Who pays", "f")
+    browser.wait("It works now")
     sign(browser, "The keys are changed")
     assert world.account(owner)["authority"]["publicKey"] == fresh
     world.act_for("laptop", owner, "owner")
     browser.wait(f"owner sent {thief[:13]}", "[aria-labelledby=before]")
     world.look("recovered")
+    world.run("send", owner, "5alt", "--from", "alice")
     browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
     sign(browser, "It has arrived")
 
@@ -485,7 +497,7 @@ def tell(folder):
         command("Browser.setDownloadBehavior",
                 {"behavior": "allow", "downloadPath": str(folder / "saved")})
         command("WebAuthn.enable", {})
-        command("WebAuthn.addVirtualAuthenticator", {"options": {
+        world.device = command("WebAuthn.addVirtualAuthenticator", {"options": {
             "protocol": "ctap2", "transport": "internal", "hasResidentKey": True,
             "hasUserVerification": True, "isUserVerified": True}})
         step("a group")

@@ -75,6 +75,14 @@ test('what is read of an action is what was written', () => {
   }
 });
 
+test('the actions that only a terminal builds are read by their names', () => {
+  for (const type of ['storeCode', 'mintToken', 'burnToken', 'setMinter', 'createValidator',
+    'editValidator', 'unjail', 'leaveValidator', 'rotateKey', 'claimReturn', 'setStakeMode',
+    'proposeWithDocuments', 'setAuthority']) {
+    assert.equal(decoded(writeActions, `01${recorded.get(type)}`, 'alth')[0].type, type);
+  }
+});
+
 test('representatives have their bytes', () => {
   const writer = new Writer();
   writeActions(writer, [{ type: 'setRepresentatives', topic: 'treasury', representatives: [

@@ -1,4 +1,4 @@
-// What a signer reads of the recorded actions of the Swift tests: words, or a refusal.
+// What a signer reads of the recorded actions of the Swift tests.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -35,14 +35,10 @@ const said = (hex) => intents(decoded(actions, `01${hex}`, 'alth')).filter(Boole
 
 /** A decision stands in a proposal without title, text, conditions and deposit. */
 const proposed = (hex) => (hex >= '20' ? `01000001${hex}00${'00'.repeat(8)}` : hex);
-const unread = ['storeCode', 'mintToken', 'burnToken', 'setMinter', 'createValidator',
-  'editValidator', 'editNothing', 'unjail', 'leaveValidator', 'rotateKey', 'claimReturn',
-  'setStakeMode', 'proposeWithDocuments'];
 
 for (const [name, hex] of recorded) {
-  test(`${name} ${unread.includes(name) ? 'is refused' : 'has words'}`, () => {
-    if (unread.includes(name)) assert.throws(() => said(hex), /does not know/);
-    else assert.doesNotMatch(said(proposed(hex)), /undefined|NaN|\[object|does not know/);
+  test(`${name} has words`, () => {
+    assert.doesNotMatch(said(proposed(hex)), /undefined|NaN|\[object|does not know/);
   });
 }
 

@@ -85,7 +85,7 @@ export function argumentsIn(hex, fields, prefix) {
 export const writeContent = struct({ id: u64, proposer: address, ...content });
 export const contentBytes = (proposal) => encoded(writeContent, proposal);
 
-const documents = list(struct({ name: text, length: u32, root: bytes }));
+export const documents = list(struct({ name: text, length: u32, root: bytes }));
 export const documentBytes = (all) => encoded(documents, all);
 
 /** What a ballot names. */

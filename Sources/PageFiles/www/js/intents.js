@@ -13,10 +13,11 @@ const decided = (each) => ({ ...each, text: json(each.value),
   schedule: each.schedule && { amount: each.schedule.tranches?.reduce((total, { amount }) =>
     total + BigInt(amount), 0n), ...each.schedule } });
 
-const proposal = ({ title, body, actions, conditions, deposit }) => [['Proposes', [
+const proposal = ({ title, body, actions, conditions, deposit, documents = [] }) => [['Proposes', [
   paragraph(html`“${bdi(title)}”, with a deposit of ${chain.exact(deposit)}. If it passes:`),
   paragraphs(effects({ actions: actions.map(decided) })), bytesGiven({ actions }),
   paragraphs(conditions.map((each) => ['Only if ', mono(json(each))])),
+  paragraphs(documents.map(({ name, root }) => [bdi(name), ' ', mono(root)])),
 ]], body && ['Says', written(body)]];
 
 const authority = (name, remark) => ({ signers, guardians }) =>
@@ -25,7 +26,7 @@ const authority = (name, remark) => ({ signers, guardians }) =>
 /** A sentence whose first word is the name of its row, or what gives the rows. */
 const words = {
   transfer: (each) => [['Sends', [sum(each), ' to ', inFull(each.to)]]],
-  submitProposal: proposal,
+  submitProposal: proposal, proposeWithDocuments: proposal,
   addDeposit: 'Deposits {amount} for {proposal}',
   castBallot: (each) => [['Votes', [answerText(each.weights), fill(' on {proposal}', each)],
     each.reason && bdi(each.reason)]],
@@ -37,18 +38,31 @@ const words = {
   executeProposal: 'Tries {proposal} again',
   signPetition: 'Asks to {kind} {proposal}',
   claimStream: 'Collects what is due of {stream}',
+  storeCode: ({ image }) => [['Stores', `a code of ${image.length / 2} bytes`]],
   createContract: `Makes a contract of {code}{arguments} that {keeper} can change, ${costs}`,
   callContract: `Calls “{method}” of {contract}{arguments}, ${costs}`,
   migrateContract: 'Gives {contract} the code {code}{arguments}, and up to {depositMax} for storage',
   setKeeper: 'Lets {keeper} change the code of {contract}',
   createToken: (each) => [['Makes', [inUnits(each.supply, each),
     fill(', “{name}”; {minter} can make more', each)]]],
+  mintToken: 'Makes {amount} for {to}',
+  burnToken: 'Destroys {amount}',
+  setMinter: 'Lets {minter} make more of {asset}',
+  createValidator: `Becomes a validator with {amount}, the key {consensusKey}, a commission of
+    {commission} in 10,000, and {profile}`,
+  editValidator: ({ profile, commission }) => [profile && ['Sets its profile', mono(json(profile))],
+    commission != null && ['Sets its commission', `${commission / 100}%`]],
+  unjail: 'Asks for its seat again',
+  leaveValidator: 'Ends being a validator',
+  rotateKey: 'Gives its validator the key {consensusKey}',
   delegate: 'Stakes {amount} with {validator}',
   undelegate: (each) => [['Takes back', [sum(each), ' from ', inFull(each.from.validator)]]],
   cancelUnbonding: (each) => [['Puts back', [sum(each), ' to ', inFull(each.validator)]]],
   redelegate: (each) => [['Moves',
     [sum(each), ' from ', inFull(each.from.validator), ' to ', inFull(each.to)]]],
+  setStakeMode: 'Sets its stake with {validator} to {mode}',
   claimStake: 'Collects what its stake has earned',
+  claimReturn: 'Collects the stake that case {escrow} gives back',
   setAuthority: authority('Gets the keys', `No other key signs then, and all session keys end. The
     address stays, with all that it has.`),
   stopChange: 'Stops any change or recovery that is under way',

@@ -155,8 +155,9 @@ export const form = (act, text, content, tone, beside) => html`<form class="narr
   ${beside}</p></form>`;
 
 /** A page of the wallet that asks what is to be signed. */
-export const asking = (title, lead, review, content, text = 'Review it') => column(
-  heading(title, lead, link('wallet', 'Back to the wallet')), form(review, text, content));
+export const asking = (title, lead, review, content, text = 'Review it', beside) => column(
+  heading(title, lead, link('wallet', 'Back to the wallet')),
+  form(review, text, content, '', beside));
 
 /** What is needed lies at 60 % of every bar, so that nobody has to read a scale. */
 const place = (value, needed) => (value <= needed ? (60 * value) / (needed || 1)

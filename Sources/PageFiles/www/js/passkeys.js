@@ -1,7 +1,7 @@
 // Passkeys: keys that a device keeps for this page's domain, and uses after a fingerprint or a PIN.
 
 import { openAccounts, pageProblem, random, renameKey, toHex } from './kit.js';
-import { fromDER, opening } from './signers.js';
+import { fromDER, isGenuine, opening } from './signers.js';
 
 const domain = location.hostname;
 const isAddress = /^[\d.]+$|:/.test(domain);
@@ -19,6 +19,13 @@ async function ask(use, publicKey) {
 }
 
 /** The browser keeps what is public of it, since a device tells that only once. */
+export async function keepPasskey(hex, credential) {
+  const name = `passkey-${hex.slice(-4)}`;
+  await renameKey({ id: `passkey:${hex}`, credential }, name);
+  await openAccounts();
+  return name;
+}
+
 export async function makePasskey(name) {
   const { rawId, response } = await ask('create', {
     rp: { name: 'Althing' }, user: { id: random(16), name, displayName: name },
@@ -26,18 +33,19 @@ export async function makePasskey(name) {
     authenticatorSelection: { userVerification, residentKey: 'preferred' },
   });
   const point = new Uint8Array(response.getPublicKey()).slice(-64);
-  const hex = toHex([2 + (point[63] & 1), ...point.slice(0, 32)]);
-  const own = `passkey-${hex.slice(-4)}`;
-  await renameKey({ id: `passkey:${hex}`, credential: rawId }, own);
-  await openAccounts();
-  return own;
+  return keepPasskey(toHex([2 + (point[63] & 1), ...point.slice(0, 32)]), rawId);
 }
 
-export async function signWithPasskey({ kind, publicKey, credential }, message) {
-  const { response } = await ask('get', { challenge: message, userVerification,
-    allowCredentials: [{ type: 'public-key', id: credential }] });
+/** Lets the device sign with one of some passkeys; without a `credential` the person chooses. */
+export async function signWithPasskey(keys, message, credential) {
+  const { rawId, response } = await ask('get', { challenge: message, userVerification,
+    allowCredentials: credential ? [{ type: 'public-key', id: credential }] : [] });
   const [der, data, client] = ['signature', 'authenticatorData', 'clientDataJSON'].map((name) =>
     new Uint8Array(response[name]));
-  return { kind, publicKey, signature: fromDER(der), data: toHex(data),
-    rest: toHex(client.slice(opening(message).length)) };
+  for (const { publicKey } of keys) {
+    const made = { kind: 'passkey', publicKey, signature: fromDER(der), data: toHex(data),
+      rest: toHex(client.slice(opening(message).length)), credential: rawId };
+    if (await isGenuine(made, message)) return made;
+  }
+  throw pageProblem('passkey', 'This passkey does not sign for the account.');
 }

@@ -56,6 +56,9 @@ export const sessionShown = ({ may, untilMs, daily }) => paragraphs([
     !asset && ', fees included'}${left != null && ['; ', amountOf(left, asset), ' left today']}.`),
 ]);
 
+export const keysTyped = ({ keys, threshold }) => `--keys ${keys.map((key) =>
+  `${keyText(key)}=${key.weight}`)} --threshold ${threshold}`;
+
 /** Opens the review of actions of an account about itself. */
 export const review = (sender, title, done, command, ...actions) =>
   handOver('rights', { sender, title, done, command: `account ${command}`, actions });
@@ -73,7 +76,7 @@ export function alerts({ address, guardians, change, recovery, isWard }, staking
     review(address, 'You stop the change', 'It is stopped', 'stop', { type: 'stopChange' }), '');
   const agreed = recovery?.authority && signersOf(recovery.authority);
   const take = !isWard && button('Take these keys now', () => review(address,
-    'You take the new keys', 'The keys are changed', 'authority --keys KEYS',
+    'You take the new keys', 'The keys are changed', `authority ${keysTyped(agreed)}`,
     ...authorityActions(agreed, guardians)));
   const alert = (head, text, content, ...buttons) => caution('care', head,
     isWard ? ['You guard ', who(address), '. Call its owner, and ask whether this is right.'] : text,

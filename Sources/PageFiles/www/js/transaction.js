@@ -64,13 +64,14 @@ const atPrice = (gas, { numerator, denominator }) =>
  * @returns also `isWhole`: whether the keys suffice.
  * @throws the problem that sending it would meet.
  */
-export async function plan(sender, actions, { memo = '', keys = keyring } = {}) {
-  const [account, { height }] = await Promise.all([get(`accounts/${sender}`), get('status')]);
+export async function plan(sender, actions, { memo = '', feePayer, keys = keyring } = {}) {
+  const [account, payer, { height }] = await Promise.all([get(`accounts/${sender}`),
+    feePayer && get(`accounts/${feePayer}`), get('status')]);
   const floor = chain.parameter('fees.priceFloor');
   // What saves an account takes the place of whatever a thief lets wait.
   const isUrgent = /^(stop|revoke)/.test(actions[0].type);
   const transaction = {
-    chainID: chain.chainID, sender, lane: 0, actions, memo: toHex(utf8(memo)),
+    chainID: chain.chainID, sender, lane: 0, feePayer, actions, memo: toHex(utf8(memo)),
     sequence: isUrgent ? account.sequence : account.pendingSequence,
     // What a lost transaction can still do ends soon. By chance, so that two windows that send the
     // same do not make the same bytes.
@@ -84,7 +85,7 @@ export async function plan(sender, actions, { memo = '', keys = keyring } = {}) 
     goOn((await lanesOf(account)).find(({ lane }) => lane === session.lane)
       ?? { ...session, pendingSequence: 0 });
   }
-  const sets = await setsOf(transaction, account, null, keys);
+  const sets = await setsOf(transaction, account, payer, keys);
   const chosen = choose(useful(keys, sets), sets);
   if (!chosen) {
     // Others need time, and no other payment of the account may end it meanwhile.
@@ -119,7 +120,7 @@ export async function signWith(keys, transaction) {
   const message = await messageOf(transaction);
   const signatures = [];
   for (const key of keys) {
-    signatures.push(key.credential ? await signWithPasskey(key, message)
+    signatures.push(key.credential ? await signWithPasskey([key], message, key.credential)
       : { kind: key.kind, publicKey: key.publicKey, signature: toHex(await sign(key, message)) });
   }
   return signatures;

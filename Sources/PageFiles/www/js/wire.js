@@ -1,6 +1,6 @@
 // The bytes of transactions and of the rights of accounts. The page never takes them from a node.
 
-import { content, contracts, keeper, sum, topicNames } from './actions.js';
+import { content, contracts, documents, keeper, sum, topicNames } from './actions.js';
 import { address, blob, both, bytes, choice, fixed, list, oneOf, optional, struct, text, u16, u32,
   u64, u8 } from './codec.js';
 
@@ -30,6 +30,9 @@ const places = [struct({ validator: address }), struct({ validator: address, ori
 const place = both(
   (writer, value) => places[value.origin ? 1 : 0](writer.u8(value.origin ? 1 : 0), value),
   (reader) => places[reader.u8()].read(reader));
+const proven = { consensusKey: bytes, proof: fixed(64) };
+const profile =
+  struct({ networkKey: bytes, endpoint: text, moniker: text, website: text, contact: text });
 
 export const actions = list(oneOf({
   transfer: [[0], { to: address, ...sum }],
@@ -46,16 +49,28 @@ export const actions = list(oneOf({
   executeProposal: [[8], { proposal: u64 }],
   signPetition: [[9], { proposal: u64, kind: choice('reopen', 'cancel') }],
   claimStream: [[10], { stream: u64 }],
+  storeCode: [[11, 0], { image: blob }],
   ...contracts(11),
   createToken: [[12, 0], { name: text, symbol: text, decimals: u8, minter: keeper, supply: u64 }],
+  mintToken: [[12, 1], { ...sum, to: address }],
+  burnToken: [[12, 2], sum],
+  setMinter: [[12, 3], { asset: u64, minter: keeper }],
+  proposeWithDocuments: [[14], { ...content, deposit: u64, documents }],
 
+  createValidator: [[6, 0], { ...proven, profile, commission: u16, amount: u64 }],
+  editValidator: [[6, 1], { profile: optional(profile), commission: optional(u16) }],
+  unjail: [[6, 2], {}],
+  leaveValidator: [[6, 3], {}],
+  rotateKey: [[6, 4], proven],
   delegate: [[6, 5], { validator: address, amount: u64 }],
   undelegate: [[6, 6], { from: place, amount: quantity }],
   cancelUnbonding: [[6, 7], {
     validator: address, exitEpoch: u64, origin: optional(origin), amount: quantity,
   }],
   redelegate: [[6, 8], { from: place, to: address, amount: quantity }],
+  setStakeMode: [[6, 9], { validator: address, mode: choice('compounding', 'paying') }],
   claimStake: [[6, 10], {}],
+  claimReturn: [[6, 11], { escrow: u64 }],
 
   setAuthority: [[13, 0], authority],
   stopChange: [[13, 1], {}],

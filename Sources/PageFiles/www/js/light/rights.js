@@ -1,7 +1,7 @@
 // Compares who signs for an account, and what is about to change, with the records that prove it.
 
 import { addressBytes, addressOfKey } from '../address.js';
-import { fromHex, toHex } from '../bytes.js';
+import { digest, fromHex, toHex } from '../bytes.js';
 import { address, bytes, decoded, encoded, list, oneOf, optional, struct, u16, u64, u8 }
   from '../codec.js';
 import { whoText } from '../parts.js';
@@ -19,6 +19,9 @@ const agreed = optional(struct({ signers, at: u64, stopped: u8 }));
 const rights = struct({ ...authority, change, votes, agreed });
 const granted = struct(session);
 const used = struct({ ...session, day: u64, spent: session.daily });
+
+/** What a guardian's vote names. */
+export const hashOf = async (set) => toHex(await digest('alt.signers.v1', encoded(signers, set)));
 
 export async function checkAccount(answer, state, { time }) {
   await balances(answer, state);

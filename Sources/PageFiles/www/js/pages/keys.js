@@ -1,11 +1,14 @@
 // Forms for who may sign: keys, guardians, groups, recovery and session keys.
 
-import { Mistake, accounts, actAs, addressBytes, asking, button, chain, get, goTo, handOver, html,
-  inputs, keyring, me, nameOf, pageProblem, read, reading, renameKey, small, toHex, trouble, unused,
-  whoText } from '../kit.js';
-import { makePasskey, reach } from '../passkeys.js';
-import { authorityActions, homes, keyOf, keysOf, learnKeys, rightsOf, uses } from '../rights.js';
-import { among, idOf, keyText } from '../signers.js';
+import { Mistake, accounts, actAs, addressBytes, addressNamed, asTyped, asking, button, chain,
+  get, goTo, handOver, html, inputs, keyring, me, nameOf, pageProblem,
+  random, read, reading, renameKey, small, toHex, trouble, unitOf, unused, whoText }
+  from '../kit.js';
+import { hashOf } from '../light/rights.js';
+import { keepPasskey, makePasskey, reach, signWithPasskey } from '../passkeys.js';
+import { authorityActions, homes, keyOf, keysOf, keysTyped, learnKeys, rightsOf, uses }
+  from '../rights.js';
+import { among, idOf, keyText, signersOf } from '../signers.js';
 import { freeLane } from '../transaction.js';
 
 const must = (name, type, description, more) =>
@@ -17,22 +20,27 @@ const signers = [
     fields: [{ name: 'key' }, { name: 'weight', type: 'integer', hint: '1 if empty', ...whole }] },
   must('threshold', 'integer', 'weight that must sign', whole)];
 
-function keyNamed(text, place) {
+/** The key of somebody's account counts only if the address was made of it: nodes can lie. */
+async function keyNamed(text, place) {
   const [, kind = 'ed25519', digits, point] =
     /^(?:(p256|passkey):(0[23][\da-f]{64})|([\da-f]{64}))$/.exec(text.toLowerCase()) ?? [];
   if (digits ?? point) return { kind, publicKey: digits ?? point };
   const own = keyring.find(({ name }) => name === text);
   if (own) return { kind: own.kind, publicKey: own.publicKey };
+  const address = addressNamed(text);
+  const { publicKey } = addressBytes(address, chain.prefix)
+    ? await learnKeys((await get(`accounts/${address}`)).authority) : {};
+  if (homes.get(publicKey) === address) return { kind, publicKey };
   throw new Mistake(place, 'This page knows no such key. Its owner finds it in the wallet.');
 }
 
 const ascending = (items, by) => items.sort((one, other) => (by(one) < by(other) ? -1 : 1));
 
-function signersFrom(values) {
+async function signersFrom(values) {
   const keys = [];
   for (const [index, { key: text, weight = 1 }] of values.keys.entries()) {
     const place = `0.keys.${index}.key`;
-    const found = text && keyNamed(text, place);
+    const found = text && await keyNamed(text, place);
     if (found && among(keys, found)) throw new Mistake(place, 'This key is there twice.');
     if (found) keys.push({ ...found, weight: Number(weight) });
   }
@@ -45,6 +53,12 @@ function signersFrom(values) {
   return { keys: ascending(keys, idOf), threshold: Number(values.threshold) };
 }
 
+function spanText(span) {
+  const [unit, length] = Object.entries({ d: 864e5, h: 36e5, s: 1e3, ms: 1 })
+    .find(([, each]) => span % each === 0);
+  return span / length + unit;
+}
+
 /** Each has its `fields`, what they have at `first`, and the `deed` that follows from them. */
 const forms = {
   change: {
@@ -53,8 +67,8 @@ const forms = {
     first: ({ set }) =>
       ({ ...set, keys: set.keys.map((each) => ({ key: keyText(each), weight: each.weight })) }),
     async deed(values, { account, set: old }) {
-      const set = await learnKeys(signersFrom(values));
-      return { title: 'You change the keys', command: 'authority --keys KEYS',
+      const set = await learnKeys(await signersFrom(values));
+      return { title: 'You change the keys', command: `authority ${keysTyped(set)}`,
         actions: authorityActions(set, account.guardians), after: [
           ['Write down the address', 'The 24 words of another key do not lead to it.'],
           set.keys.some((each) => homes.get(each.publicKey) === me.address && !among(old.keys, each))
@@ -71,14 +85,15 @@ const forms = {
       hint: 'More than half' },
     must('delay', 'duration', 'delay', { hint: 'From 1d to 30d. Look at your wallet that often.' })],
     first: ({ account: { guardians } }) => ({ needed: guardians?.needed,
-      delay: `${Math.ceil((guardians?.delayMs ?? 6048e5) / 864e5)}d`,
+      delay: guardians ? spanText(guardians.delayMs) : '7d',
       accounts: (guardians?.accounts ?? ['', '', '']).map((who) => ({ who })) }),
     deed(values, { set }) {
       const all = ascending(values.accounts.map(({ who }) => who).filter(Boolean), (who) =>
         toHex(addressBytes(who)));
       const { needed = (all.length >> 1) + 1, delay: delayMs } = values;
       return { title: `You ${all[0] ? 'name' : 'remove the'} guardians`,
-        command: `guardians ${all[0] ? `${all} --delay SPAN` : '--none'}`,
+        command: `guardians ${all[0] ? `${all} --needed ${needed} --delay ${spanText(delayMs)}`
+          : '--none'}`,
         actions: authorityActions(set, all[0] && { accounts: all, needed, delayMs }) };
     },
   },
@@ -86,9 +101,9 @@ const forms = {
     title: 'Make a group', fields: signers,
     lead: 'An account of several people. Enough of them sign its making too.',
     first: () => ({ threshold: 2, keys: [{ key: keyring[0] && keyText(keyring[0]) }, {}, {}] }),
-    deed(values) {
-      const set = signersFrom(values);
-      return { title: 'You make a group', command: 'create --keys KEYS',
+    async deed(values) {
+      const set = await signersFrom(values);
+      return { title: 'You make a group', command: `create ${keysTyped(set)}`,
         actions: [{ type: 'createAccount', signers: set }] };
     },
   },
@@ -96,10 +111,15 @@ const forms = {
     title: 'Recover an account', fields: [must('account', 'account'), ...signers],
     lead: 'As its guardian you vote for the new keys that its owner tells you.',
     first: (_, query) => ({ account: query.get('account'), threshold: 1 }),
-    deed(values) {
-      const [{ account }, set] = [values, signersFrom(values)];
-      return { title: 'You vote for new keys', command: `recover ${account} --keys KEYS`,
-        done: 'Your vote counts', actions: [{ type: 'recoverAccount', account, signers: set }] };
+    async deed(values) {
+      const { account } = values;
+      const set = await signersFrom(values);
+      const hash = await hashOf(set);
+      const votes = (await rightsOf(account)).recovery?.votes ?? [];
+      return { title: 'You vote for new keys', command: `recover ${account} ${keysTyped(set)}`,
+        done: 'Your vote counts', actions: [{ type: 'recoverAccount', account, signers: set }],
+        after: votes.map(({ guardian, signersHash }) => [whoText(guardian),
+          `voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
     },
   },
   grant: {
@@ -111,12 +131,14 @@ const forms = {
         fields: [{ name: 'asset', type: 'asset' }, must('amount', 'amount')] }],
     first: () => ({ lasts: '30d', daily: [{ amount: '0.1' }] }),
     async deed({ key: text, lasts, daily }, { account }, typed) {
-      const [own, may] = [keyNamed(text, '0.key'), typed.getAll('may')];
+      const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
       if (!may[0]) throw new Mistake('0.key', 'Choose below what it may do.');
       const { lane } = account.sessions.find((each) => among([own], keyOf(each)))
         ?? await freeLane(account);
+      const sums = await Promise.all(daily.map(async ({ asset, amount }) =>
+        ` --daily ${asTyped(amount, await unitOf(asset))}`));
       return { title: 'You grant a session key',
-        command: `grant ${keyText(own)} --may ${may} --until SPAN --daily SUM`,
+        command: `grant ${keyText(own)} --may ${may} --until ${spanText(lasts)}${sums.join('')}`,
         actions: [{ type: 'grantSession', key: own, may, lane,
           untilMs: (await get('status')).timeMs + lasts,
           daily: ascending(daily, ({ asset }) => asset) }] };
@@ -134,9 +156,11 @@ export async function load({ id, data, state, query }) {
   const account = await rightsOf(me.address);
   const found = { account, set: await keysOf(account, keyring) };
   const first = forms[id].first(found, query);
-  state.typed = Object.fromEntries(flat(first, '0'));
-  state.counts = Object.fromEntries(
-    Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length]));
+  // What one wrote is there again on the way back from the review.
+  const before = JSON.parse(sessionStorage.getItem('rights'));
+  Object.assign(state, before?.back?.[0] === location.hash.slice(2) && before.sender === me.address
+    ? before.state : { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(
+      Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length])) });
   return found;
 }
 
@@ -150,21 +174,29 @@ async function addPasskey({ id, state, set }) {
 }
 
 /** An account that no key of this browser began: a group, or one whose keys have changed. */
-function use({ query }) {
+function use({ query, state, set }) {
   const fields = [must('account', 'account', 'its address'), must('name', 'text', 'a name for it')];
   const address = query.get('account');
   const keep = reading(async (typed) => {
     const { account, name } = read(fields, typed, '0', []);
     unused(name, account, '0.name');
+    if (typed.has('find')) {
+      const { authority, sessions } = await rightsOf(account);
+      const found = await signWithPasskey([...signersOf(authority).keys, ...sessions.map(keyOf)],
+        random(32)).catch((problem) => set({ problem }));
+      if (!found) return;
+      await keepPasskey(found.publicKey, found.credential);
+    }
     const id = toHex(addressBytes(account));
     await renameKey(accounts.find((each) => each.id === id) ?? { id }, name);
     await actAs(id);
     goTo('wallet');
   });
   return asking('Act for an account', `A group, or one whose keys have changed. This browser signs
-    with the keys that it has, and asks others for the rest.`, keep,
-  inputs(fields, '0', { typed: { '0.account': address, '0.name': address && nameOf(address) } }),
-  'Add it to the wallet');
+    with the keys that it has, and asks others for the rest.`, keep, [
+    inputs(fields, '0', { typed: { '0.account': address, '0.name': address && nameOf(address) } }),
+    state.problem && trouble(state.problem)], 'Add it to the wallet',
+  html`<button class="button plain" name="find">Add it with its passkey</button>`);
 }
 
 export function view(page) {
@@ -174,7 +206,9 @@ export function view(page) {
   const assets = data.account.balances;
   const review = reading(async (typed) => {
     const { command, ...rest } = await deed(read(fields, typed, '0', assets), data, typed);
-    handOver('rights', { ...rest, command: `account ${command}`, sender: me.address });
+    handOver('rights', { ...rest, command: `account ${command}`, sender: me.address,
+      back: [location.hash.slice(2), 'Back to the form'],
+      state: { counts: state.counts, typed: Object.fromEntries(typed), may: typed.getAll('may') } });
   });
   return asking(title, lead, review, [
     ['change', 'grant'].includes(id)
@@ -182,6 +216,6 @@ export function view(page) {
     state.problem && trouble(state.problem), inputs(fields, '0', { ...state, assets, redraw }),
     id === 'grant' && html`<fieldset class="answers"><legend>It may</legend>${Object.entries(uses)
       .map(([name, text]) => html`<label><input type="checkbox" name="may" value="${name}"
-        ?checked="${name === 'vote'}"><span>${text}</span></label>`)}
+        ?checked="${(state.may ?? ['vote']).includes(name)}"><span>${text}</span></label>`)}
       </fieldset>`]);
 }

@@ -2,13 +2,13 @@
 // not be undone, in this order, every time.
 
 import * as deeds from '../deeds.js';
-import { Problem, accounts, actAs, caution, chain, contact, eventText, field, folded,
+import { Problem, accounts, actAs, caution, chain, contact, eventText, field, folded, goTo,
   hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
   paragraphs, quoted, select, small, terminal, terms, trouble } from '../kit.js';
 import { linkTo, plan, send, signWith, signed, useful } from '../transaction.js';
 
-const planOf = ({ sender = me.address, action, actions, memo }, reason) =>
-  plan(sender, actions ?? [{ ...action, reason }], { memo });
+const planOf = ({ sender = me.address, action, actions, memo, feePayer }, reason) =>
+  plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer });
 
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
@@ -17,7 +17,8 @@ export async function load(page) {
   if (!make) throw pageProblem('unknown', 'This page knows no such thing to sign.');
   if (!me) return {};
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
-    ...await make(Object.fromEntries(page.query)) };
+    ...await make(Object.fromEntries(page.query)),
+    feePayer: accounts.find(({ id }) => id === page.query.get('payer'))?.address };
   // The cost is that of the longest reason, so that none makes it higher.
   const trial = await planOf(deed, ' '.repeat(deed.reason ?? 0)).catch((problem) => ({ problem }));
   return { deed, ...trial };
@@ -67,6 +68,19 @@ export function receipt(result, deed) {
       ${place}${small(result.code)}`)}</div>`;
 }
 
+/** Another account can pay, so that one that a thief has emptied can still be saved. */
+function payer({ id, query, data: { deed, problem } }) {
+  const others = accounts.filter(({ address }) => address !== (deed.sender ?? me.address));
+  const choose = ({ target }) => {
+    query.set('payer', target.value);
+    goTo(`do/${id}`, query);
+  };
+  return others.length > 0 && (deed.feePayer || /^fee|daily_limit/.test(problem?.code))
+    && ['The fee is paid by', select('payer', html`<span class="hear">Who pays</span>`,
+      [['', 'The account itself'], ...others.map((each) => [each.id, each.name])],
+      query.get('payer'), choose)];
+}
+
 function signer({ sender }) {
   if (sender || accounts.length < 2) return inFull(sender ?? me.address);
   const choose = async ({ target }) => {
@@ -113,7 +127,7 @@ export function view(page) {
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
-    ${terms([...deed.terms, cost, ...(deed.after ?? []), tried(page.data),
+    ${terms([...deed.terms, cost, payer(page), ...(deed.after ?? []), tried(page.data),
     ['You sign as', signer(deed), session && 'With a session key.']])}
     ${state.step === 'done' ? receipt(state.result, deed) : form(page)}${terminal(...commands)}
     ${deed.file && folded('The file for it', html`<code>${deed.file}</code>`)}</div>`;

@@ -11,6 +11,7 @@ import { blockTime, bytesOf, linkTo, messageOf, send, setsOf, signWith, simulate
   from '../transaction.js';
 import { receipt } from './review.js';
 
+/** Adds what a file has to what is there. */
 async function take({ state }, text) {
   let file;
   try {
@@ -18,7 +19,9 @@ async function take({ state }, text) {
   } catch ({ message }) {
     throw pageProblem('file', 'This page cannot read it, and does not sign it.', message);
   }
-  state.transaction = file.transaction;
+  if (`${bytesOf(state.transaction ??= file.transaction)}` !== `${bytesOf(file.transaction)}`) {
+    throw pageProblem('other_transaction', 'This file has another transaction.');
+  }
   const message = await messageOf(file.transaction);
   for (const each of file.signatures) {
     if (!each || !await isGenuine(each, message)) state.dropped.push(each);
@@ -65,10 +68,10 @@ const doing = (page, act) => async (typed) => {
   document.getElementById('result')?.focus();
 };
 
-const upload = (page) => form(doing(page, async (typed) => {
+const upload = (page, text) => form(doing(page, async (typed) => {
   const content = await typed.get('file').slice(0, 1 << 19).text();
   await take(page, () => content);
-}), 'Open it', field({ name: 'file', label: 'The file', type: 'file', required: true }));
+}), text, field({ name: 'file', label: 'The file', type: 'file', required: true }), 'plain');
 
 function acts(page) {
   const { state, data: { sets, simulation } } = page;
@@ -87,7 +90,8 @@ function acts(page) {
   })}${button('Save the file', () =>
     save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
     ${copy(linkTo(transaction, signatures), 'Copy the link', 'plain')}</p>`,
-  small('A signature cannot be taken back. It counts until the end above.')];
+  small('A signature cannot be taken back. It counts until the end above.'),
+  folded('Add the signatures of another file', upload(page, 'Add them'))];
 }
 
 export function view(page) {
@@ -96,7 +100,7 @@ export function view(page) {
   const failure = problem && html`<div id="result" tabindex="-1">${trouble(problem)}</div>`;
   if (!data) {
     return column(heading('Sign together', 'Open a transaction that needs several keys.'),
-      upload(page), failure);
+      upload(page, 'Open it'), failure);
   }
   const { sender, feePayer, maxFee, validUntil, memo, actions } = transaction;
   const { status, simulation, sets } = data;
