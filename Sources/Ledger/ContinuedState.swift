@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import StateTree
 
@@ -51,6 +52,9 @@ extension Ledger {
         guard let continuation = genesis.continuation, continuation.follows(header),
             reader.root.hash == header.stateRoot, let validators = try? genesis.validatorSet()
         else { throw ContinuationProblem(path: "continues") }
+        guard hasFrame(State(over: reader), after: header) else {
+            throw ContinuationProblem(path: "continues.stateRoot")
+        }
         guard genesis.time > header.timestamp else { throw ContinuationProblem(path: "time") }
         let own = self.genesis(
             after: header, without: continuation.absent, at: genesis.time, over: reader)
@@ -75,5 +79,36 @@ extension Ledger {
         }
         run.begin()
         return run.finish(.byStake, sets: []).changes
+    }
+
+    /// Whether a state has what no block can do without: its rules, its validators, and the epoch
+    /// of the next block with the one behind it. All other readers take that for granted, but here
+    /// the genesis alone may vouch for the state.
+    private static func hasFrame(_ state: State, after header: Header) -> Bool {
+        func value<Value: CanonicalCodable>(_ key: StateKey, _ type: Value.Type) -> Value? {
+            state.bytes(at: key).flatMap { try? Value(decoding: $0) }
+        }
+        func isSound(_ key: StateKey, _ type: (some CanonicalCodable).Type) -> Bool {
+            !state.contains(key) || value(key, type) != nil
+        }
+        guard value(.chainFacts, ChainFacts.self)?.genesisHash == header.genesisHash,
+            value(.parameters, Parameters.self) != nil, value(.asset(.native), Asset.self) != nil,
+            value(.supply(.native), Amount.self) != nil, isSound(.pauses, PauseTable.self),
+            isSound(.upgrades(.version), ProtocolVersion.self),
+            isSound(.revisions, RevisionHistory.self), isSound(.chainClock, ChainClock.self),
+            let epoch = value(.currentEpoch, Epoch.self), epoch.value < 1 << 62,
+            let record = value(.epoch(epoch), EpochRecord.self),
+            let planned = value(.epoch(epoch.advanced(by: 1)), EpochRecord.self),
+            header.height < record.last, record.last < planned.first,
+            planned.first <= planned.last, planned.last.value < 1 << 62
+        else { return false }
+        let hasSeats = [epoch, epoch.advanced(by: 1)].allSatisfy { epoch in
+            value(.validatorSet(epoch), ValidatorSet.self)?.validators
+                .allSatisfy { isSound(.operatorOfKey($0.key), Address.self) } ?? false
+        }
+        return hasSeats
+            && state.entries(in: .validators, limit: .max).allSatisfy {
+                (try? ValidatorRecord(decoding: $0.value)) != nil
+            }
     }
 }

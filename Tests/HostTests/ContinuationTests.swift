@@ -93,6 +93,46 @@ import Testing
         }
     }
 
+    /// What a forger may do to the state of block 20, which lies in epoch 1.
+    private static func forgeries(of old: ServedChain) throws -> [StateWrite] {
+        let needed: [StateKey] = [
+            .chainFacts, .parameters, .asset(.native), .supply(.native), .currentEpoch,
+            .epoch(Epoch(1)), .epoch(Epoch(2)), .validatorSet(Epoch(1)), .validatorSet(Epoch(2)),
+        ]
+        let member = old.cast.members[0]
+        let optional: [StateKey] = [
+            .pauses, .upgrades(.version), .revisions, .chainClock,
+            .validator(member.operatorAddress), .operatorOfKey(try #require(member.consensusKey)),
+        ]
+        let plans = [(40, 33), (0, .max), (33, .max)].map {
+            EpochRecord(first: Height($0), last: Height($1))
+        }
+        return needed.map { StateWrite(key: $0.bytes, value: nil) }
+            + (needed + optional).map { StateWrite(key: $0.bytes, value: [0xFF]) }
+            + plans.map { StateWrite(key: StateKey.epoch(Epoch(2)).bytes, value: $0.encoded()) }
+    }
+
+    @Test func `a forged state is refused though a forged genesis names it`() throws {
+        let old = try Self.old(height: 20)
+        var genesis = try Self.genesis(after: old)
+        let real = try #require(genesis.continuation)
+        var header = try #require(old.blocks.header(at: old.head))
+        for write in try Self.forgeries(of: old) {
+            let disk = NodeDisk(old.disk.memory)
+            disk.commit(StateTree.apply([write], version: 21, over: old.state), with: [])
+            let state = try #require(disk.state())
+            header.stateRoot = state.root.hash
+            genesis.continuation = Continuation(
+                genesisHash: real.genesisHash, height: real.height, blockHash: header.hash,
+                stateRoot: header.stateRoot, firstEpoch: real.firstEpoch, seats: real.seats,
+                absent: real.absent)
+            let problem = #expect(throws: ContinuationProblem.self, "\(write)") {
+                try Ledger.found(genesis, after: header, over: state)
+            }
+            #expect(problem?.path == "continues.stateRoot", "\(write)")
+        }
+    }
+
     @Test func `a genesis that continues a state adds nothing to it`() throws {
         let old = try Self.old(height: 3)
         var genesis = try Self.genesis(after: old)

@@ -194,7 +194,8 @@ struct SnapshotCommand: ParsableCommand {
                     try FileSystem.makeDirectory(target.data)
                     try target.replaceDatabase {
                         try snapshot.install(
-                            of: chain, checkpoint: home.settings.checkpoint, into: $0)
+                            of: chain, after: isOther ? home.genesis : nil,
+                            checkpoint: home.settings.checkpoint, into: $0)
                         return true
                     }
                     if isOther { try move(home, to: chain, withData: target.data) }

@@ -95,12 +95,14 @@ struct SnapshotFile {
     /// Reads the rest: shows that its block is final, or is the one that the genesis continues.
     ///
     /// - Parameters:
+    ///   - old: the genesis that `genesis` continues, where it is at hand. Then the block must be
+    ///     final on that chain as well, since anybody can write a genesis for a state of their own.
     ///   - checkpoint: counts if it lies before the snapshot; the file ends there.
     ///   - keep: takes the proofs of earlier epochs.
     ///   - take: takes each chunk in order, and returns whether it is right.
     func read(
-        of genesis: Genesis, checkpoint: Checkpoint?, keep: ([EpochProof]) -> Void,
-        take: (Chunk) -> Bool
+        of genesis: Genesis, after old: Genesis? = nil, checkpoint: Checkpoint?,
+        keep: ([EpochProof]) -> Void, take: (Chunk) -> Bool
     ) throws {
         var message = Self.next(in: file)
         let isContinued = genesis.continuation?.follows(manifest.header) == true
@@ -119,10 +121,13 @@ struct SnapshotFile {
             }
             let earlier = [checkpoint].compactMap(\.self)
                 .filter { $0.epoch < manifest.header.epoch }
-            var trust =
-                isContinued ? nil : try SnapshotTrust(manifest, of: genesis, checkpoints: earlier)
+            var trust: SnapshotTrust?
+            if let chain = isContinued ? old : genesis {
+                trust = try SnapshotTrust(manifest, of: chain, checkpoints: earlier)
+            }
             while case .epochs(_, let proofs)? = message {
-                keep(try trust?.follow(proofs.items, at: .now) ?? [])
+                let followed = try trust?.follow(proofs.items, at: .now) ?? []
+                if !isContinued { keep(followed) }
                 message = Self.next(in: file)
             }
             guard trust?.nextEpoch == nil else { throw .incomplete }
@@ -142,11 +147,12 @@ struct SnapshotFile {
     /// Makes an empty database that of the snapshot, under a genesis of its chain or one that
     /// continues it.
     func install(
-        of genesis: Genesis, checkpoint: Checkpoint?, into blocks: BlockStore<some Tables>
+        of genesis: Genesis, after old: Genesis? = nil, checkpoint: Checkpoint?,
+        into blocks: BlockStore<some Tables>
     ) throws {
         var installer = SnapshotInstaller(manifest, into: blocks)
         try read(
-            of: genesis, checkpoint: checkpoint, keep: { installer.add($0) },
+            of: genesis, after: old, checkpoint: checkpoint, keep: { installer.add($0) },
             take: { installer.add($0) })
         guard manifest.header.genesisHash != genesis.hash else { return installer.finish() }
         do {
