@@ -15,6 +15,8 @@ struct Calls: Sendable {
         var until: UInt64
         /// Who was there, where nobody had said it.
         var key: PublicKey?
+        /// Whether nobody took the last call.
+        var wasAbsent: Bool
     }
 
     static let perSecondMax = 4
@@ -57,6 +59,10 @@ struct Calls: Sendable {
         all[index].connectedAt = now
     }
 
+    mutating func endRest(ofAbsent endpoint: IPEndpoint) {
+        if rests[endpoint]?.wasAbsent == true { rests[endpoint] = nil }
+    }
+
     mutating func endRests() {
         rests = [:]
     }
@@ -75,7 +81,8 @@ struct Calls: Sendable {
         let rest: UInt64 = failures == 0 ? 200 : min(500 << failures, restMax)
         // The order of the dictionary does not matter for what stays.
         rests = rests.filter { $0.value.until + Self.restMillisecondsMax > now }
-        rests[endpoint] = Rest(failures: failures, until: now + rest, key: key ?? call.key)
+        rests[endpoint] = Rest(
+            failures: failures, until: now + rest, key: key ?? call.key, wasAbsent: key == nil)
         return hadSettled
     }
 }

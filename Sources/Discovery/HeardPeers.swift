@@ -25,8 +25,9 @@ struct HeardPeers: Sendable {
         entries.append(entry)
     }
 
-    mutating func remove(_ endpoint: IPEndpoint) {
-        entries.removeAll { $0.endpoint == endpoint }
+    @discardableResult
+    mutating func remove(_ endpoint: IPEndpoint) -> Entry? {
+        entries.firstIndex { $0.endpoint == endpoint }.map { entries.remove(at: $0) }
     }
 
     private mutating func makeRoom(

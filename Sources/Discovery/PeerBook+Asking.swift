@@ -7,26 +7,36 @@ extension PeerBook {
     static let reserveMin = 64
     static let connectionPauseMilliseconds: UInt64 = 30_000
     /// For a node that has no other way to hear of peers.
-    static let deafPauseMilliseconds: UInt64 = 5_000
+    static let deafPauseMilliseconds: UInt64 = 2_000
 
     /// Whether datagrams seem not to come through.
     var isDeaf: Bool { !hasDatagrams || unanswered >= Self.missesMax }
 
-    mutating func expireQuestions(at now: UInt64) {
+    mutating func expireQuestions(at now: UInt64, using chance: inout some RandomNumberGenerator) {
         for endpoint in questions.expire(at: now) {
             unanswered = min(unanswered + 1, Self.missesMax)
-            if questions.isSilent(endpoint) { heard.remove(endpoint) }
+            if questions.isSilent(endpoint), let entry = heard.remove(endpoint) {
+                silent.insert(entry, using: &chance)
+            }
             // A connection says more than a datagram, which a firewall may have taken.
-            guard !connections.contains(where: { $0.remote == endpoint }) else { continue }
-            noteMiss(of: endpoint)
+            guard !connections.contains(where: { $0.remote == endpoint }),
+                let lost = noteMiss(of: endpoint)
+            else { continue }
+            let entry = HeardPeers.Entry(
+                key: lost.record.key, endpoint: endpoint, group: lost.group, source: lost.group)
+            silent.insert(entry, using: &chance)
         }
     }
 
-    mutating func noteMiss(of endpoint: IPEndpoint) {
-        guard reached.entry(at: endpoint) != nil else { return }
+    /// - Returns: the reached peer that is forgotten for it.
+    @discardableResult
+    mutating func noteMiss(of endpoint: IPEndpoint) -> ReachedPeer? {
+        guard let peer = reached.entry(at: endpoint) else { return nil }
         misses[endpoint, default: 0] += 1
-        if misses[endpoint] == Self.missesMax { reached.remove(endpoint) }
+        let isLost = misses[endpoint] == Self.missesMax
+        if isLost { reached.remove(endpoint) }
         misses = misses.filter { reached.entry(at: $0.key) != nil }
+        return isLost ? peer : nil
     }
 
     mutating func search(
@@ -47,6 +57,8 @@ extension PeerBook {
         }
         guard hasDatagrams, let endpoint = nextToAsk(using: &chance) else { return }
         ask(endpoint, byteCount: PeerPacket.bytesMax, at: now, using: &chance, into: &effects)
+        guard isWanting, let lead = drawHeard(ofNewNetwork: true, using: &chance) else { return }
+        ask(lead, byteCount: PeerPacket.bytesMax, at: now, using: &chance, into: &effects)
     }
 
     /// The one that was asked longest ago, if that is long enough.
@@ -74,10 +86,16 @@ extension PeerBook {
         return chance.draw(1, of: ready.map(\.endpoint), by: AddressGroup.init).first
     }
 
-    private func drawHeard(using chance: inout some RandomNumberGenerator) -> IPEndpoint? {
+    /// - Parameter ofNewNetwork: only one that could give the node another connection.
+    private func drawHeard(
+        ofNewNetwork: Bool = false, using chance: inout some RandomNumberGenerator
+    ) -> IPEndpoint? {
         // A deaf node calls them instead: its questions would only make it forget them.
         guard !isDeaf else { return nil }
-        let ready = heard.entries.filter { !questions.isOpen(to: $0.endpoint) }
+        let ready = heard.entries.filter {
+            !questions.isOpen(to: $0.endpoint)
+                && (!ofNewNetwork || reached.count(in: $0.group) == 0)
+        }
         return chance.draw(1, of: ready, by: \.source).first?.endpoint
     }
 
@@ -146,6 +164,7 @@ extension PeerBook {
         using chance: inout some RandomNumberGenerator
     ) {
         heard.remove(endpoint)
+        silent.remove(endpoint)
         misses[endpoint] = nil
         guard record != reached.entry(at: endpoint)?.record else { return }
         guard let record, record.key != configuration.key, record.endpoints.contains(endpoint),
@@ -157,6 +176,8 @@ extension PeerBook {
         }
         let peer = ReachedPeer(record, at: endpoint)
         let wasNew = reached.count(in: peer.group) == 0
+        // It is back, and the calls that failed while it was away say nothing any more.
+        if reached.entry(at: endpoint) == nil { calls.endRest(ofAbsent: endpoint) }
         reached.insert(peer, using: &chance)
         nextCallAt = min(nextCallAt, now)
         guard wasNew, reached.count(in: peer.group) > 0 else { return }

@@ -9,15 +9,24 @@ extension PeerBook {
         let key: PublicKey?
         /// Whether a call fails that meets somebody else.
         let isCertain: Bool
+
+        static func rumoured(_ entry: HeardPeers.Entry) -> Candidate {
+            Candidate(
+                endpoint: entry.endpoint, group: entry.group, key: entry.key, isCertain: false)
+        }
     }
 
     /// After so long without a new network a second connection to one is better than none.
     static let secondCallMilliseconds: UInt64 = 60_000
     /// Up to so many validators are called whatever networks they are in.
     static let validatorsMin = 4
+    /// Most of the silent are dead, and a call to such a one holds its place for three seconds.
+    static let silentCallMilliseconds: UInt64 = 1_000
     static let reviewMilliseconds: UInt64 = 10_000
     static let standstillMilliseconds: UInt64 = 60_000
     static let knownRestMillisecondsMax: UInt64 = 30_000
+    /// For a deaf node whose only way in is a known address that is there, and full.
+    static let knockMillisecondsMax: UInt64 = 4_000
 
     /// The node's own calls, and the validators to which it is connected in another way.
     func connectionCount(withPendingCalls: Bool) -> Int {
@@ -41,7 +50,7 @@ extension PeerBook {
         nextCallAt = now + 250
         while calls.mayBegin(at: now),
             connectionCount(withPendingCalls: true) < configuration.connections,
-            let next = nextToCall(at: now, using: &chance)
+            let next = nextToCall(at: now, using: &chance) ?? takeSilent(at: now, using: &chance)
         {
             calls.begin(next.endpoint, key: next.key, at: now)
             effects.append(.call(next.endpoint, key: next.isCertain ? next.key : nil))
@@ -65,14 +74,25 @@ extension PeerBook {
         return chance.draw(1, of: free.filter { calls.count(in: $0.group) == 1 }, by: \.group).first
     }
 
+    /// Where nobody else is left to call, one of those whose answers may only have been lost.
+    private mutating func takeSilent(
+        at now: UInt64, using chance: inout some RandomNumberGenerator
+    ) -> Candidate? {
+        guard nextSilentCallAt <= now else { return nil }
+        nextSilentCallAt = now + Self.silentCallMilliseconds
+        let free = silent.entries.filter {
+            calls.count(in: $0.group) == 0 && isFree(.rumoured($0), at: now)
+        }
+        guard let entry = chance.draw(1, of: free, by: \.source).first else { return nil }
+        silent.remove(entry.endpoint)
+        return .rumoured(entry)
+    }
+
     private func candidates(at now: UInt64) -> [Candidate] {
         let free = proven.filter { isFree($0, at: now) }
         guard isDeaf, !free.contains(where: { calls.count(in: $0.group) == 0 }) else { return free }
         // Where datagrams do not come through, a call is the only way to reach anybody.
-        return free
-            + heard.entries.map {
-                Candidate(endpoint: $0.endpoint, group: $0.group, key: $0.key, isCertain: false)
-            }.filter { isFree($0, at: now) }
+        return free + heard.entries.map(Candidate.rumoured).filter { isFree($0, at: now) }
     }
 
     /// The reached peers, and the known addresses that are not among them.
@@ -99,7 +119,10 @@ extension PeerBook {
 
     mutating func endCall(to endpoint: IPEndpoint, key: PublicKey?, at now: UInt64) {
         let isKnown = known.contains { $0.endpoint == endpoint }
-        let restMax = isKnown ? Self.knownRestMillisecondsMax : Calls.restMillisecondsMax
+        var restMax = isKnown ? Self.knownRestMillisecondsMax : Calls.restMillisecondsMax
+        if isKnown, isDeaf, key != nil, !connections.contains(where: \.isOutbound) {
+            restMax = Self.knockMillisecondsMax
+        }
         if calls.end(endpoint, key: key, restMax: restMax, at: now) { pace.beginAnew(at: now) }
         guard key == nil else { return }
         // Nobody was there.

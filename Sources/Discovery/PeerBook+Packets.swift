@@ -62,6 +62,7 @@ extension PeerBook {
             {
                 effects.append(.message(answer, to: key))
             }
+            endVisit(index, into: &effects)
         case .answer(let seen, let records):
             guard connections[index].nonce == packet.nonce else { return }
             connections[index].nonce = nil

@@ -15,6 +15,7 @@ import Cryptography
 public struct PeerBook: Sendable {
     public struct Configuration: Sendable {
         public static let connectionsDefault = 12
+        public static let placesDefault = 40
 
         public var key: PublicKey
         /// The genesis hash.
@@ -22,6 +23,8 @@ public struct PeerBook: Sendable {
         public var rules: AddressRules
         /// How many connections the node begins; each connected validator counts as one.
         public var connections = connectionsDefault
+        /// How many strangers that call the node may stay. Further ones are guests.
+        public var places = placesDefault
 
         public init(key: PublicKey, chain: Digest, rules: AddressRules) {
             self.key = key
@@ -89,6 +92,7 @@ public struct PeerBook: Sendable {
         var askedAt: UInt64
         /// Of the open question.
         var nonce: UInt64?
+        var stay = Stay.lasting
     }
 
     let configuration: Configuration
@@ -101,6 +105,8 @@ public struct PeerBook: Sendable {
 
     var known: [Known] = []
     var heard = HeardPeers()
+    /// Who let the questions pass. Each may get one call, since datagrams are lost and calls not.
+    var silent = HeardPeers()
     public internal(set) var reached = ReachedPeers()
     /// How many questions in a row each reached peer has let pass.
     var misses: [IPEndpoint: Int] = [:]
@@ -117,6 +123,7 @@ public struct PeerBook: Sendable {
     var connections: [Connection] = []
     var calls = Calls()
     var nextCallAt: UInt64 = 0
+    var nextSilentCallAt: UInt64 = 0
     /// When a peer was last reached in a network that had none.
     var newGroupAt: UInt64
     /// When the chain last moved, or a connection was given up because it did not.
@@ -142,10 +149,11 @@ public struct PeerBook: Sendable {
     ) {
         switch input {
         case .tick:
-            expireQuestions(at: now)
+            expireQuestions(at: now, using: &chance)
             search(at: now, using: &chance, into: &effects)
             call(at: now, using: &chance, into: &effects)
             review(at: now, using: &chance, into: &effects)
+            dismissGuests(at: now, into: &effects)
         case .listening(let interfaces, let hasDatagrams):
             self.interfaces = interfaces
             self.hasDatagrams = hasDatagrams
@@ -176,7 +184,9 @@ public struct PeerBook: Sendable {
             receive(bytes, from: key, at: now, using: &chance, into: &effects)
         case .connected(let key, let remote, let isOutbound):
             connections.append(
-                Connection(key: key, remote: remote, isOutbound: isOutbound, askedAt: now))
+                Connection(
+                    key: key, remote: remote, isOutbound: isOutbound, askedAt: now,
+                    stay: isOutbound ? .lasting : stay(ofCaller: key, at: now)))
             if isOutbound { calls.connect(remote, to: key, at: now) }
             ask(connection: connections.count - 1, at: now, using: &chance, into: &effects)
         case .disconnected(let key):

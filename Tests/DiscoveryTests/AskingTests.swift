@@ -115,6 +115,15 @@ import Testing
         #expect(counts[0] == 59 && (15...20).contains(counts[1]) && counts[3] == 10)
     }
 
+    @Test mutating func `a node that wants connections asks a new network in each of its turns`() {
+        let (old, new) = ((1...5).map(peer), (6...9).map(peer))
+        desk.remember(old)
+        desk.live(seconds: 600, among: old)
+        for record in new { desk.give(.datagram(question(by: record, byteCount: 0), from: there)) }
+        let turn = desk.wait(seconds: 10).datagrams.map(\.to)
+        #expect(turn.count == 2 && new.contains { $0.endpoints[0] == turn.last })
+    }
+
     @Test mutating func `a node with its connections and a reserve asks once a minute`() {
         let peers = (1...64).map(peer)
         desk.remember(peers)

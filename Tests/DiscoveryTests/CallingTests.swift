@@ -110,6 +110,46 @@ import Testing
         #expect(desk.wait(seconds: 1).calls == (hasDatagrams ? [] : peer(2).endpoints))
     }
 
+    @Test mutating func `a heard peer whose answers are lost gets one call`() {
+        let (teller, lost) = (peer(1), peer(2))
+        let there = teller.endpoints[0]
+        let asked = desk.question(to: there)
+        desk.give(.datagram(answer(to: asked, by: teller, telling: [lost]), from: there))
+        let effects = desk.live(seconds: 600, among: [teller])
+        #expect(effects.datagrams.count { $0.to == lost.endpoints[0] } == 2)
+        #expect(effects.calls.count { $0 == lost.endpoints[0] } == 1)
+    }
+
+    @Test mutating func `a peer that is reached again is called at once, whatever its rest`() {
+        let back = peer(1)
+        desk.give(.known([PeerBook.Known(back.endpoints[0], isTrusted: true)]))
+        desk.live(seconds: 100, among: [])
+        #expect(desk.live(seconds: 1, among: []).calls.isEmpty)
+        desk.remember([back])
+        #expect(desk.live(seconds: 1, among: [back]).calls == back.endpoints)
+    }
+
+    @Test mutating func `a reached peer that is forgotten may still get one call`() {
+        let lost = peer(1)
+        desk.give(.neighbours(validators: [], kept: [lost.key]))
+        desk.remember([lost])
+        #expect(desk.wait(seconds: 60).calls.isEmpty && desk.reached.isEmpty)
+        desk.give(.neighbours(validators: [], kept: []))
+        #expect(desk.live(seconds: 60, among: []).calls == lost.endpoints)
+    }
+
+    @Test func `a deaf node without a peer knocks at a full known address each four seconds`() {
+        var desk = Desk(hasDatagrams: false)
+        let full = peer(1)
+        desk.give(.known([PeerBook.Known(full.endpoints[0], isTrusted: true)]))
+        let seconds = (1...30).filter { _ in
+            let calls = desk.wait(seconds: 1).calls
+            for call in calls { desk.give(.callEnded(call, key: full.key)) }
+            return !calls.isEmpty
+        }
+        #expect(seconds == [1, 2, 3, 5, 9, 13, 17, 21, 25, 29])
+    }
+
     @Test func `a node that is to choose no peer asks and calls nobody`() {
         var desk = Desk(connections: 0)
         desk.remember([peer(1)])

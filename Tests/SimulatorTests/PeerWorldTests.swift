@@ -14,6 +14,23 @@ import Testing
         #expect(outcome.liarCallsMax == (plan.hasLiars ? 2 : 0))
     }
 
+    /// With these a node once lacked its last network for minutes: its datagrams were lost, or its
+    /// calls had failed during a partition.
+    @Test(arguments: [(86, 30), (6, 10), (9, 10), (113, 10), (145, 30)] as [(UInt64, Int)])
+    func `D6 D7 a node finds the last of few networks`(seed: UInt64, nodes: Int) {
+        var plan = PeerPlan(seed: seed)
+        plan.nodes = nodes
+        let outcome = PeerWorld(plan).run()
+        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
+    }
+
+    @Test func `D6 D8 nodes without UDP get in though the known address is full`() {
+        var plan = PeerPlan(seed: 12)
+        plan.nodes = 120
+        let outcome = PeerWorld(plan).run()
+        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
+    }
+
     @Test func `a seed of peers replays exactly`() {
         #expect(PeerWorld(PeerPlan(seed: 6)).run() == PeerWorld(PeerPlan(seed: 6)).run())
     }

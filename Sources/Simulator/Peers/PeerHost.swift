@@ -9,6 +9,8 @@ struct PeerHost {
         /// Nil for a liar.
         let host: Int?
         let isOutbound: Bool
+        /// Before this it may be a guest's, and is worth nothing.
+        let countsFrom: UInt64
     }
 
     let key: PublicKey
@@ -55,7 +57,9 @@ struct PeerHost {
         isRunning && !isDeaf && (!isHidden || written.contains(sender))
     }
 
+    var callers: Int { links.count { !$0.isOutbound } }
+
     var takesCalls: Bool {
-        isRunning && !isHidden && links.count { !$0.isOutbound } < PeerPlan.inboundMax
+        isRunning && !isHidden && callers < PeerPlan.inboundMax + PeerPlan.guestsMax
     }
 }

@@ -30,9 +30,12 @@ public struct PeerPlan: Sendable {
     static let partitionMilliseconds: UInt64 = 300_000
     /// As `NetworkLimits` has them.
     static let inboundMax = 40
+    static let guestsMax = 8
     static let inboundOfSubnetMax = 4
     static let connectMilliseconds: UInt64 = 3_000
     static let deadAfterMilliseconds: UInt64 = 15_000
+    /// A connection to a node without a free place counts only if it lasts longer.
+    static let visitMillisecondsMax: UInt64 = 2_000
 
     /// The one known address answers 400 questions a second, so many nodes need longer.
     var formingMillisecondsMax: UInt64 { Self.startMilliseconds + 60_000 + UInt64(nodes) * 100 }

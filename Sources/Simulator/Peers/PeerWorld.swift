@@ -80,12 +80,15 @@ public final class PeerWorld {
             let have = Set(neighbours(of: index).map { hosts[$0].network }).count
             if have < offered.count { return "node \(index) has \(have) of \(offered.count)" }
         }
+        // Nodes behind NAT take no call, and of those without UDP nobody is told.
+        guard !found.isEmpty else { return nil }
         let joined = reach(from: hosts.count - 1).count
         return joined == running.count ? nil : "\(joined) of \(running.count) are one network"
     }
 
     private func neighbours(of index: Int) -> [Int] {
-        hosts[index].links.compactMap(\.host).filter { canPass(index, $0) }
+        hosts[index].links.filter { $0.countsFrom <= now }.compactMap(\.host)
+            .filter { canPass(index, $0) }
     }
 
     private func reach(from first: Int) -> [Int] {
@@ -138,6 +141,10 @@ public final class PeerWorld {
         }
         guard hosts[index].isRunning else { return }
         try give(.tick, to: index)
+        let callers = hosts[index].links.count { !$0.isOutbound && $0.countsFrom <= now }
+        guard callers <= PeerPlan.inboundMax else {
+            throw Violation("D8", "\(callers) strangers stay with node \(index)")
+        }
         guard plan.hasLiars, random.chance(250) else { return }
         let liar = random.pick(PeerLiars.records)
         let host = hosts[index].links
@@ -256,8 +263,12 @@ public final class PeerWorld {
     private func link(
         _ index: Int, to key: PublicKey, at remote: IPEndpoint, host: Int?, isOutbound: Bool
     ) throws(Violation) {
+        let callee = isOutbound ? host : index
+        let isFull = callee.map { hosts[$0].callers >= PeerPlan.inboundMax } ?? false
         hosts[index].links.append(
-            PeerHost.Link(key: key, remote: remote, host: host, isOutbound: isOutbound))
+            PeerHost.Link(
+                key: key, remote: remote, host: host, isOutbound: isOutbound,
+                countsFrom: isFull ? now + PeerPlan.visitMillisecondsMax : now))
         try give(.connected(key, remote: remote, isOutbound: isOutbound), to: index)
     }
 }
