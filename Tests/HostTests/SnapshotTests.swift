@@ -257,6 +257,37 @@ extension ServedChain {
         #expect(folder.wanted == new)
     }
 
+    @Test(arguments: [false, true])
+    func `a snapshot that was fetched gives way only to an offer that is final`(isFinal: Bool)
+        throws
+    {
+        var chain = try Self.chain(height: 16)
+        let (old, folder) = try chain.snapshot()
+        let names = folder.disk.names(in: folder.path)
+        try chain.grow(to: 32)
+        let new = try chain.snapshot().manifest
+        let offer = SnapshotManifest(
+            header: new.header, finalization: (isFinal ? new : old).finalization,
+            prefixes: new.prefixes)
+        var configuration = SnapshotSync<NodeDisk>.Configuration(genesis: chain.genesis)
+        configuration.signatures = ToySignature.check
+        var sync = SnapshotSync(configuration, into: folder, head: old.height, at: .zero)
+        var outputs: [SnapshotSync<NodeDisk>.Output] = []
+        func give(_ input: SnapshotSync<NodeDisk>.Input, at seconds: UInt64) throws {
+            let now = Instant.zero.advanced(byMilliseconds: 1_000 * seconds)
+            try sync.handle(input, at: Moment(monotonic: now, wall: Self.now), into: &outputs)
+        }
+        let peer = PublicKey(Digest.zero.bytes)
+        try give(.connected(peer), at: 5)
+        try give(.message(.snapshots([offer]), from: peer), at: 5)
+        for second: UInt64 in [16, 17] { try give(.tick(head: old.height, nil), at: second) }
+        #expect(outputs.contains { if case .send(.epochsQuestion, _) = $0 { true } else { false } })
+        #expect(folder.manifest == old)
+        try give(.message(.epochs(from: .zero, EpochProofs(chain.proofs)), from: peer), at: 17)
+        #expect(folder.manifest == (isFinal ? nil : old) && folder.wanted == (isFinal ? new : nil))
+        #expect(isFinal ? folder.chunk(0) == nil : folder.disk.names(in: folder.path) == names)
+    }
+
     @Test func `a header that the finalization does not name is refused`() throws {
         let chain = try Self.chain(height: 32)
         let real = try chain.snapshot().manifest

@@ -68,7 +68,7 @@ public struct SnapshotFolder<Disk: Files> {
     /// The snapshot has become the node's state, or never will. It stays, to be served.
     public func settle() throws(StorageError) {
         let proofs = try disk.names(in: path).filter { $0.hasPrefix("epochs-") }
-        for name in ["new", "wanted", "checkpoint"] + proofs {
+        for name in ["new", "wanted", "checkpoint"] + proofs + ["offered"] {
             try disk.remove("\(path)/\(name)")
         }
     }
@@ -88,11 +88,33 @@ public struct SnapshotFolder<Disk: Files> {
         try disk.makeFolder(path)
     }
 
-    /// Makes it anew for a snapshot that is to be fetched.
+    /// Whether it has a snapshot that was fetched before, and is only served now.
+    private var isSettled: Bool { manifest != nil && wanted == nil }
+
+    /// Whether something is being fetched into it.
+    var isAtWork: Bool { !isSettled || read("offered") == Presence() }
+
+    /// Makes it ready for the proofs of an offer. A snapshot that was fetched before stays
+    /// meanwhile, since anybody can offer anything.
     func begin(under checkpoint: Checkpoint?, isOfNewNode: Bool) throws(StorageError) {
-        try clear()
+        try dropOffer()
+        try disk.makeFolder(path)
+        try write(Presence(), as: "offered")
         if let checkpoint { try write(checkpoint, as: "checkpoint") }
         if isOfNewNode { try write(Presence(), as: "new") }
+    }
+
+    /// Removes all but a snapshot that was fetched before.
+    func dropOffer() throws(StorageError) {
+        if isSettled { try settle() } else { try remove() }
+    }
+
+    /// The offer is final, and takes the place of what was fetched before.
+    func want(_ manifest: SnapshotManifest) throws(StorageError) {
+        for name in ["manifest"] + (try disk.names(in: path).filter { Int($0) != nil }) {
+            try disk.remove("\(path)/\(name)")
+        }
+        try write(manifest, as: "wanted")
     }
 }
 
@@ -134,8 +156,7 @@ public struct SnapshotShelf<Disk: Files> {
             .prefix(SnapshotManifest.keptCount).map(\.folder.path)
         for folder in folders where !kept.contains(folder.path) {
             // Another thread may be fetching into it, and clears it itself.
-            let isAtWork = folder.manifest == nil || folder.wanted != nil
-            guard folder.path != fetched.path || !isAtWork else { continue }
+            guard folder.path != fetched.path || !folder.isAtWork else { continue }
             try folder.remove()
         }
     }

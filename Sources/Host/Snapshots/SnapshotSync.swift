@@ -142,8 +142,8 @@ public struct SnapshotSync<Disk: Files> {
             let held = try? folder.held(of: manifest.prefixes.count)
         {
             fetch(manifest, held: held, at: now)
-        } else if folder.manifest == nil || folder.wanted != nil {
-            try? folder.remove()
+        } else {
+            try? folder.dropOffer()
         }
     }
 
@@ -193,7 +193,7 @@ public struct SnapshotSync<Disk: Files> {
             let isGone = !sources.contains { $0.key == following.peer }
             guard !isGone, now < following.deadline ?? .distantFuture else {
                 doubt(following.peer, at: now)
-                return try folder.remove()
+                return try folder.dropOffer()
             }
             guard following.deadline == nil, now >= following.askAt,
                 let epoch = following.trust.nextEpoch
@@ -407,7 +407,7 @@ public struct SnapshotSync<Disk: Files> {
         } catch {
             outputs.append(.unproven(error, by: following.peer))
             doubt(following.peer, at: now.monotonic)
-            return try folder.remove()
+            return try folder.dropOffer()
         }
         if !earlier.isEmpty {
             try folder.write(EpochProofs(earlier), as: "epochs-\(following.portion)")
@@ -415,7 +415,7 @@ public struct SnapshotSync<Disk: Files> {
         }
         following.deadline = nil
         guard following.trust.nextEpoch == nil else { return phase = .following(following) }
-        try folder.write(following.manifest, as: "wanted")
+        try folder.want(following.manifest)
         fetch(following.manifest, held: ChunkBitmap(), at: now.monotonic)
         if following.trust.isForgeable(at: now.wall) { outputs.append(.forgeable) }
         outputs.append(.fetched(0, of: following.manifest))
