@@ -23,6 +23,8 @@ extension Network {
     /// What the next run should begin with: `DiscoveryConfiguration.remembered`.
     public var reachedPeers: ReachedPeers { finder?.book.reached ?? ReachedPeers() }
 
+    public var ownAddress: OwnAddress { finder?.ownAddress ?? .untold }
+
     /// Of how many addresses the node has heard that have not answered yet.
     public var heardCount: Int { finder?.book.heardCount ?? 0 }
 

@@ -78,7 +78,9 @@ public final class Network: Sendable {
             networkID: configuration.networkID, nodeKey: publicKey, role: configuration.role,
             staticKey: NoiseKey(AgreementKey.random()), sign: sign)
         finder = configuration.discovery.map { [identity] in
-            PeerFinder($0, identity: identity, logger: logger)
+            PeerFinder(
+                $0, places: configuration.limits.inboundPeersMax, identity: identity, logger: logger
+            )
         }
         inboxTotal = InboxTotal(
             bytesMax: configuration.limits.inboxBytesMax,
@@ -87,7 +89,8 @@ public final class Network: Sendable {
         state = Mutex(
             State(
                 table: PeerTable(
-                    ownID: PeerID(publicKey), reserved: reserved, limits: configuration.limits),
+                    ownID: PeerID(publicKey), reserved: reserved, limits: configuration.limits,
+                    takesGuests: configuration.discovery != nil),
                 dialing: DialPlan(
                     addresses: configuration.peers, limits: configuration.limits, at: .now())))
     }

@@ -35,6 +35,8 @@ public struct NetworkLimits: Sendable {
 
     /// Connections that others began, without the reserved peers'.
     public var inboundPeersMax = 40
+    /// Further ones, which the book of peers tells of others and then ends.
+    public var guestsMax = 8
     /// Connections that we began, without the reserved peers'.
     public var outboundPeersMax = 16
     /// Of one address (IPv6: of one /64), and of one /24 (IPv4) or /48 (IPv6), as far as others

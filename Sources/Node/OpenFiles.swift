@@ -35,8 +35,8 @@ struct OpenFiles: Hashable, Sendable {
     func connectionsOfAPI(wanted: Int, peers: NetworkLimits) -> Int {
         // Validators always have a place.
         let ofPeers =
-            peers.inboundPeersMax + peers.outboundPeersMax + peers.pendingHandshakesMax
-            + Limits.validatorsMax
+            peers.inboundPeersMax + peers.guestsMax + peers.outboundPeersMax
+            + peers.pendingHandshakesMax + Limits.validatorsMax
         let taken = OpenFiles.databaseMax + OpenFiles.ownMax + ofPeers + Server.closingMax
         // Its operator can ask it how it is, whatever the system allows.
         return min(wanted, max(OpenFiles.connectionsMin, limit - taken))

@@ -1,4 +1,5 @@
 import Codec
+import Cryptography
 import Discovery
 import NIOCore
 import NIOPosix
@@ -36,6 +37,49 @@ import Testing
                     others.allSatisfy { $0.network.connectedPeers.count == 5 }
                 }
             }
+        }
+    }
+
+    @Test func `a node without datagrams gets past a known address that is full`() async throws {
+        var (limits, discovery) = (NetworkLimits.patient, DiscoveryConfiguration(rules: Self.local))
+        (limits.inboundPeersMax, discovery.connections, discovery.hasDatagrams) = (1, 0, false)
+        let hub = TestNode(1, limits: limits, discovery: discovery)
+        try await withRunning([hub]) { addresses in
+            let nodes = (2...3).map { number in
+                Self.node(number) { ($0.hasDatagrams, $0.known) = (false, addresses) }
+            }
+            try await withRunning([nodes[0]]) { listening in
+                try await eventually("the hub can tell of the first") {
+                    hub.network.reachedPeers.entries.count == 1
+                }
+                #expect(nodes[0].network.ownAddress == .told(["127.0.0.1:\(listening[0].port)"]))
+                try await withRunning([nodes[1]]) { _ in
+                    try await eventually("the second is with the first, and not with the hub") {
+                        nodes[1].network.connectedPeers == [nodes[0].id]
+                    }
+                }
+            }
+        }
+    }
+
+    @Test func `a node knows that it is seen at an address which it does not have`() async throws {
+        let node = Self.node(1)
+        try await withRunning([node]) { _ in
+            #expect(node.network.ownAddress == .untold)
+            let (key, remote) = (
+                makeKey(2).publicKey, IPEndpoint(IPAddress([127, 0, 0, 1]), port: 9)
+            )
+            let finder = try #require(node.network.finder)
+            _ = finder.tick(height: 0, hasPeers: true)
+            for case .message(let bytes, _) in finder.handle(
+                .connected(key, remote: remote, isOutbound: false))
+            {
+                let answer = PeerPacket(
+                    chain: testNetwork, nonce: try PeerPacket(decoding: bytes).nonce, sender: nil,
+                    body: .answer(seen: IPEndpoint(IPAddress([10, 1, 2, 3]), port: 9), records: []))
+                _ = finder.handle(.message(answer.encoded(), from: key))
+            }
+            #expect(node.network.ownAddress == .translated("10.1.2.3"))
         }
     }
 

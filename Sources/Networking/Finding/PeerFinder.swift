@@ -23,6 +23,7 @@ final class PeerFinder: Sendable {
         /// The validators' addresses that the rules refuse, of which the operator has been told.
         var refused: Set<PeerAddress> = []
         var published: [IPEndpoint] = []
+        var translated: IPAddress?
         var sequence: UInt64 = 0
         var height: UInt64 = 0
         /// Whether the chain has a validator that this node is not.
@@ -38,13 +39,18 @@ final class PeerFinder: Sendable {
     private let logger: Logger
     private let state: Mutex<State>
 
-    init(_ configuration: DiscoveryConfiguration, identity: LocalIdentity, logger: Logger) {
+    /// - Parameter places: for strangers that call the node.
+    init(
+        _ configuration: DiscoveryConfiguration, places: Int, identity: LocalIdentity,
+        logger: Logger
+    ) {
         self.configuration = configuration
         self.identity = identity
         self.logger = logger
         var book = PeerBook.Configuration(
             key: identity.nodeKey, chain: identity.networkID, rules: configuration.rules)
         book.connections = configuration.connections
+        book.places = places
         state = Mutex(State(book: PeerBook(book, at: Self.now)))
     }
 
@@ -126,6 +132,7 @@ final class PeerFinder: Sendable {
             case .datagram(let bytes, let endpoint): socket?.send(bytes, to: endpoint, from: source)
             case .publish(let endpoints): return publish(endpoints)
             case .translated(let address):
+                state.withLock { $0.translated = address }
                 logger.notice(
                     """
                     Peers see an address on which this node does not listen, so it calls and is \
@@ -154,6 +161,12 @@ final class PeerFinder: Sendable {
     }
 
     // MARK: The own address
+
+    var ownAddress: OwnAddress {
+        let (published, translated) = state.withLock { ($0.published, $0.translated) }
+        guard published.isEmpty else { return .told(published.map { "\(PeerAddress($0))" }) }
+        return translated.map { .translated($0.text) } ?? .untold
+    }
 
     private func listInterfaces(of listener: IPEndpoint) -> [PeerBook.Effect] {
         var addresses: [IPAddress] = []

@@ -48,6 +48,7 @@ struct PeerTable: Sendable {
 
     private let ownID: PeerID
     private let limits: NetworkLimits
+    private let callersMax: Int
     private(set) var reserved: Set<PeerID>
     private var slots: [PeerID: Slot] = [:]
     private var handshakes = Handshakes()
@@ -59,7 +60,9 @@ struct PeerTable: Sendable {
     /// How many peers are remembered by score or ban; the oldest ban goes for a new one.
     static let rememberedMax = 4_096
 
-    init(ownID: PeerID, reserved: Set<PeerID>, limits: NetworkLimits) {
+    /// - Parameter takesGuests: whether a book of peers runs, which sends them away again.
+    init(ownID: PeerID, reserved: Set<PeerID>, limits: NetworkLimits, takesGuests: Bool = false) {
+        callersMax = limits.inboundPeersMax + (takesGuests ? limits.guestsMax : 0)
         self.ownID = ownID
         self.reserved = reserved
         self.limits = limits
@@ -144,7 +147,7 @@ struct PeerTable: Sendable {
         }
         // Whom this node calls is its own choice.
         guard !claim.isOutbound else { return used < limits.outboundPeersMax }
-        return used < limits.inboundPeersMax && ofHost < limits.connectionsPerHostMax
+        return used < callersMax && ofHost < limits.connectionsPerHostMax
             && ofSubnet < limits.connectionsPerSubnetMax
     }
 
