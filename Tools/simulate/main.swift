@@ -261,6 +261,8 @@ private struct Totals {
     private var events = 0
     private var crashes = 0
     private var included = 0
+    private var snapshots: UInt64 = 0
+    private var pruned: UInt64 = 0
     private var virtualMilliseconds: UInt64 = 0
     /// Where all faults ended.
     private var healed = 0
@@ -282,6 +284,8 @@ private struct Totals {
         events += outcome.events
         crashes += outcome.crashes
         included += outcome.included
+        snapshots += outcome.nodes.reduce(0) { $0 + $1.snapshots }
+        pruned += outcome.nodes.reduce(0) { $0 + $1.prunedBlocks }
         virtualMilliseconds += outcome.virtualMilliseconds
         guard let healing = outcome.healing else { return }
         guard !healing.isPartial else {
@@ -313,6 +317,7 @@ private struct Totals {
         Swift.print(
             "recoveries: \(healed), the slowest in \(slowestHeal) ms of virtual time; "
                 + "worst \(worstHeal) % of its bound, \(overdue) above it")
+        if snapshots > 0 { Swift.print("snapshots: \(snapshots), pruned blocks: \(pruned)") }
         if partial > 0 {
             Swift.print(
                 "recoveries with a connection that stays cut: \(partial), "

@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import Host
 import Ledger
 import Replica
 
@@ -29,6 +30,7 @@ struct Checker: Sendable {
     private var told: [Int: Height] = [:]
     /// What a node's disk must still have after a crash.
     private var durable: [Int: Height] = [:]
+    private var snapshots: [Height: Digest] = [:]
 
     private struct Final: Sendable {
         let hash: Digest
@@ -195,6 +197,14 @@ struct Checker: Sendable {
         fail(
             "SEC-44",
             "node \(node) stores a block of epoch \(header.epoch) and height \(header.height)")
+    }
+
+    /// K3: nodes can serve each other's chunks only if all cut a state alike.
+    mutating func made(_ snapshot: SnapshotManifest, by node: Int) {
+        let first = snapshots[snapshot.height] ?? snapshot.id
+        snapshots[snapshot.height] = first
+        guard first != snapshot.id else { return }
+        fail("K3", "node \(node) has another snapshot of block \(snapshot.height)")
     }
 
     // MARK: Finality

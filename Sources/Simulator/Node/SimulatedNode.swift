@@ -50,6 +50,8 @@ final class SimulatedNode {
     var blockKeeper: BlockKeeper<NodeDisk>
     var blocks = Machine<BlockJob, BlockJob>()
     var ledger = Machine<LedgerJob<DiskState>, LedgerJob<DiskState>>()
+    /// Nil for an archive.
+    var chores: Chores?
     var timers: [ReplicaTimer: Instant] = [:]
     /// The state that everybody who only reads sees.
     var published: DiskState
@@ -149,6 +151,8 @@ public struct NodeFacts: Hashable, Sendable {
     public var viewsEntered: UInt64 = 0
     public var timeouts: UInt64 = 0
     public var rangesReplayed: UInt64 = 0
+    public var snapshots: UInt64 = 0
+    public var prunedBlocks: UInt64 = 0
     /// How often its adversary did anything but what the honest code would have done.
     public var lies: UInt64 = 0
     /// Transactions that proposals named since the last start, and those that were not here.

@@ -52,6 +52,10 @@ public enum Fault: Hashable, Sendable {
     /// A validator takes another network key.
     case newNetworkKey(node: Int, at: UInt64)
 
+    /// A node makes a snapshot every so many blocks and prunes as with a small disk, also after
+    /// the faults.
+    case smallDisk(node: Int, interval: UInt64)
+
     /// What one scenario needs at a moment of its own.
     case scripted(ScriptedFault)
 
@@ -79,6 +83,7 @@ public enum Fault: Hashable, Sendable {
         case .lostSigner: "lost-signer"
         case .slowNode: "slow-node"
         case .newNetworkKey: "new-key"
+        case .smallDisk: "small-disk"
         case .scripted: "scripted"
         }
     }
@@ -89,7 +94,7 @@ public enum Fault: Hashable, Sendable {
         case .lastingCut(let a, let b): [a, b]
         case .clockStep(let node, _, _), .crash(let node, _, _), .crashAt(_, let node, _),
             .dead(let node, _), .lostLog(let node), .lostSigner(let node, _),
-            .slowNode(let node, _), .newNetworkKey(let node, _):
+            .slowNode(let node, _), .newNetworkKey(let node, _), .smallDisk(let node, _):
             [node]
         case .scripted(let fault): fault.nodes
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .partition, .clockSkew,

@@ -19,6 +19,7 @@ public enum Swarm {
         keepRelays(of: &plan)
         drawForm(of: &plan)
         drawKeys(of: &plan)
+        drawDisks(of: &plan)
         return plan
     }
 
@@ -97,6 +98,25 @@ public enum Swarm {
             .subtracting(plan.deadNodes).sorted()
         for node in others where random.chance(100) {
             plan.faults.append(.newNetworkKey(node: node, at: random.within(1_000...40_000)))
+        }
+    }
+
+    /// Honest nodes that prune. No node here jumps to a snapshot, so one that is far behind needs
+    /// an honest archive that has the blocks. Every quorum has one if these, like the faulty ones,
+    /// have less than a third of the power, and if no lasting cut keeps it away.
+    private static func drawDisks(of plan: inout WorldPlan) {
+        var random = SeededRandom(seed: plan.seed, purpose: "disks")
+        guard plan.epochs != nil, !plan.separatesHonestNodes else { return }
+        var trial = plan
+        (trial.faults, trial.corrupted) = ([], [])
+        for node in Array(0..<plan.nodes).shuffled(using: &random)
+        where !plan.isByzantine(node) && random.chance(600) {
+            trial.faults.append(.dead(node: node, from: 0))
+            guard plan.nodes == 1 || Seating(trial).isTolerable else {
+                trial.faults.removeLast()
+                continue
+            }
+            plan.faults.append(.smallDisk(node: node, interval: random.pick([1, 1, 8, 30])))
         }
     }
 

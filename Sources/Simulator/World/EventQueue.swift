@@ -19,6 +19,8 @@ enum Occurrence: Sendable {
     case votesDone
     case blocksDone
     case executorDone
+    /// The next step of a snapshot, or of pruning.
+    case chore
     case frame(Frame, from: Int, connection: UInt64)
     /// Tries to connect to another endpoint.
     case dial(Int)

@@ -116,6 +116,7 @@ extension World {
             noteConvictions(of: block)
         }
         checkSupply(of: node)
+        if header.height == node.instance.boundary { node.chores?.boundary = committed.state }
         if faults.renewsKeys { learnKeys(of: node) }
         enqueue(.committed(header.summary, node.published), at: node)
     }

@@ -94,6 +94,7 @@ extension World {
         take(epochs.newKeys(in: start.instance, over: node.published), by: node)
         give(.start(blocks: stored), to: node)
         dialEverybody(from: node)
+        beginChores(of: node)
     }
 }
 

@@ -23,6 +23,7 @@ public final class World {
         var links: SeededRandom
         var clients: SeededRandom
         var adversaries: SeededRandom
+        var chores: SeededRandom
 
         init(seed: UInt64) {
             machines = SeededRandom(seed: seed, purpose: "machines")
@@ -30,6 +31,7 @@ public final class World {
             links = SeededRandom(seed: seed, purpose: "links")
             clients = SeededRandom(seed: seed, purpose: "clients")
             adversaries = SeededRandom(seed: seed, purpose: "adversaries")
+            chores = SeededRandom(seed: seed, purpose: "chores")
         }
     }
 
@@ -194,6 +196,7 @@ public final class World {
         case .votesDone: finishVotes(of: node)
         case .blocksDone: finishBlocks(of: node)
         case .executorDone: finishExecution(of: node)
+        case .chore: doChore(of: node)
         case .frame(let frame, let sender, let connection):
             arrive(frame, from: sender, over: connection, at: node)
         case .dial(let other): dial(from: node, to: other)

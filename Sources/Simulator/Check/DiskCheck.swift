@@ -1,0 +1,55 @@
+import Chain
+import Host
+import Replica
+import StateTree
+
+/// Holds the disk of a node that prunes against the rules K1 to K3 of <doc:CheckedRules>.
+struct DiskCheck {
+    let node: SimulatedNode
+    let genesis: Genesis
+
+    private var store: BlockStore<NodeDisk> { BlockStore(node.disk) }
+
+    /// - Parameter interval: between the node's snapshots.
+    func blocks(interval: UInt64) throws(Violation) {
+        let (lowest, head) = (store.lowest, node.head.height)
+        let oldest = node.snapshots.all().last?.manifest.height ?? .genesis
+        let recent = head.lowered(by: 2 * interval + genesis.parameters.epochLength)
+        guard lowest <= min(oldest, recent).advanced(by: 1) else {
+            throw Violation("K1", "blocks from \(lowest) on at \(head), a snapshot of \(oldest)")
+        }
+        for height in stride(from: 1, through: head.value, by: 1).map({ Height($0) }) {
+            let isThere = store.hash(at: height).flatMap { store.block($0) } != nil
+            guard isThere == (height >= lowest) else {
+                throw Violation("K1", "block \(height) is \(isThere ? "left" : "gone")")
+            }
+        }
+        for epoch in 0..<node.instance.epoch.value {
+            guard PeerAnswers(store).answer(.boundary(Epoch(epoch)), over: node.published) != nil
+            else { throw Violation("K2", "no peer is told how epoch \(epoch) ended") }
+        }
+    }
+
+    /// Does with a new snapshot what a node does that joins by it.
+    func snapshot(_ manifest: SnapshotManifest, of state: DiskState) throws(Violation) {
+        var trust = try? SnapshotTrust(
+            manifest, of: genesis, checkpoints: [], signatures: ToySignature.check)
+        let proofs = store.epochProofs(from: .zero, limit: .max, over: node.published)
+        guard (try? trust?.follow(proofs, at: manifest.header.timestamp)) != nil,
+            trust?.nextEpoch == nil
+        else { throw Violation("K2", "the proofs do not lead to block \(manifest.height)") }
+        let disk = NodeDisk()
+        var installer = SnapshotInstaller(manifest, into: BlockStore(disk))
+        let folder = node.snapshots.made(at: manifest.height)
+        for index in manifest.prefixes.indices {
+            guard let chunk = folder.chunk(index), installer.add(chunk) else {
+                throw Violation("K3", "chunk \(index) of \(manifest.height) is not taken")
+            }
+        }
+        installer.finish()
+        let all = [disk.state(), state].map { $0?.values.rows(from: [], to: [.max, .max]) }
+        guard disk.state()?.root.hash == state.root.hash, all[0] == all[1] else {
+            throw Violation("K3", "the snapshot of \(manifest.height) has another state")
+        }
+    }
+}
