@@ -7,9 +7,9 @@ final class LogLines: Sendable {
 
     func add(_ line: String) { lines.withLock { $0.append(line) } }
 
-    func contains(_ text: String) -> Bool {
-        lines.withLock { $0.contains { $0.contains(text) } }
-    }
+    func contains(_ text: String) -> Bool { count(of: text) > 0 }
+
+    func count(of text: String) -> Int { lines.withLock { $0.count { $0.contains(text) } } }
 
     /// One that writes here.
     var logger: Logger { Logger(label: "test") { _ in LineHandler(lines: self) } }

@@ -69,7 +69,9 @@ actor ChunkDesk {
         configuration.seed = UInt64.random(in: 0...UInt64.max)
         self.node = node
         path = home.data
-        self.documents = documents.map { DocumentExchange($0, logger: node.logger) }
+        self.documents = documents.map {
+            DocumentExchange($0, seed: .random(in: 0...UInt64.max), logger: node.logger)
+        }
         snapshots = SnapshotAnswers(home.snapshots, blocks)
         sync = SnapshotSync(
             configuration, into: home.snapshots.fetched, head: node.head()?.height ?? Height(.max),

@@ -25,12 +25,13 @@ struct DocumentExchange {
     private let shelf: DocumentShelf
     private let survey: DocumentSurvey
     private let logger: Logger
-    private var fetcher = ChunkFetcher(seed: UInt64.random(in: 0...UInt64.max))
+    private var fetcher: ChunkFetcher
     private var fetched: Set<Digest> = []
     private(set) var nextRound = Instant.zero
     private var pausedUntil = Instant.zero
 
-    init(_ documents: NodeDocuments, logger: Logger) {
+    init(_ documents: NodeDocuments, seed: UInt64, logger: Logger) {
+        fetcher = ChunkFetcher(seed: seed)
         shelf = documents.shelf
         survey = documents.survey
         self.logger = logger
