@@ -63,6 +63,7 @@ final class FakeChain: Sendable {
         var beginsAt: Timestamp?
         var halt: HaltNotice?
         var standsStill: Standstill?
+        var seat: UInt16?
         var isDiskLow = false
         var networkHeight = Height.genesis
         var departures: [Digest: Refusal] = [:]
@@ -223,9 +224,10 @@ final class FakeChain: Sendable {
         peers: Int? = nil, isStarted: Bool? = nil, isDiskLow: Bool? = nil,
         finalityAge: UInt64? = nil,
         networkHeight: UInt64? = nil, beginsAt: Timestamp? = nil, halt: HaltNotice? = nil,
-        standsStill: Standstill? = nil
+        standsStill: Standstill? = nil, seat: UInt16? = nil
     ) {
         content.withLock { content in
+            content.seat = seat ?? content.seat
             content.peerCount = peers ?? content.peerCount
             content.isStarted = isStarted ?? content.isStarted
             content.finalityAge = finalityAge ?? content.finalityAge
@@ -381,7 +383,7 @@ final class FakeChain: Sendable {
                 peerCount: content.peerCount, mempoolCount: content.mempool.count,
                 mempoolByteCount: content.mempool.reduce(0) { $0 + $1.encodedByteCount },
                 offerToExceed: content.offerToExceed,
-                isDiskLow: content.isDiskLow, validatorIndex: nil, validatorKey: nil,
+                isDiskLow: content.isDiskLow, validatorIndex: content.seat, validatorKey: nil,
                 finalityAge: content.finalityAge, stood: stood, standstill: stoodByNow - stood,
                 standsStill: content.standsStill, beginsAt: content.beginsAt,
                 halt: content.halt)

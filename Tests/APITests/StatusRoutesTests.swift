@@ -230,10 +230,19 @@ struct StatusRoutesTests {
 
     @Test func `the only validator of a chain needs no peers`() async throws {
         let chain = FakeChain()
-        chain.set(peers: 0)
+        chain.set(peers: 0, seat: 0)
         try await withServer(chain, validatorCount: 1) { client in
             let answer4 = try await client.get("/readyz")
             #expect(answer4.status == 200)
+        }
+    }
+
+    @Test func `who follows the only validator needs a peer`() async throws {
+        let chain = FakeChain()
+        chain.set(peers: 0)
+        try await withServer(chain, validatorCount: 1) { client in
+            let answer = try await client.get("/readyz")
+            #expect(answer["reasons"] as? [String] == ["peers"])
         }
     }
 

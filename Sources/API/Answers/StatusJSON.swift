@@ -207,7 +207,8 @@ extension ReadinessJSON {
         let standstill =
             status.standsStill.map { "The chain stands still: \($0.message)." }
             ?? "The newest final block here is \(status.finalityAge / 1_000) seconds old."
-        let isAlone = validatorCount > 1 && status.peerCount == 0
+        let isOnlyValidator = validatorCount == 1 && status.validatorIndex != nil
+        let isAlone = status.peerCount == 0 && !isOnlyValidator
         let checks = [
             Check(
                 name: "started", ok: status.isStarted,
