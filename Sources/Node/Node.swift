@@ -104,7 +104,7 @@ public final class Node: Service {
         let replica = Node.replica(
             current, epochs, recovery, signer?.resumption,
             watch: configuration.watch(of: genesis.kind),
-            isCautious: Node.isLooping(starts, at: current.head.height, logger))
+            isCautious: Node.isLooping(starts, at: current, epochs, logger))
         let machinery = ReplicaLoop.Machinery(
             network: network, votes: voteJobs, blocks: blockJobs, executor: executorJobs,
             questions: questions, verifier: verifier, tickets: tickets, clock: clock,
@@ -195,16 +195,12 @@ public final class Node: Service {
             committed: view.head.height == instance.base.height ? instance.base : view.head)
     }
 
-    /// Whether the last starts ended before the next block.
     private static func isLooping(
-        _ starts: StartCount, at height: Height, _ logger: Logger
+        _ starts: StartCount, at view: StateView.Published, _ epochs: EpochSource<NodeTables>,
+        _ logger: Logger
     ) -> Bool {
-        let count = starts.begin(at: height)
-        guard count >= StartCount.loopMin else { return false }
-        logger.error(
-            "The node ended again and again at one height; it proposes nothing until the next.",
-            metadata: ["height": "\(height)", "starts": "\(count)"])
-        return true
+        let hasSeat = epochs.seat(in: view.instance) != nil
+        return starts.isLooping(at: view.head.height, hasSeat: hasSeat, logger)
     }
 
     private static func software(

@@ -1,5 +1,6 @@
 import Chain
 import Foundation
+import Logging
 
 /// How often in a row the node has started at one height without being stopped in order.
 ///
@@ -23,6 +24,17 @@ struct StartCount {
         }
         try? "\(height.value) \(count)".write(toFile: path, atomically: true, encoding: .utf8)
         return count
+    }
+
+    /// Counts a start, and says whether the node must not propose since the last ones ended before
+    /// the next block. One without a seat proposes nothing anyway.
+    func isLooping(at height: Height, hasSeat: Bool, _ logger: Logger) -> Bool {
+        let count = begin(at: height)
+        guard hasSeat, count >= Self.loopMin else { return false }
+        logger.error(
+            "The node ended again and again at one height; it proposes nothing until the next.",
+            metadata: ["height": "\(height)", "starts": "\(count)"])
+        return true
     }
 
     /// The node was told to stop.

@@ -23,4 +23,17 @@ import Testing
         }
         #expect(StartCount(path: folder.path + "/none/starts").begin(at: Height(8)) == 1)
     }
+
+    @Test(arguments: [true, false])
+    func `only a node with a seat is said to propose nothing`(hasSeat: Bool) {
+        let starts = StartCount(
+            path: NSTemporaryDirectory() + "althing-starts-\(UUID().uuidString)")
+        defer { starts.end() }
+        let lines = LogLines()
+        let answers = (0..<4).map { _ in
+            starts.isLooping(at: Height(7), hasSeat: hasSeat, lines.logger)
+        }
+        #expect(answers == [false, false, false, hasSeat])
+        #expect(lines.contains("proposes nothing") == hasSeat)
+    }
 }
