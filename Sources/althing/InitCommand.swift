@@ -27,20 +27,10 @@ struct InitCommand: ParsableCommand {
     @Option(help: "The genesis of the chain that the node joins.")
     var genesis: String?
 
-    @Option(help: "The name that logs show.")
-    var moniker = "node"
-
-    @Option(help: "Where the node listens for peers, host:port; 0.0.0.0:26656 if not given.")
-    var peerAddress: String?
-
-    @Option(help: "Where the node serves its API, host:port.")
-    var apiAddress = "127.0.0.1:7070"
+    @OptionGroup var options: NewHomeOptions
 
     @Option(help: "Of a genesis with published keys: whose, by moniker; the first if not given.")
     var validator: String?
-
-    @Option(help: "Which blocks the node keeps: archive, default or small.")
-    var keep = "default"
 
     @Flag(name: .shortAndLong, help: "Print nothing.")
     var quiet = false
@@ -108,9 +98,10 @@ struct InitCommand: ParsableCommand {
         // Empty for a validator that tells nobody.
         let told = endpoint.flatMap { $0.isEmpty ? nil : $0 }
         let values = [
-            ("node.moniker", moniker),
-            ("p2p.listen", peerAddress ?? told ?? "0.0.0.0:26656"),
-            ("api.listen", apiAddress), (DiskSettings.keepKey, keep),
+            ("node.moniker", options.moniker),
+            ("p2p.listen", options.peerAddress ?? told ?? "0.0.0.0:26656"),
+            ("api.listen", options.apiAddress ?? "127.0.0.1:7070"),
+            (DiskSettings.keepKey, options.keep ?? "default"),
         ]
         for (key, value) in values {
             if let problem = settings.set(key, to: value) {

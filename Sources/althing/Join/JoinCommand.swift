@@ -35,17 +35,7 @@ extension NodeCommand {
         @Option(help: "EPOCH:HASH of a node that you trust; else that of the node at the URL.")
         var checkpoint: String?
 
-        @Option(help: "The name that logs show.")
-        var moniker = "node"
-
-        @Option(help: "Where the node listens for peers, host:port; 0.0.0.0:26656 if not given.")
-        var peerAddress: String?
-
-        @Option(help: "Where the node serves its API, host:port; 127.0.0.1:7070 if not given.")
-        var apiAddress: String?
-
-        @Option(help: "Which blocks it keeps: archive, which executes all, default or small.")
-        var keep: String?
+        @OptionGroup var options: NewHomeOptions
 
         @Flag(name: .shortAndLong, help: "Take the genesis that the node at the URL names.")
         var yes = false
@@ -71,8 +61,8 @@ extension NodeCommand {
             try compare(genesis, status, isNew: isNew, home)
             try await checkWay(through: client, status)
             if !home.exists(home.configuration) {
-                var words = ["--home", home.path, "--moniker=\(moniker)", "--quiet"]
-                words += given.flatMap { [$0.flag, $0.value] }
+                var words = ["--home", home.path, "--moniker=\(options.moniker)", "--quiet"]
+                words += options.given.flatMap { [$0.flag, $0.value] }
                 try InitCommand.parse(words).run()
             }
             try await configure(home, genesis, client, status, isNew: isNew)
@@ -99,7 +89,7 @@ extension NodeCommand {
 
         /// Says at once what the node would wait for in vain.
         private func checkWay(through client: Client, _ status: StatusJSON) async throws {
-            if keep == Retention.archive.rawValue, let oldest = status.oldestHeight,
+            if options.keep == Retention.archive.rawValue, let oldest = status.oldestHeight,
                 oldest > Height(1)
             {
                 Console.note(
@@ -118,14 +108,6 @@ extension NodeCommand {
                     : "the node's history does not have that checkpoint",
                 hint: "compare it again, or ask for another node; nothing was changed",
                 exit: .refused)
-        }
-
-        /// The settings that flags name.
-        private var given: [(flag: String, key: String, value: String)] {
-            [
-                ("--peer-address", "p2p.listen", peerAddress),
-                ("--api-address", "api.listen", apiAddress), ("--keep", DiskSettings.keepKey, keep),
-            ].compactMap { flag, key, value in value.map { (flag, key, $0) } }
         }
 
         private func genesis(_ client: Client, _ status: StatusJSON) async throws -> Genesis {
@@ -185,7 +167,7 @@ extension NodeCommand {
             _ home: NodeHome, _ genesis: Genesis, _ client: Client, _ status: StatusJSON,
             isNew: Bool
         ) async throws {
-            var changes = given.map { ($0.key, $0.value) }
+            var changes = options.given.map { ($0.key, $0.value) }
             let known = try home.settings().value(of: "p2p.known")?.split(separator: ",") ?? []
             let more = await Self.addresses(client, status).filter { !known.contains($0[...]) }
             changes.append(("p2p.known", (known.map(String.init) + more).joined(separator: ",")))
