@@ -282,6 +282,9 @@ public final class Node: Service {
 
     public var fetching: FetchProgress { parts.fetching }
 
+    /// Gives a sentence on whether others can call the node; nil while it does not know.
+    public var addressNote: @Sendable () -> String? { { [network] in network.ownAddress.note } }
+
     /// Runs until the service group stops gracefully, the task is cancelled, or something fails.
     ///
     /// - Throws: `NodeFailure`, `NetworkError` or the server's error; `SnapshotFetched` if a new

@@ -18,6 +18,7 @@ struct NodeRun {
         var admits: @Sendable (Logger.Level) -> Bool = { _ in true }
         var fetches: @Sendable (FetchProgress) -> Void = { _ in }
         var listens: @Sendable (_ port: Int) -> Void = { _ in }
+        var tellsAddress: @Sendable (_ note: @escaping @Sendable () -> String?) -> Void = { _ in }
     }
 
     let home: NodeHome
@@ -96,6 +97,7 @@ struct NodeRun {
             // The key may have left before the folders were this process's.
             try home.checkPresent()
             observer.fetches(node.fetching)
+            observer.tellsAddress(node.addressNote)
             return node
         } catch NodeError.noState {
             let restore = Shell.command(["snapshot", "restore", "FILE", "--home", home.path])

@@ -12,6 +12,7 @@ final class JoinWatch: Sendable {
     private struct Seen {
         var port: Int?
         var fetching: FetchProgress?
+        var addressNote: @Sendable () -> String? = { nil }
         var isReady = false
         /// Whether the log has the terminal to itself.
         var showsLog = false
@@ -39,7 +40,8 @@ final class JoinWatch: Sendable {
             },
             fetches: { [self] progress in seen.withLock { ($0.fetching, $0.port) = (progress, nil) }
             },
-            listens: { [self] port in seen.withLock { $0.port = port } })
+            listens: { [self] port in seen.withLock { $0.port = port } },
+            tellsAddress: { [self] note in seen.withLock { $0.addressNote = note } })
     }
 
     /// Runs the node.
@@ -53,6 +55,7 @@ final class JoinWatch: Sendable {
                 seen.withLock { ($0.isReady, $0.showsLog) = (true, !exits) }
                 Console.showInPlace("")
                 Console.write(text)
+                if let note = seen.withLock({ $0.addressNote })() { Console.note(note) }
                 Console.note((exits ? "start it: " : "It runs on; after a stop: ") + start)
                 if exits { kill(getpid(), SIGTERM) }
             }
