@@ -1,5 +1,6 @@
 import ArgumentParser
 import Chain
+import Cryptography
 import Foundation
 import Terminal
 import Texts
@@ -13,8 +14,13 @@ extension GenesisCommand {
 
         @OptionGroup var options: GenesisOptions
 
+        // Also a pipe gets the table unless it asks: scripts of release 0.1 read that.
+        @Option(name: .shortAndLong, help: "table or json.")
+        var output = OutputFormat.table
+
         func run() throws {
             let genesis = try GenesisFile.readChecked(options.genesis)
+            guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }
             Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
             Console.write("rules       version \(genesis.revision.name)")
@@ -40,6 +46,32 @@ extension GenesisCommand {
             for warning in advice.warnings {
                 Console.note("warning: " + warning)
             }
+        }
+
+        /// What only the continued state can tell is null.
+        static func json(of genesis: Genesis) -> JSON {
+            let old = genesis.continuation
+            let advice = old == nil ? GenesisAdvice(genesis) : nil
+            let monikers = old?.seats.map(\.moniker) ?? genesis.validators.map(\.moniker)
+            let continues = old.map { old -> JSON in
+                .object([
+                    "genesisHash": .string(old.genesisHash.hex), "height": .string("\(old.height)"),
+                ])
+            }
+            let supply = old == nil ? genesis.supply : nil
+            return .object([
+                .init("chainID", .string(genesis.chainID.text)),
+                .init("kind", .string(genesis.kind.name)),
+                .init("rules", .string(genesis.revision.name)),
+                .init("time", .string(TimeText.print(genesis.time))),
+                .init("continues", continues ?? .null),
+                .init("accounts", old == nil ? .number(genesis.accounts.count) : .null),
+                .init("validators", .array(monikers.map { .string($0) })),
+                .init("toleratedFailures", advice.map { .number($0.toleratedFailures) } ?? .null),
+                .init("supply", supply.map { .string("\($0.value)") } ?? .null),
+                .init("hash", .string(genesis.hash.hex)),
+                .init("warnings", .array((advice?.warnings ?? []).map { .string($0) })),
+            ])
         }
     }
 
