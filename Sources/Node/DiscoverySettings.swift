@@ -14,7 +14,7 @@ public struct DiscoverySettings: Equatable, Sendable {
     static let keys = [knownKey, datagramsKey, addressKey, privateKey, connectionsKey]
 
     private var known: [NodeConfiguration.Endpoint] = []
-    private var hasDatagrams = true
+    public private(set) var hasDatagrams = true
     private var publication = DiscoveryConfiguration.Publication.seen
     private var privateNetworks: [IPRange] = []
     /// Whether the genesis decides about private addresses beside `privateNetworks`.

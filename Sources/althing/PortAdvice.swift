@@ -33,12 +33,17 @@ enum PortAdvice {
     }
 
     /// Whether nobody listens there on this machine.
-    static func isFree(_ port: Int) -> Bool {
+    static func isFree(_ port: Int) -> Bool { isFree(port, for: SOCK_STREAM) }
+
+    static func isFreeForDatagrams(_ port: Int) -> Bool { isFree(port, for: SOCK_DGRAM) }
+
+    private static func isFree(_ port: Int, for kind: __socket_type) -> Bool {
         guard let port = UInt16(exactly: port) else { return false }
-        let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
+        let descriptor = socket(AF_INET, Int32(kind.rawValue), 0)
         defer { close(descriptor) }
-        // As nodes do: what is left of ended connections takes no port from them.
-        var isReused: Int32 = 1
+        // As nodes do: what is left of ended connections takes no port from them. For datagrams
+        // the option would share the port.
+        var isReused: Int32 = kind == SOCK_STREAM ? 1 : 0
         setsockopt(
             descriptor, SOL_SOCKET, SO_REUSEADDR, &isReused, socklen_t(MemoryLayout<Int32>.size))
         var address = sockaddr_in()

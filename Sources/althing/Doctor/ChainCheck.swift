@@ -1,5 +1,6 @@
 import API
 import Chain
+import Codec
 import Cryptography
 import Foundation
 import GenesisTool
@@ -105,11 +106,7 @@ struct ChainCheck {
             return checkup.unknown("others", "that is the node of this very home")
         }
         if let genesis = try? GenesisFile.read(home.genesis), genesis.hash != status.genesisHash {
-            return checkup.wrong(
-                "genesis", "the node at \(base) follows another one: \(status.genesisHash)",
-                cure: "take the file that the others have: "
-                    + Shell.move(home.genesis, to: home.genesis + ".old") + ", then "
-                    + Shell.command(["init", "--home", home.path, "--genesis", "FILE"]))
+            return await explain(genesis, beside: status.genesisHash, client, &checkup)
         }
         if ChainCheck.isOlder(Version.text, than: status.version) {
             checkup.wrong(
@@ -122,6 +119,32 @@ struct ChainCheck {
             await checkUse(client, hasSeat: status.validator.index != nil, &checkup)
         }
         await checkRecord(client, &checkup)
+    }
+
+    /// The other node has another genesis. One of the two may have been founded anew on the other.
+    private func explain(
+        _ own: Genesis, beside hash: Digest, _ client: Client, _ checkup: inout Checkup
+    ) async {
+        let node = "the node at \(client.base)"
+        guard own.continuation?.genesisHash != hash else {
+            return checkup.unknown(
+                "others", "\(node) is left on the old chain, which this home's continues")
+        }
+        let other = (try? await client.bytes(Routes.genesis)).flatMap { try? Genesis(decoding: $0) }
+        guard let old = other?.continuation, other?.hash == hash, old.genesisHash == own.hash else {
+            return checkup.wrong(
+                "genesis", "\(node) follows another one: \(hash)",
+                cure: "take the file that the others have: "
+                    + Shell.move(home.genesis, to: home.genesis + ".old") + ", then "
+                    + Shell.command(["init", "--home", home.path, "--genesis", "FILE"]))
+        }
+        checkup.wrong(
+            "genesis",
+            "\(node) says that the chain has been founded anew after block \(old.height): \(hash)",
+            cure: "compare that hash with others, get both files from them, stop the node, and: "
+                + Shell.command([
+                    "snapshot", "restore", "SNAPSHOT", "--genesis", "GENESIS", "--home", home.path,
+                ]))
     }
 
     static func isOlder(_ version: String, than other: String) -> Bool {

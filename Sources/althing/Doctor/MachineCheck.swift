@@ -16,10 +16,7 @@ struct MachineCheck {
         checkMemory(&checkup)
         checkSpace(&checkup)
         checkDiskSpeed(&checkup)
-        if process == nil, let settings {
-            checkPort(settings.listen, "p2p.listen", &checkup)
-            checkPort(settings.api, "api.listen", &checkup)
-        }
+        checkPorts(&checkup)
     }
 
     // MARK: Files and memory
@@ -108,16 +105,29 @@ struct MachineCheck {
 
     // MARK: Ports
 
+    /// Only while the node is stopped: else it has them itself.
+    func checkPorts(_ checkup: inout Checkup) {
+        guard process == nil, let settings else { return }
+        let hasDatagrams = settings.discovery.hasDatagrams
+        checkPort(settings.listen, "p2p.listen", withDatagrams: hasDatagrams, &checkup)
+        checkPort(settings.api, "api.listen", withDatagrams: false, &checkup)
+    }
+
     private func checkPort(
-        _ endpoint: NodeConfiguration.Endpoint, _ key: String, _ checkup: inout Checkup
+        _ endpoint: NodeConfiguration.Endpoint, _ key: String, withDatagrams: Bool,
+        _ checkup: inout Checkup
     ) {
-        guard endpoint.port != 0, !PortAdvice.isFree(endpoint.port) else {
+        func isFree(_ port: Int) -> Bool {
+            PortAdvice.isFree(port) && (!withDatagrams || PortAdvice.isFreeForDatagrams(port))
+        }
+        guard endpoint.port != 0, !isFree(endpoint.port) else {
             checkup.fine("ports", "\(endpoint.port) is free for \(key)")
             return
         }
+        let rest = PortAdvice.isFree(endpoint.port) ? " for UDP, over which peers are found" : ""
         checkup.wrong(
-            "ports", "another program has port \(endpoint.port) of \(key)",
-            cure: PortAdvice.command(moving: key, from: endpoint, home: home))
+            "ports", "another program has port \(endpoint.port) of \(key)" + rest,
+            cure: PortAdvice.command(moving: key, from: endpoint, home: home, isFree: isFree))
     }
 }
 
