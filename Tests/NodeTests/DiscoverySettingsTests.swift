@@ -62,6 +62,10 @@ import Testing
         #expect(configuration.set("p2p.privateNetworks", to: "") == nil && !allowsLoopback())
     }
 
+    @Test func `a new file says by its name which list a node without own calls keeps`() {
+        #expect(NodeConfiguration().toml.contains("with 0 only those of `peers`"))
+    }
+
     @Test func `a damaged file of peers is an empty one`() throws {
         let file = PeersFile(path: NSTemporaryDirectory() + "althing-peers-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(atPath: file.path) }
