@@ -66,11 +66,11 @@ extension GovernanceCommand {
                 ? try await EarliestVote(
                     client, chain, escrows: EarliestVote.escrows(of: proposal))
                 : .none
-            let documents = isTable ? try await DocumentList(proposal, client).lines : []
-            options.output.show(answer, id: String(id)) {
+            let documents = try await DocumentList(proposal, client)
+            options.output.show(documents.adding(to: answer.json), id: String(id)) {
                 var lines = view.lines(
-                    proposal, depositors: depositors, voters: weights.voters, documents: documents,
-                    earliest)
+                    proposal, depositors: depositors, voters: weights.voters,
+                    documents: documents.lines, earliest)
                 if let outage, let result = lines.lastIndex(where: { $0.hasPrefix("result") }) {
                     lines.insert("          \(outage)", at: result + 1)
                 }

@@ -33,6 +33,21 @@ struct DocumentList {
         }
     }
 
+    /// The proposal as a node has sent it, each document with its `availability`: null where the
+    /// node does not know it.
+    func adding(to proposal: JSON) -> JSON {
+        guard case .object(let members) = proposal, let sent = proposal["documents"]?.items else {
+            return proposal
+        }
+        let documents = zip(sent, entries).map { document, entry -> JSON in
+            guard case .object(let fields) = document else { return document }
+            return .object(
+                fields + [.init("availability", entry.held.map { JSON(sent: $0) } ?? .null)])
+        }
+        return .object(
+            members.map { $0.name == "documents" ? .init($0.name, .array(documents)) : $0 })
+    }
+
     /// Asks before a yes to what cannot be read here. The chain counts such a ballot as any other.
     ///
     /// - Throws: `document.unread` unless a person says yes.
