@@ -12,7 +12,7 @@ extension Sentences {
             - Name them in ascending order, with a delay of 1 to 30 days.
         account.not_guardian
             The sender is no guardian of {account}.
-            - `althing account show` lists its guardians.
+            - `althing account show ACCOUNT` lists its guardians.
         account.exists
             The account {account}, which this would create, is there already.
             - Send it in another lane.
@@ -21,7 +21,7 @@ extension Sentences {
             - An account has at most 8 of them, each with sums for at most 4 assets.
         account.no_session
             The account has no such session key.
-            - `althing account show` lists those that it has.
+            - `althing account show ACCOUNT` lists those that it has.
         account.session_ended
             The session key ended on {until}.
             - The account's signers can grant it again.

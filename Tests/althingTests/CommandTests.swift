@@ -26,7 +26,8 @@ import Testing
         (
             ["create"],
             "did you mean `althing snapshot create` or `althing backup create` or "
-                + "`althing validator create` or `althing asset create` or `althing token create`?"
+                + "`althing validator create` or `althing account create` or "
+                + "`althing asset create` or `althing token create`?"
         ),
     ])
     func `an unknown word gets the nearest command`(_ words: [String], _ hint: String) {

@@ -117,7 +117,7 @@ extension GenesisCommand {
     struct AddAccount: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "add-account",
-            abstract: "Give an account its first balance.",
+            abstract: "Give an account its first balance, and with --keys other keys.",
             discussion: """
                 Examples:
                   althing genesis add-account alice 1000alt
@@ -133,7 +133,7 @@ extension GenesisCommand {
         @Flag(help: "Instead of the balance that it has in the draft.")
         var replace = false
 
-        @OptionGroup(title: "Keys in place of its own") var signers: SignerOptions
+        @OptionGroup var signers: SignerOptions
         @OptionGroup var options: GenesisOptions
         @OptionGroup var keystore: KeystoreOptions
 

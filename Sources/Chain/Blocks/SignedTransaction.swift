@@ -100,6 +100,10 @@ public struct SignedTransaction: CanonicalCodable, Hashable, Sendable {
         guard count <= Limits.transactionSignaturesMax else {
             throw .lengthOutOfBounds(length: UInt64(length), limit: Limits.transactionSignaturesMax)
         }
+        let least = count * TransactionSignature.encodedByteCount
+        guard least <= reader.remaining else {
+            throw .truncated(needed: least, available: reader.remaining)
+        }
         var signatures: [TransactionSignature] = []
         signatures.reserveCapacity(count)
         for _ in 0..<count {

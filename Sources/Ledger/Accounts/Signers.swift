@@ -31,10 +31,11 @@ enum Signers {
             try checkSets(keys, [SignerSet(first)], and: parties[1...], transaction, in: state)
             return session
         }
-        // Where the payer signs with the session key of this lane, the signers could be left out.
+        // Where the payer signs with a session key that may do this, the signers could be left out.
         for key in keys where transaction.lane != 0 && parties.count > 1 {
             let record = Sessions.record(key, of: transaction.sender, in: state)
-            if record?.session.lane == transaction.lane { throw .wrongSigners(transaction.sender) }
+            guard let record, record.session.objection(to: transaction) == nil else { continue }
+            throw .wrongSigners(transaction.sender)
         }
         return nil
     }

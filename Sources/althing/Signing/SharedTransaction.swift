@@ -143,7 +143,7 @@ extension SharedTransaction {
         throw CommandError(
             "tx.malformed",
             "\(file) was changed after it was signed, or is damaged: \(first) is not valid",
-            hint: "ask for the file again; `althing tx combine` drops what is not valid",
+            hint: "ask for the file again; the command `tx combine` drops what is not valid",
             exit: .usage)
     }
 }
