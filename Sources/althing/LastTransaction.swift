@@ -36,6 +36,8 @@ struct LastTransaction: Codable {
     /// The node's answer about its chain, and when it was asked.
     let chain: ChainJSON
     let askedMs: Timestamp
+    /// Whom the account has paid last, for the warning about look-alikes; nil if nobody has asked.
+    var recipients: [AddressJSON]?
 
     var nextSequence: UInt64 { sequence.value.advanced(clampingBy: 1) }
 
@@ -52,12 +54,13 @@ struct LastTransaction: Codable {
     ///
     /// - Parameter chain: the node's answer about it, and when it was asked.
     static func keep(
-        _ result: TransactionJSON, _ chain: ChainJSON, asked: Timestamp, _ options: ClientOptions
+        _ result: TransactionJSON, _ chain: ChainJSON, asked: Timestamp, recipients: [AddressJSON]?,
+        _ options: ClientOptions
     ) {
         guard let node = try? options.address(), let height = result.height else { return }
         let last = LastTransaction(
             node: node, timeMs: .now, sender: result.sender, sequence: result.sequence,
-            height: height, chain: chain, askedMs: asked)
+            height: height, chain: chain, askedMs: asked, recipients: recipients)
         // Without it the next one asks more.
         try? Data(json(last)).write(
             to: URL(fileURLWithPath: file(options.home)), options: .atomic)

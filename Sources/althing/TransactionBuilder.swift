@@ -128,6 +128,11 @@ struct TransactionBuilder {
             }
         }
         guard !plans.isEmpty else { throw failures.error }
+        let known = try planner.last?.recipients?.map(chain.address)
+        var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
+        for warning in await lookAlikes.warnings(about: plans[0].transaction) {
+            Console.note("warning: " + warning)
+        }
         try await show(plans, summary: summary, effects: effects, details: details)
         options.note(failures.lines.map { "  not for      \($0)" })
         guard !options.dryRun else {
@@ -151,7 +156,8 @@ struct TransactionBuilder {
                 sent.append(try await submit(plan, waits: isLast && options.wait == .final))
             }
         }
-        let results = try await settle(sent, &failures, excuse)
+        let results = try await settle(
+            sent, &failures, excuse, paid: senders.count == 1 ? lookAlikes.recipients : nil)
         try failures.check()
         return results
     }
@@ -161,11 +167,7 @@ struct TransactionBuilder {
     private func show(
         _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
     ) async throws {
-        var warnings = plans.flatMap { $0.simulation.warnings ?? [] }.map(printable)
-        if let first = plans.first {
-            warnings += await LookAlikes(chain, home: options.client.home, client)
-                .warnings(about: first.transaction)
-        }
+        let warnings = plans.flatMap { $0.simulation.warnings ?? [] }.map(printable)
         var told: Set<String> = []
         for warning in warnings where told.insert(warning).inserted {
             Console.note("warning: " + warning)
@@ -374,8 +376,26 @@ struct TransactionBuilder {
         }
     }
 
+    /// Lets the next payment take the short way, which signs with the first key of an account.
+    private func keep(_ result: TransactionJSON, _ signed: SignedTransaction, paid: [Address]?) {
+        let sender = signed.transaction.sender
+        guard signed.transaction.lane == 0, chain.text(sender) == result.sender.text,
+            signed.signatures.count == 1, signed.signatures[0].key.isFirst(of: sender)
+        else { return }
+        var recipients = paid
+        for case .transfer(let recipient, _, _) in signed.transaction.actions {
+            recipients = recipients.map { [recipient] + $0.filter { $0 != recipient } }
+        }
+        LastTransaction.keep(
+            result, answer.chain, asked: answer.time,
+            recipients: recipients?.prefix(LookAlikes.recipientsMax).map {
+                AddressJSON(chain.text($0))
+            },
+            options.client)
+    }
+
     private func settle(
-        _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: Excuse
+        _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: Excuse, paid: [Address]?
     ) async throws -> [TransactionJSON] {
         guard options.wait == .final else {
             if options.client.format == .json, !options.client.quiet {
@@ -398,12 +418,8 @@ struct TransactionBuilder {
             }
         }
         let all = results.map(\.answer.value)
-        // The short way signs with the first key of an account.
-        if let last = all.last, let signed = sent.last?.transaction, signed.transaction.lane == 0,
-            signed.id == last.hash, signed.signatures.count == 1,
-            signed.signatures[0].key.isFirst(of: signed.transaction.sender)
-        {
-            LastTransaction.keep(last, answer.chain, asked: answer.time, options.client)
+        if let last = all.last, let signed = sent.last?.transaction {
+            keep(last, signed, paid: paid)
         }
         for (sender, result) in results {
             TransactionView(chain: chain).showResult(

@@ -10,7 +10,7 @@ import Testing
 struct AccountRoutesTests {
     private static let keys: Set = [
         "address", "authority", "balances", "bonded", "exists", "lanes", "pendingSequence",
-        "sequence",
+        "sequence", "guardians", "change", "recovery", "sessions",
     ]
 
     @Test func `an account shows what it has and who may sign`() async throws {

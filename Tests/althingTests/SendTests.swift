@@ -76,14 +76,16 @@ import Testing
         let home = try Self.home()
         try await Self.send(node, home)
         let first = node.requests
-        #expect(first.count == 5)
+        #expect(first.count == 6)
         #expect(first.first == "GET /v1/chain")
-        #expect(first.suffix(2) == ["POST /v1/txs/simulate", "POST /v1/txs"])
+        // The recipient is a stranger, whose address may imitate one that was paid before.
+        #expect(first[3] == "POST /v1/txs/simulate" && first[4].hasSuffix("/history"))
+        #expect(first.last == "POST /v1/txs")
         try await Self.send(node, home)
-        #expect(node.requests.dropFirst(5) == ["POST /v1/txs/simulate", "POST /v1/txs"])
+        #expect(node.requests.dropFirst(6) == ["POST /v1/txs/simulate", "POST /v1/txs"])
         // A transaction that leaves in a file is checked by nobody.
         try await Self.send(node, home, "--write-to", home.path + "/signed")
-        #expect(node.requests.dropFirst(7).first == "GET /v1/chain")
+        #expect(node.requests.dropFirst(8).first == "GET /v1/chain")
     }
 
     @Test(arguments: ["tx.sequence_too_low", "tx.wrong_chain", "fee.price_below_floor"])
@@ -95,7 +97,7 @@ import Testing
         let home = try Self.home()
         try await Self.send(node, home)
         try await Self.send(node, home)
-        #expect(node.requests.dropFirst(6).first == "GET /v1/chain")
+        #expect(node.requests.dropFirst(7).first == "GET /v1/chain")
         #expect(node.requests.last == "POST /v1/txs")
     }
 

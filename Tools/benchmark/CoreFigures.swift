@@ -19,11 +19,24 @@ enum CoreFigures {
                 return { table?.isValid($0, for: $1) ?? false }
             }, "1/s", "the same with a table of the key's multiples")
         report.add(
+            "verifications of P-256/s", verifications(time, check: p256), "1/s",
+            "one core, from the compressed key")
+        report.add(
             "tree update", thousandths: tree(time, keys: isQuick ? 20_000 : 200_000), digits: 2,
             "µs/key", "one core, 1,000 keys a block of \(isQuick ? "20,000" : "200,000")")
         report.add(
             "ledger transfers/s", ledger(time), "1/s",
             "one core, blocks of 1,000 from 1,000 accounts, tree included")
+    }
+
+    /// Checks one known signature in place of each sample: the project signs with no such key.
+    private static func p256(_: PublicKey) -> (Signature, [UInt8]) -> Bool {
+        let key = P256Key(hex: "03cc75768485d387ece3eea0094ba33d98adb0998fc021db52eff06491440c1643")
+        let signature = Signature(
+            hex: "ed7fa7c658f552d0e4eb258fbdb88be0a010df52eae6a5786edbad5da5427f2a"
+                + "35cd35684f15098c54598473232a8bc3ae0e05c5e639d0c8af5fc6bc3a2edcd3")
+        guard let key, let signature else { preconditionFailure("both are hexadecimal") }
+        return { _, _ in key.isValid(signature, for: Array(0..<32)) }
     }
 
     private static func verifications(

@@ -9,14 +9,20 @@ struct LookAlikes {
     private let chain: ChainInfo
     private let home: String?
     private let client: Client?
+    /// The last ones that the account has paid; nil as long as nobody has asked.
+    private(set) var recipients: [Address]?
 
-    init(_ chain: ChainInfo, home: String?, _ client: Client?) {
+    static let recipientsMax = 100
+
+    init(_ chain: ChainInfo, home: String?, _ client: Client?, recipients: [Address]? = nil) {
+        self.recipients = recipients
         self.chain = chain
         self.home = home
         self.client = client
     }
 
-    func warnings(about transaction: Transaction) async -> [String] {
+    /// Asks the node only about an address that the home does not know.
+    mutating func warnings(about transaction: Transaction) async -> [String] {
         var paid: [Address] = []
         for case .transfer(let recipient, _, _) in transaction.actions { paid.append(recipient) }
         for draft in transaction.actions.compactMap(\.proposalDraft) {
@@ -29,7 +35,8 @@ struct LookAlikes {
         known.append(("the sender", transaction.sender))
         func isNew(_ address: Address) -> Bool { !known.contains { $0.address == address } }
         guard paid.contains(where: isNew) else { return [] }
-        known += await recipients(of: transaction.sender).map { ("an earlier recipient", $0) }
+        if recipients == nil { recipients = await history(of: transaction.sender) }
+        known += (recipients ?? []).map { ("an earlier recipient", $0) }
         return paid.filter(isNew).compactMap { new in
             known.first { $0.address.looksLike(new, prefix: chain.prefix) }.map { name, address in
                 "this is the first payment to an address that looks like that of \(name). Thieves "
@@ -40,10 +47,11 @@ struct LookAlikes {
     }
 
     /// Only those whom the account chose itself: a thief can put any address into its history.
-    private func recipients(of sender: Address) async -> [Address] {
+    private func history(of sender: Address) async -> [Address] {
         let own = chain.text(sender)
         let history = try? await client?.trusting.list(
-            Routes.history, own, query: [("kind", HistoryKind.transfers.rawValue)], limit: 100)
+            Routes.history, own, query: [("kind", HistoryKind.transfers.rawValue)],
+            limit: Self.recipientsMax)
         var recipients: [Address] = []
         for entry in history ?? [] where entry.sender?.text == own {
             guard entry.actions.allSatisfy({ $0 == "transfer" }) else { continue }

@@ -92,7 +92,8 @@ struct SignerView {
         }
         await subjects(of: actions).forEach(Console.note)
         let trial = try await client?.simulate(transaction)
-        var warnings = await LookAlikes(chain, home: home, client).warnings(about: transaction)
+        var lookAlikes = LookAlikes(chain, home: home, client)
+        var warnings = await lookAlikes.warnings(about: transaction)
         if let client, let trial {
             try await TransactionBuilder.movements(trial.events, book, names, client)
                 .forEach(Console.note)
