@@ -29,6 +29,7 @@ import Texts
         (Departure.replaced(by: hash, isFinal: false).refusal, "tx.replaced", true),
         (Departure.replaced(by: hash, isFinal: true).refusal, "tx.superseded", false),
         (Departure.dropped(.missingSequence(1)).refusal, "tx.dropped", true),
+        (Departure.lostRight(Address(words: hash.words)).refusal, "tx.wrong_signers", false),
         (Departure.dropped(.outbid).refusal, "tx.dropped", true),
         (Departure.dropped(.waitedTooLong(heights: 9)).refusal, "tx.dropped", true),
         (Departure.dropped(.refused).refusal, "tx.dropped", true),
