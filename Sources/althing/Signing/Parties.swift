@@ -45,7 +45,9 @@ struct Parties {
             guard let set else { return "for \(role): its own key" }
             guard !set.isReached(by: keys) else { return nil }
             let signed = set.keys.filter { keys.contains($0.key) }
-            let lack = UInt64(set.threshold) - signed.reduce(0) { $0 + UInt64($1.weight) }
+            // A node may name a threshold of 0, which no keys reach.
+            let weight = signed.reduce(0) { $0 + UInt64($1.weight) }
+            let lack = UInt64(set.threshold) - min(weight, UInt64(set.threshold))
             let open = set.keys.filter { !keys.contains($0.key) }
             let isPlain = open.allSatisfy { $0.weight == 1 }
             let list = open.map { names.short($0.key) + (isPlain ? "" : " (\($0.weight))") }
