@@ -61,12 +61,7 @@ import Testing
         let text = try #require(ScenarioLibrary.text("crashes"))
         let times = [try await play(text, seed: 7), try await play(text, seed: 7)]
         #expect(times[0] == times[1])
-        // Two seeds may end at the same moment by chance.
-        let others = [
-            try await play(text, seed: 8), try await play(text, seed: 9),
-            try await play(text, seed: 10),
-        ]
-        #expect(others.contains { $0 != times[0] })
+        #expect(try await play(text, seed: 9) != times[0])
     }
 
     @Test(arguments: [
