@@ -1,13 +1,18 @@
 /// Bytes as a key: of a dictionary, or in byte order.
 ///
 /// An array hashes and compares byte by byte; this does so in words, which makes a look-up of a key
-/// of the state (about 45 bytes) four times as fast (measured). The hash is that of the standard
-/// library, with the seed of the process, so that nobody can choose bytes that collide.
-public struct BytesKey: Hashable, Comparable, Sendable {
+/// of the state (about 45 bytes) four times as fast (measured). The hash has the secrets of the
+/// process, so that nobody can choose bytes that collide.
+public struct BytesKey: QuicklyHashable, Sendable {
     public let bytes: [UInt8]
+    /// Kept with the key, since one key is looked for in many tables. A dictionary keeps no hashes,
+    /// and without this one would fetch the bytes of every key that it passes.
+    public let quickHash: QuickHash
 
     public init(_ bytes: [UInt8]) {
         self.bytes = bytes
+        // Safe because the pointer is used within the call only.
+        quickHash = unsafe bytes.withUnsafeBytes { unsafe QuickHash($0) }
     }
 
     public func hash(into hasher: inout Hasher) {
@@ -16,11 +21,11 @@ public struct BytesKey: Hashable, Comparable, Sendable {
     }
 
     public static func == (a: BytesKey, b: BytesKey) -> Bool {
-        a.bytes.count == b.bytes.count && order(a.bytes, b.bytes) == 0
+        a.quickHash == b.quickHash && order(a.bytes, b.bytes) == 0
     }
 
     /// Byte order, a prefix first.
-    public static func < (a: BytesKey, b: BytesKey) -> Bool { order(a.bytes, b.bytes) < 0 }
+    public static func precedes(_ a: [UInt8], _ b: [UInt8]) -> Bool { order(a, b) < 0 }
 
     /// Below 0 if `a` is first. Spans would retain both arrays, which takes a quarter of a look-up
     /// (measured).

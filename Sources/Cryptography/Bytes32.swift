@@ -2,7 +2,7 @@ import Codec
 
 /// A value of 32 bytes, kept in four words: comparing and hashing words is four times as fast as
 /// bytes. The words hold the bytes in order, so that word 0 has the first eight, little-endian.
-public protocol Bytes32: CanonicalCodable, Hashable, Comparable, Sendable,
+public protocol Bytes32: CanonicalCodable, QuicklyHashable, Comparable, Sendable,
     CustomStringConvertible
 {
     var words: Words32 { get }
@@ -21,6 +21,11 @@ public struct Words32: Hashable, Sendable {
         self.w1 = w1
         self.w2 = w2
         self.w3 = w3
+    }
+
+    /// The hash of a key that has these words, and perhaps two numbers.
+    public func quickHash(with a: UInt64 = 0, _ b: UInt64 = 0) -> QuickHash {
+        QuickHash((w0, w1, w2, w3), a, b)
     }
 }
 
@@ -47,6 +52,8 @@ extension Bytes32 {
     public func encode(into writer: inout ByteWriter) {
         writer.write(words.w0, words.w1, words.w2, words.w3)
     }
+
+    public var quickHash: QuickHash { words.quickHash() }
 
     /// The 32 bytes.
     public var bytes: [UInt8] { encoded() }

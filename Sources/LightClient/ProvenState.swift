@@ -12,7 +12,7 @@ public struct ProvenState: Hashable, Sendable {
     init(_ records: [StateRecord], root: Digest) throws(LightClientError) {
         self.root = root
         entries = records.map { StateWrite(key: $0.key, value: $0.value) }
-            .sorted { BytesKey($0.key) < BytesKey($1.key) }
+            .sorted { BytesKey.precedes($0.key, $1.key) }
         for (entry, next) in zip(entries, entries.dropFirst()) where entry.key == next.key {
             throw .repeatedRecord(key: entry.key)
         }
@@ -39,7 +39,7 @@ public struct ProvenState: Hashable, Sendable {
     /// others between them: no proof shows that a list is complete.
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
         for entry in entries[index(from: lower)...] {
-            guard BytesKey(entry.key) < BytesKey(upper) else { return nil }
+            guard BytesKey.precedes(entry.key, upper) else { return nil }
             if let value = entry.value { return StateEntry(key: entry.key, value: value) }
         }
         return nil
@@ -50,7 +50,7 @@ public struct ProvenState: Hashable, Sendable {
         var (low, high) = (0, entries.count)
         while low < high {
             let middle = (low + high) / 2
-            if BytesKey(entries[middle].key) < BytesKey(key) {
+            if BytesKey.precedes(entries[middle].key, key) {
                 low = middle + 1
             } else {
                 high = middle

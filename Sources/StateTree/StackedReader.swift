@@ -1,3 +1,5 @@
+import Codec
+
 /// The state after blocks that are not final: a reader and the changes of the blocks above it.
 public struct StackedReader<Base: StateReader>: StateReader {
     public let base: Base
@@ -16,16 +18,18 @@ public struct StackedReader<Base: StateReader>: StateReader {
     public var root: TreeRoot { changes.last?.tree ?? base.root }
 
     public func value(for key: [UInt8]) -> [UInt8]? {
-        for change in changes.reversed() {
-            if let write = change.write(for: key) { return write.value }
+        let hashed = BytesKey(key)
+        // By index: a copy of each layer would cost more than the look into it.
+        for index in changes.indices.reversed() {
+            if let write = changes[index].write(for: hashed) { return write.value }
         }
         return base.value(for: key)
     }
 
     public func node(_ key: NodeKey) -> [UInt8]? {
-        for change in changes.reversed() where change.version <= key.version {
-            guard change.version == key.version else { break }
-            return change.node(at: key.path)
+        for index in changes.indices.reversed() where changes[index].version <= key.version {
+            guard changes[index].version == key.version else { break }
+            return changes[index].node(at: key.path)
         }
         return base.node(key)
     }

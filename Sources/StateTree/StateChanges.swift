@@ -52,8 +52,8 @@ public struct StateChanges: Sendable {
     }
 
     /// The write at `key`, if there is one.
-    func write(for key: [UInt8]) -> StateWrite? {
-        indexByKey[BytesKey(key)].map { writes[$0] }
+    func write(for key: BytesKey) -> StateWrite? {
+        indexByKey[key].map { writes[$0] }
     }
 
     func node(at path: TreePath) -> [UInt8]? {

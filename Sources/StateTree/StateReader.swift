@@ -73,7 +73,7 @@ public enum StateLimits {
 
 /// Whether `a` comes before `b` in byte order, a prefix first.
 func precedes(_ a: [UInt8], _ b: [UInt8]) -> Bool {
-    BytesKey(a) < BytesKey(b)
+    BytesKey.precedes(a, b)
 }
 
 /// The least key above `key`.

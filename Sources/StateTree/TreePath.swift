@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// The way from the root to a node: at most 64 nibbles, the first bits of a key's hash.
-public struct TreePath: Hashable, Sendable {
+public struct TreePath: QuicklyHashable, Sendable {
     /// The nibbles in the order of `Bytes32`; those behind `count` are zero.
     private var words: Words32
     public private(set) var count: Int
@@ -13,6 +13,12 @@ public struct TreePath: Hashable, Sendable {
     private init(words: Words32, count: Int) {
         self.words = words
         self.count = count
+    }
+
+    public var quickHash: QuickHash { quickHash(version: 0) }
+
+    fileprivate func quickHash(version: UInt64) -> QuickHash {
+        words.quickHash(with: UInt64(count), version)
     }
 
     func appending(_ nibble: Int) -> TreePath {
@@ -27,13 +33,14 @@ public struct TreePath: Hashable, Sendable {
     /// Nibble count, then the nibbles packed two to a byte, the first in the high half.
     func encode(into writer: inout ByteWriter) {
         writer.write(UInt8(count))
-        let bytes = Digest(words: words).bytes
-        writer.writeBytes(Array(bytes[0..<(count + 1) / 2]))
+        for index in 0..<(count + 1) / 2 {
+            writer.write(UInt8(truncatingIfNeeded: words.word(index / 8) >> (8 * (index % 8))))
+        }
     }
 }
 
 /// The key of a stored tree node. Versions grow, so that new nodes go to the end of the column.
-public struct NodeKey: Hashable, Sendable {
+public struct NodeKey: QuicklyHashable, Sendable {
     public let version: UInt64
     public let path: TreePath
 
@@ -41,6 +48,8 @@ public struct NodeKey: Hashable, Sendable {
         self.version = version
         self.path = path
     }
+
+    public var quickHash: QuickHash { path.quickHash(version: version) }
 
     /// version u64 big-endian ‖ nibble count u8 ‖ packed nibbles.
     public var bytes: [UInt8] {

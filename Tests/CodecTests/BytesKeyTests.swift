@@ -22,7 +22,7 @@ import Testing
                 let (left, right) = (BytesKey(a), BytesKey(b))
                 let isRight =
                     (left == right) == (a == b)
-                    && (left < right) == a.lexicographicallyPrecedes(b)
+                    && BytesKey.precedes(a, b) == a.lexicographicallyPrecedes(b)
                 if !isRight { wrong.append([a, b]) }
             }
         }

@@ -32,7 +32,7 @@ final class StateRecorder: StateReader, Sendable {
 
     /// What was read, in the order of the keys, each with its proof.
     func records() -> [StateRecord] {
-        keys.withLock { $0 }.sorted().map { key in
+        keys.withLock { $0 }.sorted { BytesKey.precedes($0.bytes, $1.bytes) }.map { key in
             StateRecord(
                 key: key.bytes, value: base.value(for: key.bytes),
                 proof: StateTree.prove(key.bytes, in: base))
