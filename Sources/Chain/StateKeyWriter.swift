@@ -8,7 +8,7 @@ public protocol StateKeyField {
 
 /// Appends the fields of a state key.
 public struct StateKeyWriter {
-    private var writer = ByteWriter(capacity: 128)
+    private var writer = ByteWriter(capacity: 56)
 
     public init(_ module: StateModule) {
         writer.write(module.rawValue)
@@ -21,6 +21,17 @@ public struct StateKeyWriter {
     ) {
         writer.write(kind)
         repeat (each fields).append(to: &writer)
+    }
+
+    // Every transfer builds a dozen keys of these two shapes, and the compiler specialises no pack.
+
+    public mutating func kind(_ kind: UInt8, _ address: Address) {
+        writer.write(kind, address)
+    }
+
+    public mutating func kind(_ kind: UInt8, _ address: Address, _ asset: AssetID) {
+        self.kind(kind, address)
+        asset.append(to: &writer)
     }
 }
 

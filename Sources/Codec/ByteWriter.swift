@@ -74,7 +74,7 @@ public struct ByteWriter: Sendable {
 
     /// UTF-8 behind its length in bytes.
     public mutating func writeString(_ value: String) {
-        let utf8 = Array(value.utf8)
-        writeByteVector(utf8)
+        writeLength(value.utf8.count)
+        bytes.append(contentsOf: value.utf8)
     }
 }

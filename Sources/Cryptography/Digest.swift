@@ -18,6 +18,13 @@ public struct Digest: Bytes32 {
         self = hasher.finalize()
     }
 
+    /// `H(tag, digest)`, a leaf that stands for a digest.
+    public init(_ domain: Domain, _ digest: Digest) {
+        var hasher = TaggedHasher(domain)
+        hasher.update(digest)
+        self = hasher.finalize()
+    }
+
     /// `H(tag, a ‖ b)`, the step of every Merkle tree.
     public init(_ domain: Domain, _ a: Digest, _ b: Digest) {
         self = TaggedHasher.hash(domain, a.words, b.words)
@@ -25,7 +32,10 @@ public struct Digest: Bytes32 {
 
     /// `H(tag, value)` of the value's encoding.
     public init(_ domain: Domain, encoding value: some CanonicalCodable) {
-        self.init(domain, value.encoded())
+        // A receipt fits, so that a block's many grow no array.
+        var writer = ByteWriter(capacity: 256)
+        writer.write(value)
+        self.init(domain, writer.bytes)
     }
 }
 

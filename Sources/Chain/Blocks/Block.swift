@@ -47,7 +47,7 @@ public struct BlockBody: CanonicalCodable, Hashable, Sendable {
     /// The root over the ids of a block's transactions.
     public static func transactionsRoot(_ ids: [Digest]) -> Digest {
         MerkleTree.root(
-            leaves: ids.map { Digest(.transactionLeaf, $0.bytes) }, node: .transactionNode)
+            leaves: ids.map { Digest(.transactionLeaf, $0) }, node: .transactionNode)
     }
 
     public var evidenceRoot: Digest {

@@ -49,16 +49,32 @@ public struct SignedTransaction: CanonicalCodable, Hashable, Sendable {
     /// such a length, and does not read on.
     private static let kindsMark = 64
 
-    public let transaction: Transaction
-    public let signatures: [TransactionSignature]
+    /// A node keeps a transaction in a dozen lists and tables on its way. Behind one reference,
+    /// each of them copies 48 bytes instead of 200 and counts one reference instead of four.
+    private enum Content: Hashable, Sendable {
+        indirect case boxed(Transaction, [TransactionSignature])
+    }
+
+    private let content: Content
     /// `H("alt.txid.v1", BCS(signed transaction))`; computed once.
     public let id: Digest
     /// The length of the encoding in bytes.
     public let encodedByteCount: Int
 
+    public var transaction: Transaction {
+        switch content {
+        case .boxed(let transaction, _): transaction
+        }
+    }
+
+    public var signatures: [TransactionSignature] {
+        switch content {
+        case .boxed(_, let signatures): signatures
+        }
+    }
+
     public init(transaction: Transaction, signatures: [TransactionSignature]) {
-        self.transaction = transaction
-        self.signatures = signatures
+        content = .boxed(transaction, signatures)
         var writer = ByteWriter(capacity: 256)
         writer.write(transaction)
         Self.write(signatures, into: &writer)
@@ -68,8 +84,7 @@ public struct SignedTransaction: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         let start = reader.offset
-        transaction = try Transaction(from: &reader)
-        signatures = try Self.readSignatures(from: &reader)
+        content = .boxed(try Transaction(from: &reader), try Self.readSignatures(from: &reader))
         guard reader.offset - start <= Limits.transactionBytesMax else {
             throw .lengthOutOfBounds(
                 length: UInt64(reader.offset - start), limit: Limits.transactionBytesMax)

@@ -58,7 +58,9 @@ public struct Transaction: CanonicalCodable, Hashable, Sendable {
     public func signBytes(genesisHash: Digest) -> [UInt8] {
         var hasher = TaggedHasher(.transaction)
         hasher.update(genesisHash)
-        hasher.update(encoded())
+        var writer = ByteWriter(capacity: 256)
+        writer.write(self)
+        hasher.update(writer.bytes)
         return hasher.finalize().bytes
     }
 }

@@ -80,6 +80,7 @@ struct Field {
             x.e &+ high &- y.e)
     }
 
+    @inline(__always)
     static func * (x: Field, y: Field) -> Field {
         // 2^255 is 19 modulo p, so what passes the top comes back at the bottom 19 times.
         let (b, c, d, e) = (y.b &* 19, y.c &* 19, y.d &* 19, y.e &* 19)
