@@ -165,28 +165,13 @@ actor ReplicaLoop {
             return
         }
         let now = Moment(monotonic: MonotonicClock.now(), wall: machinery.clock.now())
-        let wasWaiting = isWaiting(input)
-        replica.handle(input, at: now, into: &effects)
-        if !wasWaiting { noteAdmission(input) }
+        if let (source, isTaken) = replica.handleCountingUse(input, at: now, into: &effects) {
+            machinery.verifier.note(refused: isTaken ? 0 : 1, taken: isTaken ? 1 : 0, of: source)
+        }
         for effect in effects {
             perform(effect, of: sender, credit: credit)
         }
         effects.removeAll(keepingCapacity: true)
-    }
-
-    private func isWaiting(_ input: ReplicaInput) -> Bool {
-        guard case .transaction(let transaction, let facts, _) = input, facts.source != nil
-        else { return false }
-        return replica.waitingTransaction(transaction.value.id) != nil
-    }
-
-    /// Whether the pool had any use for what a peer sent says how much more of it is looked at.
-    /// What was sent just before says nothing: honest peers pass on the same transactions.
-    private func noteAdmission(_ input: ReplicaInput) {
-        guard case .transaction(let transaction, let facts, _) = input, let source = facts.source
-        else { return }
-        let isTaken = replica.waitingTransaction(transaction.value.id) != nil
-        machinery.verifier.note(refused: isTaken ? 0 : 1, taken: isTaken ? 1 : 0, of: source)
     }
 
     private func fireTimers() {
@@ -368,6 +353,26 @@ extension ReplicaLoop {
                 "The chain starts at \(TimeText.print($0)); until then nobody makes blocks."
             }
                 ?? "The chain starts now.")
+    }
+}
+
+extension Replica {
+    /// Handles an input. Whether the pool had any use for what a peer sent says how much more of it
+    /// the door looks at.
+    ///
+    /// - Returns: nil for all but a peer's transaction, and for one that was sent just before:
+    ///   honest peers pass on the same transactions.
+    fileprivate mutating func handleCountingUse(
+        _ input: ReplicaInput, at now: Moment, into effects: inout [ReplicaEffect]
+    ) -> (source: PublicKey, isTaken: Bool)? {
+        guard case .transaction(let transaction, let facts, _) = input, let source = facts.source,
+            !isWaiting(transaction.value.id)
+        else {
+            handle(input, at: now, into: &effects)
+            return nil
+        }
+        handle(input, at: now, into: &effects)
+        return (source, isWaiting(transaction.value.id))
     }
 }
 

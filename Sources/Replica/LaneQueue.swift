@@ -22,8 +22,16 @@ struct LaneQueue: Sendable {
         return waiting.last.map { $0.sequence > end } == true ? end : nil
     }
 
-    mutating func insert(_ sequence: UInt64, _ id: Digest) {
+    /// - Parameter next: the lane's next sequence, as far as the caller knows.
+    mutating func insert(_ sequence: UInt64, _ id: Digest, next: UInt64) {
+        self.next = max(self.next, next)
         let place = waiting.firstIndex { $0.sequence > sequence } ?? waiting.endIndex
         waiting.insert((sequence, id), at: place)
+    }
+
+    /// - Returns: what waits with a sequence that is used now.
+    mutating func advance(to sequence: UInt64) -> [Digest] {
+        next = max(next, sequence)
+        return waiting.prefix { $0.sequence < next }.map(\.id)
     }
 }

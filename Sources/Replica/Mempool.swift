@@ -5,8 +5,8 @@ import Cryptography
 /// The transactions that wait for a block: ordered by price, in sequence within each lane.
 ///
 /// One structure with one owner, so that its index and its queues cannot disagree. Nothing here
-/// looks into the state: whether a sender can still pay is found out when a block is built, and
-/// what it then drops is reported back.
+/// looks into the state: the builder of a block reports what it drops, and the door what has lost
+/// its right or its money when it is asked again (`Mempool+Doubts`).
 ///
 /// Whatever it has taken it can tell the fate of, until the disk can: `transaction` has what waits
 /// and what is final but not written yet, `departure` why something is neither.
@@ -29,9 +29,11 @@ public struct Mempool: Sendable {
         public init() {}
     }
 
-    struct Lane: Hashable {
+    struct Lane: QuicklyHashable {
         let sender: Address
         let number: UInt16
+
+        var quickHash: QuickHash { sender.words.quickHash(with: UInt64(number)) }
     }
 
     struct Entry {
@@ -309,19 +311,22 @@ public struct Mempool: Sendable {
         if let source = entry.source {
             sourceBytes[source, default: 0] += entry.bytes
         }
-        var queue = lanes[entry.lane] ?? LaneQueue(next: next, waiting: [])
-        lanes[entry.lane] = nil
-        queue.next = max(queue.next, next)
-        queue.insert(entry.sequence, id)
-        lanes[entry.lane] = queue
+        lanes[entry.lane, default: LaneQueue(next: next, waiting: [])]
+            .insert(entry.sequence, id, next: next)
         refresh(entry.lane)
         order.insert(rank)
     }
 
-    /// - Parameter departure: why no block that is known here contains it; nil if one does.
+    /// - Parameter departure: why no block that is known here contains it.
     private mutating func remove(_ id: Digest, _ departure: Departure?) {
-        guard let entry = entries.removeValue(forKey: id) else { return }
+        guard let lane = unlist(id) else { return }
         if let departure { departures.note(id, departure) }
+        refresh(lane)
+    }
+
+    /// - Returns: the lane that it waited in, which the caller refreshes; nil if it did not wait.
+    private mutating func unlist(_ id: Digest) -> Lane? {
+        guard let entry = entries.removeValue(forKey: id) else { return nil }
         deadlines[entry.deadline]?.remove(id)
         if deadlines[entry.deadline]?.isEmpty == true { deadlines[entry.deadline] = nil }
         byteCount -= entry.bytes
@@ -331,21 +336,19 @@ public struct Mempool: Sendable {
         if let source = entry.source, let bytes = sourceBytes[source] {
             sourceBytes[source] = bytes > entry.bytes ? bytes - entry.bytes : nil
         }
-        guard var queue = lanes[entry.lane] else {
+        guard let place = lanes.index(forKey: entry.lane) else {
             preconditionFailure("an entry stands in its lane: \(id)")
         }
-        lanes[entry.lane] = nil
-        queue.waiting.removeAll { $0.id == id }
-        if !queue.waiting.isEmpty {
-            lanes[entry.lane] = queue
-        }
-        refresh(entry.lane)
+        lanes.values[place].waiting.removeAll { $0.id == id }
+        if lanes.values[place].waiting.isEmpty { lanes.remove(at: place) }
+        return entry.lane
     }
 
     /// Follows a change of what waits in a lane or of its next sequence.
     private mutating func refresh(_ lane: Lane) {
-        gaps.note(lanes[lane]?.missing, in: lane, due: height.advanced(by: limits.gapHeights))
-        let entry = lanes[lane].flatMap { waiting(in: $0, at: $0.next) }
+        let queue = lanes[lane]
+        gaps.note(queue?.missing, in: lane, due: height.advanced(by: limits.gapHeights))
+        let entry = queue.flatMap { waiting(in: $0, at: $0.next) }
         let id = entry?.transaction.value.id
         guard id != ready.head(of: lane) else { return }
         ready.remove(lane)
@@ -482,14 +485,12 @@ public struct Mempool: Sendable {
         if !isWritten { departures.finalized(transactions, at: height) }
         for signed in transactions {
             recent.insert(signed.id)
-            remove(signed.id, nil)
             let content = signed.transaction
             let lane = Lane(sender: content.sender, number: content.lane)
             final.advance(lane, by: content, at: height)
-            guard var queue = lanes[lane] else { continue }
-            queue.next = max(queue.next, content.sequence &+ 1)
-            lanes[lane] = queue
-            for (sequence, id) in queue.waiting where sequence < queue.next {
+            // A lane that moves on gives a gap further behind its time anew.
+            if unlist(signed.id) != nil, gaps.missing(in: lane) != nil { refresh(lane) }
+            for id in lanes[lane]?.advance(to: content.sequence &+ 1) ?? [] {
                 remove(id, .replaced(by: signed.id, isFinal: true))
             }
             refresh(lane)

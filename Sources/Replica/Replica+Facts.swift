@@ -68,6 +68,10 @@ extension Replica {
         mempool.transaction(id)
     }
 
+    /// Whether there is a `waitingTransaction`. The compiler would copy the whole replica to ask
+    /// that of one that is being changed, unless the question may change it too.
+    public mutating func isWaiting(_ id: Digest) -> Bool { mempool.transaction(id) != nil }
+
     /// Why a transaction that was taken waits no more and is in no block.
     public func departure(_ id: Digest) -> Refusal? { mempool.departure(id)?.refusal }
 
