@@ -78,14 +78,17 @@ public enum Ledger {
     /// valid is not asked.
     ///
     /// - Parameter time: of the last block.
+    /// - Returns: the sequence that its lane expects next.
+    @discardableResult
     public static func admit(
         _ transaction: SignedTransaction, at height: Height, time: Timestamp,
         over reader: some StateReader, rules: Rules
-    ) throws(Rejection) {
-        _ = try Admission.check(
+    ) throws(Rejection) -> UInt64 {
+        let admission = try Admission.check(
             transaction, at: height, time: time, rules: rules, sequenceWindow: sequenceWindow,
             in: State(over: reader))
         try Pauses.check(transaction.transaction, rules: rules)
+        return admission.nextSequence
     }
 
     /// How many candidates that the block has no room for a leader passes over before it is content

@@ -54,16 +54,14 @@ final class Mailbox<Element: Sendable>: @unchecked Sendable {
     }
 
     /// Hands several over, in order.
-    func send(contentsOf more: [Element]) {
+    func send(contentsOf more: consuming [Element]) {
         guard !more.isEmpty else { return }
         pthread_mutex_lock(mutex)
         defer { pthread_mutex_unlock(mutex) }
         guard !isClosed else { return }
-        let wasEmpty = elements.isEmpty
-        elements.append(contentsOf: more)
-        if wasEmpty {
-            pthread_cond_signal(condition)
-        }
+        guard elements.isEmpty else { return elements.append(contentsOf: more) }
+        elements = more
+        pthread_cond_signal(condition)
     }
 
     /// After this nothing is accepted, and the receiver gets what is left and then nil.

@@ -26,7 +26,7 @@ final class SignatureCache: Sendable {
             state.young.insert(id)
             guard state.young.count >= capacity else { return }
             state.old = state.young
-            state.young = []
+            state.young = Set(minimumCapacity: capacity)
         }
     }
 }

@@ -144,7 +144,7 @@ final class Verifier: Sendable {
         var isForgeryReported = false
         for (index, transaction) in chunk {
             do throws(Rejection) {
-                try Ledger.admit(
+                let next = try Ledger.admit(
                     transaction, at: height, time: current.head.timestamp, over: current.snapshot,
                     rules: current.rules)
                 guard let verified = verifiedTransaction(transaction) else {
@@ -155,12 +155,7 @@ final class Verifier: Sendable {
                     }
                     throw .badSignature
                 }
-                let content = transaction.transaction
-                let facts = AdmissionFacts(
-                    nextSequence: Queries.nextSequence(
-                        of: content.sender, lane: content.lane, at: height,
-                        over: current.snapshot),
-                    source: source)
+                let facts = AdmissionFacts(nextSequence: next, source: source)
                 inputs.append(
                     .replica(
                         .transaction(verified, facts, ticket: tickets?.ticket(at: index)),
