@@ -13,7 +13,7 @@ import Storage
 actor Executor {
     typealias Job = LedgerJob<Snapshot>
 
-    private let thread = DedicatedThread(name: "althing.executor")
+    private let thread = DedicatedThread(name: "althing.ledger")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
 
     private let jobs: Mailbox<Job>

@@ -10,13 +10,15 @@ final class DedicatedThread: SerialExecutor {
         let jobs = jobs
         let executor = UnownedSerialExecutorBox()
         let thread = Thread {
+            // Foundation hands a name to the system only if the thread itself sets it, and Linux
+            // takes none of more than 15 bytes.
+            Thread.current.name = name
             while let batch = jobs.receive(until: nil) {
                 for job in batch {
                     executor.run(job)
                 }
             }
         }
-        thread.name = name
         thread.stackSize = 4 * 1024 * 1024
         executor.executor = asUnownedSerialExecutor()
         thread.start()
