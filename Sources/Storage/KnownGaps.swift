@@ -81,8 +81,4 @@ struct KnownGaps: Sendable {
         gaps[next - 1].end = gaps[next].end
         gaps.remove(at: next)
     }
-
-    mutating func removeAll() {
-        gaps = []
-    }
 }

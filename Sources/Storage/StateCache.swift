@@ -2,11 +2,12 @@ import Codec
 import StateTree
 import Synchronization
 
-/// Recently used values and tree nodes of the newest state, so that a block does not ask RocksDB
-/// for what the block before it wrote.
+/// Recently used values and tree nodes, so that a block does not ask RocksDB for what the block
+/// before it wrote.
 ///
-/// Values belong to one version: only a reader of the newest version uses them. Nodes never change
-/// under their key, so every reader may. At most about 20 MiB.
+/// A value is kept with the versions that it is known for, since the executor may read a state that
+/// is many commits old. Nodes never change under their key, so every reader may use them. At most
+/// about 20 MiB.
 final class StateCache: Sendable {
     enum Lookup {
         /// The value, or nil for a key that is known to be absent.
@@ -14,89 +15,124 @@ final class StateCache: Sendable {
         case unknown
     }
 
-    private struct Content: ~Copyable {
-        var version: UInt64?
-        var values = Generations<BytesKey, [UInt8]?>(countMax: 16_384)
-        var nodes = Generations<NodeKey, [UInt8]>(countMax: 8_192)
-        var gaps = KnownGaps()
+    private struct Entry {
+        let value: [UInt8]?
+        /// The first version that it is known for.
+        let since: UInt64
+        /// Whether it holds up to the newest version, and not for that one alone.
+        let isCurrent: Bool
     }
 
+    /// Some of the values. With one lock for all, the door and the executor would wait while a
+    /// commit goes through a whole block.
+    private final class Shard: Sendable {
+        struct Content {
+            var version: UInt64?
+            var entries = Generations<BytesKey, Entry>(countMax: 16_384 / shardCount)
+        }
+
+        let content = Mutex(Content())
+    }
+
+    private static let shardCount = 32
     /// Larger values are not worth the memory.
     private static let valueBytesMax = 512
 
-    private let content = Mutex(Content())
+    private let shards = (0..<shardCount).map { _ in Shard() }
+    private let nodes = Mutex(Generations<NodeKey, [UInt8]>(countMax: 8_192))
+    private let gaps = Mutex<(version: UInt64?, known: KnownGaps)>((nil, KnownGaps()))
+
+    private static func shard(of key: BytesKey) -> Int {
+        key.quickHash.value(seed: 0) & (shardCount - 1)
+    }
 
     func value(for key: [UInt8], at version: UInt64) -> Lookup {
-        content.withLock { content in
-            guard content.version == version, let value = content.values[BytesKey(key)] else {
-                return .unknown
-            }
-            return .known(value)
+        let key = BytesKey(key)
+        return shards[Self.shard(of: key)].content.withLock { content in
+            guard let newest = content.version, let entry = content.entries[key],
+                entry.since <= version, version <= (entry.isCurrent ? newest : entry.since)
+            else { return .unknown }
+            return .known(entry.value)
         }
     }
 
     /// Remembers what a reader of `version` found.
     func found(_ value: [UInt8]?, for key: [UInt8], at version: UInt64) {
         guard (value?.count ?? 0) <= Self.valueBytesMax else { return }
-        content.withLock { content in
-            guard content.version == version else { return }
-            content.values.insert(value, for: BytesKey(key))
+        let key = BytesKey(key)
+        shards[Self.shard(of: key)].content.withLock { content in
+            // A reader that is late takes no value away from those of the newest version.
+            guard content.entries[key]?.isCurrent != true else { return }
+            let entry = Entry(value: value, since: version, isCurrent: version == content.version)
+            content.entries.insert(entry, for: key)
         }
     }
 
     /// Where a search for the first entry from `lower` on may begin.
     func searchStart(from lower: [UInt8], at version: UInt64) -> [UInt8] {
-        content.withLock { $0.version == version ? $0.gaps.start(from: lower) : lower }
+        gaps.withLock { $0.version == version ? $0.known.start(from: lower) : lower }
     }
 
     /// Remembers that a reader of `version` found nothing with lower <= key < end.
     func foundNothing(from lower: [UInt8], to end: [UInt8], at version: UInt64) {
-        content.withLock { content in
-            guard content.version == version else { return }
-            content.gaps.add(from: lower, to: end)
+        gaps.withLock { gaps in
+            guard gaps.version == version else { return }
+            gaps.known.add(from: lower, to: end)
         }
     }
 
     func node(_ key: NodeKey) -> [UInt8]? {
-        content.withLock { $0.nodes[key] }
+        nodes.withLock { $0[key] }
     }
 
     func found(_ node: [UInt8], for key: NodeKey) {
-        content.withLock { $0.nodes.insert(node, for: key) }
+        nodes.withLock { $0.insert(node, for: key) }
     }
 
     /// The state at `version` is the newest, and nothing is known of it yet.
     func begin(at version: UInt64) {
-        content.withLock { content in
-            content.version = version
-            content.values.removeAll()
-            content.nodes.removeAll()
-            content.gaps.removeAll()
-        }
+        for shard in shards { shard.content.withLock { $0 = Shard.Content(version: version) } }
+        nodes.withLock { $0.removeAll() }
+        gaps.withLock { $0 = (version, KnownGaps()) }
     }
 
     /// Goes on to the version that was just written to the database.
     func commit(_ changes: StateChanges) {
-        content.withLock { content in
+        commitValues(of: changes)
+        gaps.withLock { gaps in
             for write in changes.writes {
                 if write.value == nil {
-                    content.gaps.clear(write.key)
+                    gaps.known.clear(write.key)
                 } else {
-                    content.gaps.fill(write.key)
-                }
-                if (write.value?.count ?? 0) <= Self.valueBytesMax {
-                    content.values.insert(write.value, for: BytesKey(write.key))
-                } else {
-                    content.values.remove(BytesKey(write.key))
+                    gaps.known.fill(write.key)
                 }
             }
-            for key in changes.stale {
-                content.nodes.remove(key)
+            gaps.version = changes.version
+        }
+        nodes.withLock { nodes in
+            for key in changes.stale { nodes.remove(key) }
+            for node in changes.nodes { nodes.insert(node.bytes, for: node.key) }
+        }
+    }
+
+    private func commitValues(of changes: StateChanges) {
+        var parts = [[(key: BytesKey, value: [UInt8]?)]](repeating: [], count: Self.shardCount)
+        for write in changes.writes {
+            let key = BytesKey(write.key)
+            parts[Self.shard(of: key)].append((key, write.value))
+        }
+        for (shard, writes) in zip(shards, parts) {
+            shard.content.withLock { content in
+                for (key, value) in writes {
+                    guard (value?.count ?? 0) <= Self.valueBytesMax else {
+                        content.entries.remove(key)
+                        continue
+                    }
+                    let entry = Entry(value: value, since: changes.version, isCurrent: true)
+                    content.entries.insert(entry, for: key)
+                }
+                content.version = changes.version
             }
-            for node in changes.nodes {
-                content.nodes.insert(node.bytes, for: node.key)
-            }
-            content.version = changes.version
         }
     }
 }

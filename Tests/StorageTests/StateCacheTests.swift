@@ -26,7 +26,7 @@ import Testing
         }
     }
 
-    @Test func `only readers of the newest version use its values`() throws {
+    @Test func `a value answers only for the versions that it is known for`() throws {
         let cache = StateCache()
         cache.begin(at: 4)
         cache.found([1], for: [1], at: 4)
@@ -48,6 +48,12 @@ import Testing
             return
         }
         #expect(Self.isKnown(cache, [2], 5))
+        // The executor of a range reads an older state: what no commit has changed serves it too.
+        #expect(Self.isKnown(cache, [2], 4))
+        #expect(!Self.isKnown(cache, [2], 3))
+        #expect(!Self.isKnown(cache, [2], 6))
+        #expect(Self.isKnown(cache, [3], 3))
+        #expect(!Self.isKnown(cache, [3], 5))
         #expect(!Self.isKnown(cache, [4], 5))
         // A reader that is late does not bring back an old value.
         cache.found([1], for: [1], at: 4)
