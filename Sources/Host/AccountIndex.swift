@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 
 /// Where finalized blocks say something of an account, for histories that an API shows.
@@ -39,8 +40,10 @@ public struct AccountIndex<Disk: Tables> {
 
     /// Places go down, so that the newest one is the first row.
     private static func key(_ account: Address, _ place: Place) -> [UInt8] {
-        prefix(account) + bigEndian(~place.height.value)
-            + bigEndian(UInt64(~place.position)).suffix(4)
+        var key = ByteWriter(capacity: 29)
+        key.write(UInt8(ascii: "a"), account.words.w0, account.words.w1)
+        key.write((~place.height.value).byteSwapped, (~place.position).byteSwapped)
+        return key.bytes
     }
 
     private static func place(_ key: [UInt8]) -> Place {
@@ -64,20 +67,18 @@ public struct AccountIndex<Disk: Tables> {
     private static func rows(
         of block: Block, _ receipts: [Receipt], _ events: [Event]
     ) -> [RowWrite] {
-        var rows: [RowWrite] = []
-        var place = Place(height: block.header.height, position: 1)
-        func append(_ accounts: AccountActivities) {
-            rows += accounts.all.map {
-                .put(.index, key($0.account, place), [$0.activity.rawValue])
-            }
-        }
+        var mentions = Mentions()
+        var position: UInt32 = 1
         for (signed, receipt) in zip(block.body.transactions, receipts) {
-            append(AccountActivities(of: signed.transaction, receipt.events))
-            let next = place.position + 1 + UInt32(receipt.events.count)
-            place = Place(height: place.height, position: next)
+            mentions.add(signed.transaction, at: position)
+            mentions.add(receipt.events, at: position)
+            position += 1 + UInt32(receipt.events.count)
         }
-        append(AccountActivities(of: events))
-        return rows
+        mentions.add(events, at: position)
+        return mentions.merged.map {
+            let place = Place(height: block.header.height, position: $0.position)
+            return .put(.index, key($0.account, place), [$0.activity.rawValue])
+        }
     }
 
     // MARK: Reading
@@ -175,31 +176,48 @@ public struct AccountIndex<Disk: Tables> {
 
 extension AccountIndex: Sendable where Disk: Sendable {}
 
-/// The accounts that a transaction or a block's own steps concern, and what it was to each.
-private struct AccountActivities {
-    /// In the order in which they are named.
-    private(set) var all: [(account: Address, activity: Activity)] = []
-    private var indices: [Address: Int] = [:]
+/// The accounts that a block's transactions and its own steps concern, and what it was to each.
+private struct Mentions {
+    struct Mention {
+        let account: Address
+        let position: UInt32
+        var activity: Activity
+    }
 
-    init(of events: [Event]) {
+    private var all: [Mention] = []
+
+    mutating func add(_ events: [Event], at position: UInt32) {
         for event in events {
-            for account in event.accounts { add(account, event.activity) }
+            for account in event.accounts { add(account, event.activity, at: position) }
         }
     }
 
     /// Its sender and its payer are concerned as well: a transaction that failed has no events.
-    init(of transaction: Transaction, _ events: [Event]) {
-        self.init(of: events)
-        for action in transaction.actions { add(transaction.sender, action.activity) }
-        if let payer = transaction.feePayer { add(payer, []) }
+    mutating func add(_ transaction: Transaction, at position: UInt32) {
+        for action in transaction.actions { add(transaction.sender, action.activity, at: position) }
+        if let payer = transaction.feePayer { add(payer, [], at: position) }
     }
 
-    private mutating func add(_ account: Address, _ activity: Activity) {
-        if let index = indices[account] {
-            all[index].activity.formUnion(activity)
-        } else {
-            indices[account] = all.count
-            all.append((account, activity))
+    private mutating func add(_ account: Address, _ activity: Activity, at position: UInt32) {
+        all.append(Mention(account: account, position: position, activity: activity))
+    }
+
+    /// One for each account and position, in the order of their rows: a database finds the place of
+    /// a row soonest from that of the row before it.
+    var merged: [Mention] {
+        let sorted = all.sorted {
+            $0.account == $1.account ? $0.position > $1.position : $0.account < $1.account
         }
+        var merged: [Mention] = []
+        for mention in sorted {
+            if let last = merged.last, last.account == mention.account,
+                last.position == mention.position
+            {
+                merged[merged.count - 1].activity.formUnion(mention.activity)
+            } else {
+                merged.append(mention)
+            }
+        }
+        return merged
     }
 }

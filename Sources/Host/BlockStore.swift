@@ -47,7 +47,13 @@ public struct BlockStore<Disk: Tables> {
     }
 
     private static func transactionKey(_ id: Digest) -> [UInt8] {
-        [UInt8(ascii: "t")] + id.bytes
+        var key = ByteWriter(capacity: 33)
+        key.write(UInt8(ascii: "t"), id)
+        return key.bytes
+    }
+
+    private static func countKey(_ height: Height) -> [UInt8] {
+        [UInt8(ascii: "n")] + bigEndian(height.value)
     }
 
     private static func undecidedKey(_ height: Height) -> [UInt8] {
@@ -66,11 +72,15 @@ public struct BlockStore<Disk: Tables> {
     ) {
         writes.append(.put(.index, Self.finalKey(height), hash.bytes))
         writes.append(.put(.receipts, bigEndian(height.value), receipts))
-        for (index, id) in transactions.enumerated() {
+        if !transactions.isEmpty {
             writes.append(
-                .put(
-                    .index, Self.transactionKey(id),
-                    bigEndian(height.value) + bigEndian(UInt64(index))))
+                .put(.index, Self.countKey(height), bigEndian(UInt64(transactions.count))))
+        }
+        // A database finds the place of a row soonest from that of the row before it.
+        for (index, id) in transactions.enumerated().sorted(by: { $0.element < $1.element }) {
+            var place = ByteWriter(capacity: 16)
+            place.write(height.value.byteSwapped, UInt64(index).byteSwapped)
+            writes.append(.put(.index, Self.transactionKey(id), place.bytes))
         }
         let undecided = tables.rows(
             .index, from: Self.undecidedKey(min(lowest, height)),
@@ -108,6 +118,12 @@ public struct BlockStore<Disk: Tables> {
     /// The encoded receipts of a height.
     public func receipts(at height: Height) -> [UInt8]? {
         tables.value(.receipts, bigEndian(height.value))
+    }
+
+    /// How many transactions a final block has, for lists that read no bodies; nil for a block
+    /// that is empty, or that a program without these rows has stored.
+    public func transactionCount(at height: Height) -> Int? {
+        tables.value(.index, Self.countKey(height)).map { Int(bigEndian($0[...])) }
     }
 
     /// Where a transaction is: the height and its place in the block.
@@ -148,6 +164,9 @@ public struct BlockStore<Disk: Tables> {
             .delete(.index, Self.finalKey(height)), .delete(.receipts, bigEndian(height.value)),
             .delete(.certificates, Self.finalizationKey(height)),
         ]
+        if !block.body.transactions.isEmpty {
+            writes.append(.delete(.index, Self.countKey(height)))
+        }
     }
 
     // MARK: Finalizations

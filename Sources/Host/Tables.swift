@@ -57,6 +57,6 @@ public struct Row: Hashable, Sendable {
 public enum RowWrite: Hashable, Sendable {
     case put(Column, [UInt8], [UInt8])
     case delete(Column, [UInt8])
-    /// The rows with lower <= key < upper.
+    /// The rows with lower <= key < upper; not in `flat`, `history` or `index`.
     case deleteAll(Column, from: [UInt8], to: [UInt8])
 }

@@ -101,10 +101,13 @@ struct AccessParts: Sendable {
     }
 
     func blockHead(at height: Height) -> BlockHead? {
-        guard let hash = blocks.hash(at: height), let header = blocks.header(hash),
-            let body = blocks.body(hash)
-        else { return nil }
-        return try? BlockHead(frontOf: header + body.prefix(8))
+        guard let hash = blocks.hash(at: height), let header = blocks.header(hash) else {
+            return nil
+        }
+        if let count = blocks.transactionCount(at: height) {
+            return try? BlockHead(header: Header(decoding: header), transactionCount: count)
+        }
+        return blocks.body(hash).flatMap { try? BlockHead(frontOf: header + $0.prefix(8)) }
     }
 
     func heightOfBlock(_ hash: Digest) -> Height? {

@@ -314,15 +314,17 @@ private enum DatabaseOptions {
         unsafe rocksdb_block_based_options_set_block_cache(table, cache)
         unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1)
         unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
-        unsafe rocksdb_block_based_options_set_filter_policy(
-            table, rocksdb_filterpolicy_create_bloom_full(10))
+        if column.isFiltered {
+            unsafe rocksdb_block_based_options_set_filter_policy(
+                table, rocksdb_filterpolicy_create_bloom_full(10))
+        }
         // A table's filter grows with its rows, and 400,000 have one of half a MiB. In parts of 4
         // KiB each search needs one part, whatever size the table has.
         unsafe rocksdb_block_based_options_set_index_type(
             table, Int32(rocksdb_block_based_table_index_type_two_level_index_search))
         unsafe rocksdb_block_based_options_set_partition_filters(table, 1)
         unsafe rocksdb_block_based_options_set_format_version(table, 5)
-        let options = unsafe rocksdb_options_create()
+        let options = unsafe column.isHinted ? hinting() : rocksdb_options_create()!
         unsafe rocksdb_options_set_block_based_table_factory(options, table)
         unsafe rocksdb_options_set_paranoid_checks(options, 1)
         // One full column would take all others with it into small tables, so that only the memory
@@ -331,8 +333,27 @@ private enum DatabaseOptions {
         // An eighth of that for each column, as by default, would fill the memory with nothing.
         unsafe rocksdb_options_set_arena_block_size(options, 256 << 10)
         unsafe rocksdb_options_set_max_write_buffer_number(options, 2)
+        // New rows of these two lie between all old ones, so that each merge writes the next level
+        // anew. With twice as many tables in a merge there are half as many.
+        if column == .history || column == .index {
+            unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 8)
+        }
         unsafe rocksdb_options_set_compression(
             options, column.isCompressed ? lz4 : noCompression)
+        return unsafe options
+    }
+
+    /// New options by which RocksDB looks for a row's place in memory from that of the last row
+    /// with the same first byte. The interface for C has no function for this option.
+    private static func hinting() -> OpaquePointer {
+        // Safe because RocksDB copies the text and the plain options.
+        let (plain, options) = unsafe (rocksdb_options_create(), rocksdb_options_create())
+        defer { unsafe rocksdb_options_destroy(plain) }
+        var message: UnsafeMutablePointer<CChar>?
+        unsafe rocksdb_get_options_from_string(
+            plain, "memtable_insert_with_hint_prefix_extractor=capped:1", options, &message)
+        // A release of RocksDB that does not know it is slower, and as right.
+        _ = unsafe takeMessage(&message)
         return unsafe options!
     }
 }

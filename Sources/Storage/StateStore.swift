@@ -232,11 +232,11 @@ struct StaleList: CanonicalCodable {
 /// another that begins with it.
 enum HistoryKey {
     static func bytes(_ key: [UInt8], version: UInt64) -> [UInt8] {
-        var bytes = prefix(key.count)
-        bytes.reserveCapacity(key.count + 10)
-        bytes += key
-        bytes += bigEndian(version)
-        return bytes
+        var writer = ByteWriter(capacity: key.count + 10)
+        writer.write(UInt16(key.count).byteSwapped)
+        writer.writeBytes(key)
+        writer.write(version.byteSwapped)
+        return writer.bytes
     }
 
     /// What the rows of all keys of a length begin with.
@@ -249,7 +249,10 @@ enum HistoryKey {
 /// Values of the column `history`: 1 and the value, or 0 for absence.
 enum HistoryValue {
     static func bytes(_ value: [UInt8]?) -> [UInt8] {
-        value.map { [1] + $0 } ?? [0]
+        var writer = ByteWriter(capacity: 1 + (value?.count ?? 0))
+        writer.write(value != nil)
+        writer.writeBytes(value ?? [])
+        return writer.bytes
     }
 
     static func value(_ bytes: [UInt8]) -> [UInt8]? {

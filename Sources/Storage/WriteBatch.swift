@@ -36,7 +36,10 @@ public struct WriteBatch: ~Copyable {
     }
 
     /// Deletes the rows with lower <= key < upper.
+    ///
+    /// - Precondition: the column is none of values, history and index.
     public func delete(_ column: Column, from lower: [UInt8], to upper: [UInt8]) {
+        precondition(!column.isHinted, "no range is deleted in \(column)")
         // Safe because RocksDB copies both keys into the batch.
         unsafe withCBytes(lower) { lower, lowerCount in
             unsafe withCBytes(upper) { upper, upperCount in

@@ -36,7 +36,8 @@ import Testing
     private static func forgetIndex(of network: TestNetwork) throws {
         let database = try Database(path: network.members[0].home.database, createIfMissing: false)
         let batch = WriteBatch(database)
-        batch.delete(.index, from: [UInt8(ascii: "a")], to: [UInt8(ascii: "b")])
+        var rows = database.rows(.index, from: [UInt8(ascii: "a")], to: [UInt8(ascii: "b")])
+        while let row = rows.next() { batch.delete(.index, row.key) }
         batch.delete(.meta, MetaKey.accountsFrom.bytes)
         batch.delete(.meta, MetaKey.accountsThrough.bytes)
         database.write(batch, sync: true)

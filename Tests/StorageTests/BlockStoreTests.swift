@@ -63,6 +63,8 @@ import Testing
         #expect(store.last?.height == Height(2))
         #expect(store.last?.hash == Self.hash(3))
         #expect(store.receipts(at: Height(2)) == [2])
+        #expect(store.transactionCount(at: Height(2)) == 1)
+        #expect(store.transactionCount(at: Height(3)) == nil)
         #expect(store.transaction(Digest(.transactionID, [2, 0]))?.height == Height(2))
         #expect(store.transaction(Digest(.transactionID, [2, 0]))?.index == 0)
         #expect(store.transaction(Digest(.transactionID, [3, 0])) == nil)

@@ -60,10 +60,22 @@ import Testing
         #expect(database.lastRow(.flat, from: [4], to: [255])?.key == nil)
         #expect(database.lastRow(.flat, from: [], to: [1])?.key == nil)
         let batch = WriteBatch(database)
-        batch.delete(.flat, from: [1, 0], to: [3])
-        batch.delete(.flat, [255])
+        for key: [UInt8] in [[1], [1, 0], [2], [3], [255]] { batch.put(.certificates, key, []) }
+        batch.delete(.certificates, from: [1, 0], to: [3])
+        batch.delete(.certificates, [255])
         database.write(batch, sync: false)
-        #expect(keys(database, from: [], to: [255, 0]) == [[1], [3]])
+        let left = NodeTables(database: database)
+            .rows(.certificates, from: [], to: [255, 0], limit: .max)
+        #expect(left.map(\.key) == [[1], [3]])
+    }
+
+    /// With hints for these columns RocksDB loses the row, or ends the process.
+    @Test(arguments: [Column.nodes, .certificates, .meta])
+    func `a row that is put into a range after its deletion is there`(column: Column) throws {
+        let tables = NodeTables(database: try Database(path: directory.path("db")))
+        tables.write([.deleteAll(column, from: [1, 0], to: [1, 9]), .put(column, [1, 1], [7])])
+        #expect(
+            tables.rows(column, from: [1], to: [2], limit: 9) == [Row(key: [1, 1], value: [7])])
     }
 
     @Test func `a snapshot does not see later writes`() throws {
