@@ -12,6 +12,9 @@ import Synchronization
 public final class FinalityFeed: Sendable {
     /// How many blocks are kept in memory for readers.
     static let recentMax = 64
+    /// How many transactions they may have together, beside those of the newest: full blocks would
+    /// take 100 MiB.
+    static let recentTransactionsMax = 4_096
     /// How many requests may wait for a transaction at once.
     static let waitersMax = 8_192
 
@@ -27,6 +30,13 @@ public final class FinalityFeed: Sendable {
         var waiterCount = 0
         var nextID: UInt64 = 0
         var isFinished = false
+
+        mutating func forgetOldest() {
+            var count = recent.dropLast().reduce(0) { $0 + $1.receipts.count }
+            while recent.count > recentMax || count > recentTransactionsMax {
+                count -= recent.removeFirst().receipts.count
+            }
+        }
     }
 
     private let state = Mutex(State())
@@ -44,9 +54,7 @@ public final class FinalityFeed: Sendable {
             }
             state.head = block.height
             state.recent.append(block)
-            if state.recent.count > FinalityFeed.recentMax {
-                state.recent.removeFirst()
-            }
+            state.forgetOldest()
             return (
                 Array(state.readers.values),
                 FinalityFeed.takeWaiters(of: block.block, from: &state)

@@ -199,9 +199,10 @@ struct Handlers: Sendable {
 
     func makeRouter() -> Router<APIContext> {
         var table = makeTable()
-        let document = OpenAPI.document(
-            of: table.routes.map(\.description) + [Routes.openAPI.description])
-        table.keep(Routes.openAPI) { _, _ in (document, .whileUnchanged) }
+        let routes = table.routes.map(\.description) + [Routes.openAPI.description]
+        // The first client that asks waits a tenth of a second for it, and no start does.
+        let document = MadeOnce { OpenAPI.document(of: routes) }
+        table.keep(Routes.openAPI) { _, _ in (document.value, .whileUnchanged) }
         let router = table.makeRouter(behind: gate, over: node)
         PageRoutes.add(to: router)
         return router

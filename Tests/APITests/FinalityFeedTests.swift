@@ -25,6 +25,24 @@ struct FinalityFeedTests {
         #expect(feed.recent(Height(head + 1)) == nil)
     }
 
+    @Test func `of full blocks few stay in memory, and the newest always`() throws {
+        let transaction = SignedTransaction(
+            transaction: Transaction(
+                chainID: try #require(ChainID("full")), sender: Address(module: 0), sequence: 0,
+                validUntil: .genesis, maxFee: .zero, gasLimit: 0, actions: []), signatures: [])
+        let most = FinalityFeed.recentTransactionsMax
+        let feed = FinalityFeed()
+        for (empty, count) in zip(blocks(4), [1, most - 1, 1, most + 1]) {
+            let body = BlockBody(transactions: Array(repeating: transaction, count: count))
+            feed.publish(
+                FinalizedBlock(
+                    block: Block(header: empty.block.header, body: body),
+                    receipts: Array(repeating: .ofBlock(events: []), count: count), events: [],
+                    finalization: nil))
+        }
+        #expect((1...4).map { feed.recent(Height($0)) != nil } == [false, true, true, true])
+    }
+
     @Test func `a jump forgets the blocks before it`() {
         let feed = FinalityFeed()
         let blocks = blocks(5)
