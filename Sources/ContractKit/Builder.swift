@@ -6,12 +6,12 @@ import Machine
 struct Builder {
     private static let target = ["-target", "riscv64-none-none-eabi"]
     private static let machine = ["-march=rv64im", "-mabi=lp64", "-mno-strict-align"]
+    /// For the compiler itself: `swiftc` would start it three times, and take half as long again.
     private static let swiftOptions = [
-        "-enable-experimental-feature", "Embedded", "-swift-version", "6", "-wmo", "-Osize", "-g",
-        "-parse-as-library", "-Xfrontend", "-disable-stack-protector",
-        "-Xfrontend", "-function-sections", "-module-name", "Contract",
-        "-import-objc-header", "SDK/Host.h", "-file-compilation-dir", "/contract",
-        "-c", "-o", "contract.o",
+        "-enable-experimental-feature", "Embedded", "-swift-version", "6", "-Osize", "-g",
+        "-parse-as-library", "-disable-stack-protector", "-function-sections",
+        "-module-name", "Contract", "-import-objc-header", "SDK/Host.h",
+        "-file-compilation-dir", "/contract", "-c", "-o", "contract.o",
     ]
     private static let clangOptions = [
         "-Os", "-g", "-ffreestanding", "-ffunction-sections", "-fdata-sections",
@@ -35,14 +35,15 @@ struct Builder {
         // People verify the folders of strangers, so no name of a file may read as an option.
         var files = sources.keys.map { "./\($0)" }
         files += sdk.keys.filter { $0.hasSuffix(".swift") }.map { "SDK/\($0)" }
-        var options = Builder.target + Builder.machine.flatMap { ["-Xcc", $0] }
+        var options = ["-frontend"] + Builder.target + Builder.machine.flatMap { ["-Xcc", $0] }
         options += Builder.swiftOptions + ["-file-prefix-map", "\(folder)=/contract"]
-        try run("swiftc", options + files.sorted(), else: KitError.compiler)
         try run(
-            "clang", Builder.target + Builder.machine + Builder.clangOptions,
+            ("swift-frontend", options + files.sorted()),
+            ("clang", Builder.target + Builder.machine + Builder.clangOptions),
             else: KitError.compiler)
-        try run("ld.lld", Builder.linkerOptions, else: KitError.linker)
-        let (text, data) = (try section(".text"), try section(".data"))
+        try run(("ld.lld", Builder.linkerOptions), else: KitError.linker)
+        try run(copy(section: "text"), copy(section: "data"), else: KitError.linker)
+        let (text, data) = (try Files.read("\(folder)/text"), try Files.read("\(folder)/data"))
         let elf = try Files.read("\(folder)/contract.elf")
         let length = (0..<4).map { UInt8(truncatingIfNeeded: text.count >> (8 * $0)) }
         do {
@@ -52,18 +53,21 @@ struct Builder {
         }
     }
 
-    private func section(_ name: String) throws(KitError) -> [UInt8] {
-        let arguments = ["-O", "binary", "--only-section=\(name)", "contract.elf", "section"]
-        try run("llvm-objcopy", arguments, else: KitError.linker)
-        return try Files.read("\(folder)/section")
+    private typealias Command = (tool: String, arguments: [String])
+
+    private func copy(section name: String) -> Command {
+        ("llvm-objcopy", ["-O", "binary", "--only-section=.\(name)", "contract.elf", name])
     }
 
-    private func run(_ tool: String, _ arguments: [String], else failure: (String) -> KitError)
-        throws(KitError)
-    {
-        let result = try toolchain.run(tool, arguments, in: folder)
-        guard result.isSuccess else {
-            throw failure(result.output.replacing("\(folder)/", with: ""))
+    /// Runs the commands side by side, and reports the first one that fails.
+    private func run(_ commands: Command..., else failure: (String) -> KitError) throws(KitError) {
+        var running: [Toolchain.Running] = []
+        for command in commands {
+            running.append(try toolchain.start(command.tool, command.arguments, in: folder))
         }
+        guard let failed = running.map({ $0.finish() }).first(where: { !$0.isSuccess }) else {
+            return
+        }
+        throw failure(failed.output.replacing("\(folder)/", with: ""))
     }
 }

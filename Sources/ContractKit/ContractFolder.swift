@@ -115,7 +115,8 @@ public struct ContractFolder: Sendable {
         let arguments = [
             "--obj=\(elfPath)", "--functions=none", "--output-style=GNU", "\(address)",
         ]
-        guard let result = try? Toolchain().run("llvm-symbolizer", arguments), result.isSuccess
+        guard let result = try? Toolchain().start("llvm-symbolizer", arguments).finish(),
+            result.isSuccess
         else { return nil }
         let lines = result.output.split(separator: "\n").compactMap { line in
             line.firstMatch(of: #/^/contract/(?:\./)?([^<]+:[1-9][0-9]*)/#).map { String($0.1) }

@@ -17,7 +17,7 @@ struct Toolchain {
     /// the system that would make another image.
     init() throws(KitError) {
         let env = URL(fileURLWithPath: "/usr/bin/env")
-        let output = try Toolchain.run(env, ["swiftc", "-print-target-info"], in: nil).output
+        let output = try Running(env, ["swiftc", "-print-target-info"], in: nil).finish().output
         let json = Data(output.drop { $0 != "{" }.utf8)
         guard let info = try? JSONDecoder().decode(TargetInfo.self, from: json) else {
             throw .toolMissing(name: "swiftc")
@@ -26,33 +26,40 @@ struct Toolchain {
         programs = URL(fileURLWithPath: info.paths.runtimeResourcePath + "/../../bin").standardized
     }
 
-    func run(_ name: String, _ arguments: [String], in folder: String? = nil) throws(KitError) -> (
-        isSuccess: Bool, output: String
-    ) {
-        try Toolchain.run(programs.appendingPathComponent(name), arguments, in: folder)
+    func start(_ name: String, _ arguments: [String], in folder: String? = nil) throws(KitError)
+        -> Running
+    {
+        try Running(programs.appendingPathComponent(name), arguments, in: folder)
     }
 
-    private static func run(_ program: URL, _ arguments: [String], in folder: String?)
-        throws(KitError) -> (isSuccess: Bool, output: String)
-    {
-        let (process, pipe) = (Process(), Pipe())
-        process.executableURL = program
-        process.arguments = arguments
-        if let folder { process.currentDirectoryURL = URL(fileURLWithPath: folder) }
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = pipe
-        process.standardError = pipe
-        // `waitUntilExit` polls, and would add its interval to each of the builder's steps.
-        let end = DispatchSemaphore(value: 0)
-        process.terminationHandler = { _ in end.signal() }
-        do {
-            try process.run()
-        } catch {
-            throw .toolMissing(name: program.path)
+    /// A program that was started.
+    struct Running {
+        private let process = Process()
+        private let pipe = Pipe()
+        /// `waitUntilExit` polls, and would add its interval to each of the builder's steps.
+        private let end = DispatchSemaphore(value: 0)
+
+        fileprivate init(_ program: URL, _ arguments: [String], in folder: String?) throws(KitError)
+        {
+            process.executableURL = program
+            process.arguments = arguments
+            if let folder { process.currentDirectoryURL = URL(fileURLWithPath: folder) }
+            process.standardInput = FileHandle.nullDevice
+            process.standardOutput = pipe
+            process.standardError = pipe
+            process.terminationHandler = { [end] _ in end.signal() }
+            do {
+                try process.run()
+            } catch {
+                throw .toolMissing(name: program.path)
+            }
         }
-        let output = String(
-            decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        end.wait()
-        return (process.terminationStatus == 0, output.trimmingCharacters(in: .newlines))
+
+        func finish() -> (isSuccess: Bool, output: String) {
+            let output = String(
+                decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+            end.wait()
+            return (process.terminationStatus == 0, output.trimmingCharacters(in: .newlines))
+        }
     }
 }
