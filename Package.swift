@@ -314,8 +314,9 @@ if isFuzzer {
 // .ci/run. The tests compute for minutes instead of half an hour, and nothing is compiled twice.
 let isChecked = Context.environment["ALTHING_CHECKED"] == "1"
 let asserting: Set = ["Consensus", "Node"]
-// Command lines spend their time in other targets, or waiting.
-let unhurried: Set = ["althing", "AlthingClient", "Harness", "faults", "benchmark"]
+// Command lines spend their time in other targets, or waiting. That holds for `althing` in every
+// build: the optimiser would add two minutes on one core to the first one.
+let unhurried: Set = ["AlthingClient", "Harness", "faults", "benchmark"]
 
 // Deliberate bugs for the mutation check are known in debug builds of the core alone.
 let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]
@@ -329,7 +330,8 @@ for target in package.targets where target.type != .system {
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
         .enableExperimentalFeature("Lifetimes"),
     ]
-    if isChecked, target.isTest || unhurried.contains(target.name) {
+    let isUnhurried = target.isTest || unhurried.contains(target.name)
+    if target.name == "althing" || isChecked && isUnhurried {
         // The optimiser would take longer over this code than the code runs, and a job of its own
         // for the module would expand every macro twice.
         target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
