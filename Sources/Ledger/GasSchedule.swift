@@ -39,7 +39,7 @@ public enum GasSchedule {
         /// For hashing and checking each byte of an image that is stored.
         public static let storedByte: UInt64 = 5
         public static let hostCall: UInt64 = 200
-        public static let facts: UInt64 = 300
+        public static let facts: UInt64 = 500
         /// For a value of the state that is looked up.
         public static let record: UInt64 = 3_000
         /// For a new path in the tree and on the disk, which a record needs once however often an

@@ -41,11 +41,11 @@ public struct Processor: Sendable {
 
     /// The price follows the worst case: where a program mixes its instructions at random, the real
     /// machine guesses none of them, and takes four times as long as for a run of additions.
-    public static let instructionGas: UInt64 = 16
+    public static let instructionGas: UInt64 = 32
     /// The whole price of a jump or of a branch that is taken.
-    public static let jumpGas: UInt64 = 32
+    public static let jumpGas: UInt64 = 48
     /// The whole price of a division or a remainder.
-    public static let divisionGas: UInt64 = 48
+    public static let divisionGas: UInt64 = 64
 
     private let image: Image
     private(set) var registers = InlineArray<32, Int64>(repeating: 0)

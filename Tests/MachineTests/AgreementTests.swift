@@ -22,7 +22,7 @@ import Testing
         var ends: Set<Exit> = []
         for seed in 0..<500 as Range<UInt64> {
             var generator = ProgramGenerator(seed: seed)
-            var reference = ReferenceProcessor(generator.program(), gas: 2_000)
+            var reference = ReferenceProcessor(generator.program(), gas: 4_000)
             switch reference.run() {
             case .host: ends.insert(.host(0))
             case .stopped(let reason, _): ends.insert(.stopped(reason, at: 0))
@@ -54,7 +54,7 @@ import Testing
     private func agree(seed: UInt64) throws -> Bool {
         var generator = ProgramGenerator(seed: seed)
         let program = generator.program()
-        var gas = UInt64(generator.below(3_000))
+        var gas = UInt64(generator.below(6_000))
         var processor = Processor(try Image(checking: program.bytes))
         var reference = ReferenceProcessor(program, gas: gas)
         while true {

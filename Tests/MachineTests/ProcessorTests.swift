@@ -46,7 +46,7 @@ import Testing
 
     @Test func `a program does not run from its text into its data`() throws {
         var processor = try start([word("addi")], data: [0x73])
-        var gas: UInt64 = 16
+        var gas: UInt64 = 32
         #expect(processor.run(gas: &gas) == .stopped(.jump, at: 0x1_0004))
     }
 
@@ -56,7 +56,7 @@ import Testing
         (text[0], text[1]) = (word(name, distance + 4), ecall)
         text[distance / 4 + 1] = word(name, -distance)
         var processor = try start(text)
-        var gas: UInt64 = 80
+        var gas: UInt64 = 128
         #expect(processor.run(gas: &gas) == .host(0))
     }
 
@@ -69,18 +69,18 @@ import Testing
         ])
         var gas = UInt64.max
         #expect(processor.run(gas: &gas) == .stopped(.memory, at: 0x1_0004))
-        #expect(.max - gas == 64 * rounds + 32)
+        #expect(.max - gas == 112 * rounds + 64)
     }
 
     @Test(arguments: [
-        ("add", 16), ("mulh", 16), ("ld", 16), ("beq", 16), ("bne", 32), ("jal", 32), ("div", 48),
-        ("remuw", 48),
+        ("add", 32), ("mulh", 32), ("ld", 32), ("beq", 32), ("bne", 48), ("jal", 48), ("div", 64),
+        ("remuw", 64),
     ])
     func `an instruction needs its price and no more`(name: String, price: UInt64) throws {
-        for given in 0...price + 16 {
+        for given in 0...price + 32 {
             var processor = try start([word(name, rs1: 2, 4), ecall])
             var gas = given
-            #expect(processor.run(gas: &gas) == (given == price + 16 ? .host(0) : .outOfGas))
+            #expect(processor.run(gas: &gas) == (given == price + 32 ? .host(0) : .outOfGas))
             #expect(gas == 0)
         }
     }
@@ -106,7 +106,7 @@ import Testing
     @Test func `a copy of a processor has a memory of its own`() throws {
         let original = try start([word("sd", rs1: 2), ecall], data: [9])
         var copy = original
-        var gas: UInt64 = 32
+        var gas: UInt64 = 64
         #expect(copy.run(gas: &gas) == .host(0))
         #expect(copy.read(at: 0x2_8000, count: 1) == [0])
         #expect(original.read(at: 0x2_8000, count: 1) == [9])
@@ -116,7 +116,7 @@ import Testing
     func `a jump that nobody checked stops the program`(name: String, distance: Int) throws {
         let bytes = Program(text: [word(name, distance)], data: [0x73, 0, 0, 0]).bytes
         var processor = Processor(try #require(Image(stored: bytes)))
-        var gas: UInt64 = 32
+        var gas: UInt64 = 48
         #expect(processor.run(gas: &gas) == .stopped(.jump, at: 0x1_0000))
     }
 
@@ -127,7 +127,7 @@ import Testing
             var processor = Processor(try #require(Image(stored: Program(text: text).bytes)))
             var gas: UInt64 = 1_000
             _ = processor.run(gas: &gas)
-            try #require(gas <= 984, "\(text)")
+            try #require(gas <= 968, "\(text)")
         }
     }
 
@@ -139,7 +139,7 @@ import Testing
     private func exit(of name: String, with value: Int) throws -> Exit {
         let text = [word("ld", rd: 5, rs1: 2), word(name, rs1: 5), ecall]
         var processor = try start(text, data: [value])
-        var gas: UInt64 = 100
+        var gas: UInt64 = 200
         return processor.run(gas: &gas)
     }
 }

@@ -26,7 +26,7 @@ struct ReferenceProcessor {
                 preconditionFailure("the second interpreter gets instructions only: \(word)")
             }
             trace.append(row.match)
-            owed += 16
+            owed += 32
             if let exit = perform(row.meaning, word) { return exit }
         }
         return stop(.jump)

@@ -23,10 +23,10 @@ struct ContractFigures {
 
     private mutating func measureCalls(into report: inout Report) {
         let additions = deploy(GasProgram.additions.image)
-        let count = 3_000 * Int64(GasProgram.additions.round.count)
+        let count = 1_500 * Int64(GasProgram.additions.round.count)
         report.add(
             "a simple instruction",
-            thousandths: run(additions, rounds: 3_000).time * 1_000 / count,
+            thousandths: run(additions, rounds: 1_500).time * 1_000 / count,
             digits: 1, "ns")
         let calls = Array(repeating: call(deploy(GasProgram.empty.image), "x"), count: 50)
         let block = (0..<20).map { chain.transaction(calls, from: $0, gas: 1_000_000) }
