@@ -46,6 +46,12 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "Transfers in one request.")
     var batch = 250
 
+    @Option(help: "How many validators run while latency and throughput are measured.")
+    var validators = 4
+
+    @Option(help: "Idle accounts in the state then, beside the 1,000 that send.")
+    var accounts = 0
+
     @Option(help: "Only these parts.")
     var only: [Part] = []
 
@@ -55,6 +61,12 @@ struct Benchmark: AsyncParsableCommand {
         }
         guard (batch...16_000).contains(window) else {
             throw ValidationError("--window is at least --batch and at most 16,000")
+        }
+        guard (4...32).contains(validators) else {
+            throw ValidationError("--validators is 4 to 32: the chain must go on without one")
+        }
+        guard (0...10_000_000).contains(accounts) else {
+            throw ValidationError("--accounts is at most 10,000,000")
         }
         guard blockInterval <= 10_000 else {
             throw ValidationError("--block-interval is at most 10,000 ms")
@@ -97,18 +109,20 @@ struct Benchmark: AsyncParsableCommand {
         let own: [Part] = [.core, .state, .stake, .governance, .contracts]
         guard parts.contains(where: { !own.contains($0) }) else { return }
         let program = try program()
+        let size = ClusterSize(validators: validators, idleAccounts: accounts)
         if parts.contains(.gas), !quick || only.contains(.gas) {
             try await FullBlockFigures.measure(program: program, isQuick: quick, into: &report)
         }
         if parts.contains(.latency) {
-            try await LatencyFigures(program: program, seconds: quick ? 6 : 30)
+            try await LatencyFigures(program: program, size: size, seconds: quick ? 6 : 30)
                 .measure(into: &report)
         }
         if parts.contains(.throughput) {
             let figures = ThroughputFigures(
-                program: program, blockInterval: blockInterval, window: window, batch: batch,
+                program: program, size: size, blockInterval: blockInterval, window: window,
+                batch: batch,
                 transfers: quick ? 40_000 : 200_000, secondsMax: quick ? 10 : 60,
-                catchUpTransfers: quick ? 12_000 : 50_000, catchUpSecondsMax: quick ? 8 : 60,
+                catchUpTransfers: quick ? 12_000 : 200_000, catchUpSecondsMax: quick ? 8 : 60,
                 showsRestart: quick)
             try await figures.measure(into: &report)
         }

@@ -12,11 +12,10 @@ extension Cluster {
 
     /// Waits until the nodes have a height of at least `height`.
     func wait(
-        for height: UInt64, on indices: [Int] = Array(0..<Cluster.validatorCount),
-        secondsMax: Int64 = 30
+        for height: UInt64, on indices: [Int]? = nil, secondsMax: Int64 = 30
     ) async throws {
         let watch = Stopwatch()
-        for index in indices {
+        for index in indices ?? Array(homes.indices) {
             while await self.height(index) ?? 0 < height {
                 try checkRunning()
                 guard watch.microseconds < secondsMax * 1_000_000 else {
@@ -24,7 +23,7 @@ extension Cluster {
                         "benchmark.stalled",
                         "validator\(index + 1) has no block \(height) after \(secondsMax) s")
                 }
-                try await Task.sleep(for: .milliseconds(5))
+                try await Task.sleep(for: .milliseconds(20))
             }
         }
     }

@@ -6,10 +6,8 @@ import Harness
 import Node
 import Terminal
 
-/// Four validators, each a process of its own with a home of its own in one temporary folder.
+/// Validators, each a process of its own with a home of its own in one temporary folder.
 final class Cluster {
-    static let validatorCount = 4
-
     let genesis: Genesis
     let accounts: Accounts
     let client: HTTPClient
@@ -27,9 +25,9 @@ final class Cluster {
     ///   - idleInterval: milliseconds between blocks while there is nothing to put in them.
     init(
         program: String, blockInterval: UInt64, idleInterval: UInt64,
-        accounts: Accounts = Accounts(count: 1_000), connectionsPerNode: Int = 4
+        validators count: Int = 4, accounts: Accounts = Accounts(count: 1_000),
+        connectionsPerNode: Int = 4
     ) throws {
-        let count = Cluster.validatorCount
         let ports = try FreePorts.take(2 * count)
         let peerPorts = Array(ports[..<count])
         self.program = program
@@ -146,6 +144,17 @@ final class Cluster {
                 .first.flatMap({ Int64($0) })
         else { return nil }
         return kilobytes * 1_024
+    }
+
+    /// The processor time that all processes have used so far, in microseconds.
+    var processorMicroseconds: Int64 {
+        processes.compactMap(\.self).reduce(0) { sum, process in
+            var (clock, time) = (clockid_t(), timespec())
+            guard clock_getcpuclockid(process.processIdentifier, &clock) == 0,
+                clock_gettime(clock, &time) == 0
+            else { return sum }
+            return sum + Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000
+        }
     }
 
     /// What a node's data takes on disk, in bytes, as `du` counts.

@@ -9,8 +9,7 @@ enum CoreFigures {
     static func measure(isQuick: Bool, into report: inout Report) {
         let time: Int64 = isQuick ? 1_000_000 : 4_000_000
         report.add(
-            "signature verifications/s",
-            verifications(time) { key in { key.isValid($0, for: $1) } }, "1/s",
+            "signature verifications/s", verificationsPerSecond(for: time), "1/s",
             "one core, Ed25519 of 200 B messages")
         report.add(
             "verifications of a known key/s",
@@ -27,6 +26,11 @@ enum CoreFigures {
         report.add(
             "ledger transfers/s", ledger(time), "1/s",
             "one core, blocks of 1,000 from 1,000 accounts, tree included")
+    }
+
+    /// By libsodium: the measure of a machine, against which the other figures are held.
+    static func verificationsPerSecond(for microseconds: Int64 = 1_000_000) -> Int64 {
+        verifications(microseconds) { key in { key.isValid($0, for: $1) } }
     }
 
     /// Checks one known signature in place of each sample: the project signs with no such key.

@@ -1,14 +1,7 @@
 import Chain
-import Codec
 import Cryptography
 import Foundation
-import GenesisTool
 import Harness
-import Host
-import Ledger
-import Node
-import StateTree
-import Storage
 import Terminal
 
 /// How long `althing node join` takes on a chain with a large state: beside idle validators, beside
@@ -21,7 +14,7 @@ struct JoinFigures {
 
     func measure(into report: inout Report) async throws {
         let cluster = try Cluster(program: program, blockInterval: 100, idleInterval: 100)
-        try writeState(of: cluster)
+        try cluster.writeState(accounts: accounts, haveSigned: true)
         try await prune(cluster)
         let idle = try await join(cluster, as: "idle")
         report.add(
@@ -33,32 +26,6 @@ struct JoinFigures {
     }
 
     // MARK: The chain
-
-    /// Gives the validators a first state with more accounts than a genesis holds. Each has signed
-    /// once, and so has two records.
-    private func writeState(of cluster: Cluster) throws {
-        var overlay = Overlay(base: MemoryState())
-        for write in Ledger.genesis(cluster.genesis).changes.writes {
-            if let value = write.value { overlay.set(write.key, to: value) }
-        }
-        for number in 0..<UInt64(accounts) {
-            let key = PublicKey(Digest(.address, encoding: number).bytes)
-            let account = Account(sequence: 1, authority: .key(key))
-            overlay.set(StateKey.account(Address(key)).bytes, to: account.encoded())
-            overlay.set(
-                StateKey.balance(Address(key), .native).bytes, to: Transfers.amount.encoded())
-        }
-        let supply =
-            (cluster.genesis.supply?.value ?? 0) + Transfers.amount.value * UInt64(accounts)
-        overlay.set(StateKey.supply(.native).bytes, to: Amount(supply).encoded())
-        let paths = cluster.homes.map { HomeFolder(path: $0.path).database }
-        let blocks = BlockStore(NodeTables(database: try Database(path: paths[0])))
-        var writes: [RowWrite] = []
-        blocks.putGenesisHash(cluster.genesis.hash, in: &writes)
-        blocks.tables.commit(
-            StateTree.apply(overlay.takeWrites(), version: 0, over: MemoryState()), with: writes)
-        for path in paths.dropFirst() { try blocks.tables.database.checkpoint(at: path) }
-    }
 
     /// Runs the chain until all have a snapshot, and none the first block, which the genesis alone
     /// does not lead to. No later snapshot takes their time then.

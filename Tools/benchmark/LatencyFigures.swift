@@ -9,21 +9,21 @@ struct LatencyFigures {
     private static let perSecond = 50
 
     let program: String
+    let size: ClusterSize
     let seconds: Int
 
     func measure(into report: inout Report) async throws {
-        let cluster = try Cluster(
-            program: program, blockInterval: LatencyFigures.blockInterval, idleInterval: 1_000,
-            connectionsPerNode: 32)
+        let cluster = try size.cluster(
+            program, blockInterval: LatencyFigures.blockInterval, connectionsPerNode: 32)
         let watch = Stopwatch()
         try cluster.startAll()
         try await cluster.wait(for: 1)
         report.add(
             "start to first block", thousandths: watch.microseconds / 1_000, digits: 2, "s",
-            "four processes until all have block 1")
+            "until all processes have block 1")
         try await Task.sleep(for: .seconds(2))
         if let bytes = cluster.residentBytesMax {
-            report.add("memory per node, idle", bytes / 1_048_576, "MiB", "the most of four")
+            report.add("memory per node, idle", bytes / 1_048_576, "MiB", "the most of all")
         }
         let times = try await submit(to: cluster)
         func percentile(_ hundredths: Int) -> Int64 {

@@ -6,6 +6,7 @@ import Terminal
 /// that was killed comes back.
 struct ThroughputFigures {
     let program: String
+    let size: ClusterSize
     let blockInterval: UInt64
     let window: Int
     let batch: Int
@@ -17,8 +18,7 @@ struct ThroughputFigures {
     let showsRestart: Bool
 
     func measure(into report: inout Report) async throws {
-        let cluster = try Cluster(
-            program: program, blockInterval: blockInterval, idleInterval: 1_000)
+        let cluster = try size.cluster(program, blockInterval: blockInterval)
         try cluster.startAll()
         try await cluster.wait(for: 1)
         var plan = cluster.transfers
@@ -40,7 +40,10 @@ struct ThroughputFigures {
         let load = Load(
             client: cluster.client, addresses: cluster.addresses, window: window,
             microsecondsMax: secondsMax * 1_000_000)
+        let checksBefore = CoreFigures.verificationsPerSecond()
+        let timeBefore = cluster.processorMicroseconds
         let result = try await load.run(queues, cluster: cluster)
+        let time = cluster.processorMicroseconds - timeBefore
         plan.takeBack(result.unsent)
         let resident = cluster.residentBytesMax
         try await checkAllSucceeded(cluster, count: result.accepted)
@@ -50,9 +53,20 @@ struct ThroughputFigures {
             "finalized transfers/s", perSecond(middle.transfers, middle.microseconds), "1/s",
             "\(middle.transfers) in \(middle.blocks) blocks, block interval \(blockInterval) ms,"
                 + " \(window) waiting at most, \(batch) a request, this client \(own) % of a core")
+        // The machine's pace changes from minute to minute, so it is taken on both sides of the load.
+        let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
+        report.add(
+            "transfers per signature check",
+            thousandths: perSecond(middle.transfers * 1_000, middle.microseconds) / checks,
+            digits: 2,
+            "", "one core checks \(checks) signatures a second")
+        report.add(
+            "processor time per transfer",
+            thousandths: time * 1_000 / Int64(max(result.accepted, 1) * size.validators), digits: 1,
+            "µs", "of one node, its signature included")
         if let resident {
             report.add(
-                "memory per node, under load", resident / 1_048_576, "MiB", "the most of four")
+                "memory per node, under load", resident / 1_048_576, "MiB", "the most of all")
         }
         let grown = cluster.dataBytes(0) - diskBefore
         report.add(

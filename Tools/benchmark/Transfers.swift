@@ -33,6 +33,19 @@ struct Accounts: Sendable {
             signatures: [TransactionSignature(key: keys[sender], signature: signature)])
     }
 
+    /// Making the key takes longer than a signature, so that it is made once for all of them.
+    func sign(_ transactions: [Transaction], by sender: Int, genesisHash: Digest)
+        -> [SignedTransaction]
+    {
+        let key = SigningKey(seed: Accounts.seed(sender))
+        return transactions.map {
+            let signature = key.sign($0.signBytes(genesisHash: genesisHash))
+            return SignedTransaction(
+                transaction: $0,
+                signatures: [TransactionSignature(key: keys[sender], signature: signature)])
+        }
+    }
+
     /// Keys that follow from their number: worth nothing, and the same in every run.
     static func seed(_ index: Int) -> [UInt8] {
         var writer = ByteWriter(capacity: 40)
@@ -78,21 +91,18 @@ struct Transfers: Sendable {
     /// Signs with all cores.
     private mutating func nextConcurrently(_ count: Int) async -> [SignedTransaction] {
         let plans = (0..<count).map { _ in plan() }
-        let size = 2_000
         let (accounts, hash) = (accounts, genesisHash)
+        // The accounts take turns, so that every so many plans are of one sender.
+        let turns = min(count, accounts.count)
         let parts = await withTaskGroup(of: (Int, [SignedTransaction]).self) { group in
-            for start in stride(from: 0, to: count, by: size) {
-                let part = plans[start..<min(start + size, count)]
-                group.addTask {
-                    let signed = part.map {
-                        accounts.sign($0.transaction, by: $0.sender, genesisHash: hash)
-                    }
-                    return (start, signed)
-                }
+            for turn in 0..<turns {
+                let own = stride(from: turn, to: count, by: turns).map { plans[$0].transaction }
+                let sender = plans[turn].sender
+                group.addTask { (turn, accounts.sign(own, by: sender, genesisHash: hash)) }
             }
-            return await group.reduce(into: []) { $0.append($1) }
+            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
         }
-        return parts.sorted { $0.0 < $1.0 }.flatMap(\.1)
+        return (0..<count).compactMap { parts[$0 % turns]?[$0 / turns] }
     }
 
     private mutating func plan() -> (sender: Int, transaction: Transaction) {

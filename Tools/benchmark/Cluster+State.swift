@@ -1,0 +1,55 @@
+import Chain
+import Codec
+import Cryptography
+import GenesisTool
+import Host
+import Ledger
+import Node
+import StateTree
+import Storage
+
+extension Cluster {
+    /// Gives the validators a first state with more accounts than a genesis holds.
+    ///
+    /// - Parameter haveSigned: whether each has a second record beside its balance.
+    func writeState(accounts count: Int, haveSigned: Bool) throws {
+        let supplyKey = StateKey.supply(.native).bytes
+        let supply = (genesis.supply?.value ?? 0) + Transfers.amount.value * UInt64(count)
+        var writes = Ledger.genesis(genesis).changes.writes.filter { $0.key != supplyKey }
+        writes.append(StateWrite(key: supplyKey, value: Amount(supply).encoded()))
+        let balance = Transfers.amount.encoded()
+        for number in 0..<UInt64(count) {
+            let key = PublicKey(Digest(.address, encoding: number).bytes)
+            let address = Address(key)
+            writes.append(StateWrite(key: StateKey.balance(address, .native).bytes, value: balance))
+            guard haveSigned else { continue }
+            let account = Account(sequence: 1, authority: .key(key))
+            writes.append(
+                StateWrite(key: StateKey.account(address).bytes, value: account.encoded()))
+        }
+        writes.sort { BytesKey.precedes($0.key, $1.key) }
+        let paths = homes.map { HomeFolder(path: $0.path).database }
+        let blocks = BlockStore(NodeTables(database: try Database(path: paths[0])))
+        var rows: [RowWrite] = []
+        blocks.putGenesisHash(genesis.hash, in: &rows)
+        blocks.tables.commit(StateTree.apply(writes, version: 0, over: MemoryState()), with: rows)
+        for path in paths.dropFirst() { try blocks.tables.database.checkpoint(at: path) }
+    }
+}
+
+/// What grows with a chain.
+struct ClusterSize {
+    let validators: Int
+    let idleAccounts: Int
+
+    /// Makes the homes of such a cluster.
+    func cluster(_ program: String, blockInterval: UInt64, connectionsPerNode: Int = 4) throws
+        -> Cluster
+    {
+        let cluster = try Cluster(
+            program: program, blockInterval: blockInterval, idleInterval: 1_000,
+            validators: validators, connectionsPerNode: connectionsPerNode)
+        if idleAccounts > 0 { try cluster.writeState(accounts: idleAccounts, haveSigned: false) }
+        return cluster
+    }
+}
