@@ -99,9 +99,6 @@ public struct SignedTransaction: CanonicalCodable, Hashable, Sendable {
         Self.write(signatures, into: &writer)
     }
 
-    /// Whether a key is not Ed25519, which takes the rules of revision two.
-    public var hasOtherKeys: Bool { Self.namesKinds(signatures) }
-
     private static func namesKinds(_ signatures: [TransactionSignature]) -> Bool {
         signatures.contains { $0.key.kind != .ed25519 }
     }
