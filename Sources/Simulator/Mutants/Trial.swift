@@ -95,7 +95,7 @@ public struct Trial: Sendable {
 
     /// Whole nodes in situations of one kind each: a second or less.
     static let directed: [Trial] = [
-        flawedBlocks, lostLog,
+        flawedBlocks, lostLog, named("unsynced", seeds: 2),
         named("failures", seeds: 2), named("slow", seeds: 2), named("S21", seeds: 2),
         named("hailstorm", seeds: 6), named("away", seeds: 6), named("S02", seeds: 1),
         named("S08", seeds: 1), named("S17", seeds: 2), named("S33", seeds: 1),

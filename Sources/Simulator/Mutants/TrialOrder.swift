@@ -16,7 +16,7 @@ extension Trial {
         switch mutant {
         case .neverBacksOff: "slow"
         case .refundsFailures: "failures"
-        case .promisesBeforeSync, .prunesTooEarly: "hailstorm"
+        case .promisesBeforeSync, .prunesTooEarly: "unsynced"
         case .skipsBoundarySync: "S22"
         case .forgetsShelf: "lost log"
         case .buildsAboveBoundary, .reproposesOther, .takesOtherEpochs, .givesNoHints,

@@ -1,7 +1,7 @@
 /// Situations that expose one rule each, where in a mixture of faults other rules would make up for
 /// it: what the mutation check goes through beside the swarm.
 extension ScenarioTable {
-    static let directed: [Scenario] = [hailstorm, awayForEpochs, failures, slowNetwork]
+    static let directed: [Scenario] = [hailstorm, unsynced, awayForEpochs, failures, slowNetwork]
 
     static let hailstorm = Scenario(
         "hailstorm", "Power cuts in quick succession, while syncs are slow and messages get lost."
@@ -12,8 +12,27 @@ extension ScenarioTable {
         plan.faults = [
             .crashes(perMinuteThousandths: 20_000), .slowSyncs(100), .loss(permille: 100),
         ]
+        // A file of the log that goes too early shows only if a crash comes before the next floor.
+        plan.logSegmentBytes = 512
         plan.milliseconds = 20_000
         return plan
+    }
+
+    static let unsynced = Scenario(
+        "unsynced", "Nodes die between a write of their log and its sync, and keep their word."
+    ) { _, setting in
+        var plan = WorldPlan(seed: setting.seed, validators: setting.validators ?? 4)
+        (plan.latency, plan.blockInterval, plan.milliseconds) = (5, 50, 5_000)
+        // Each record closes the file before it, so that pruning always has something to delete.
+        plan.logSegmentBytes = 1
+        // Counts that follow each other meet every kind of write that a view has.
+        plan.faults = (0..<2 * plan.validators).map {
+            .crashAt(.logAppended, node: $0 % plan.validators, count: 4 + $0)
+        }
+        return plan
+    } judge: { outcome, judge in
+        let planned = 2 * outcome.plan.validators
+        judge.require(outcome.crashes == planned, "\(outcome.crashes) of \(planned) crashes came")
     }
 
     static let awayForEpochs = Scenario(

@@ -79,7 +79,12 @@ extension World {
             switch output {
             case .failed(let error): checker.fail("log", "node \(node.member): \(error)")
             case .replica(.epochBegan(let start)): begin(start, by: node)
-            case .replica(let input): schedule(.input(input), to: node, after: 0)
+            case .replica(let input):
+                // The word binds, whether or not a sync lies behind it: the replica acts on it.
+                if case .durable(let instance, let sequence) = input {
+                    node.promisedRecords = (instance, sequence)
+                }
+                schedule(.input(input), to: node, after: 0)
             }
         }
         outputs.removeAll()
