@@ -19,7 +19,8 @@ extension PeerBook {
                 silent.insert(entry, using: &chance)
             }
             // A connection says more than a datagram, which a firewall may have taken.
-            guard !connections.contains(where: { $0.remote == endpoint }),
+            let key = reached.entry(at: endpoint)?.record.key
+            guard !connections.contains(where: { $0.remote == endpoint || $0.key == key }),
                 let lost = noteMiss(of: endpoint)
             else { continue }
             let entry = HeardPeers.Entry(

@@ -48,10 +48,12 @@ extension PeerBook {
         if let record = packet.sender, record.key == key {
             if connections[index].isOutbound {
                 reach(record, at: remote, now: now, using: &chance)
-            } else if isDeaf,
-                let own = record.endpoints.first(where: { $0.address == remote.address })
+            } else if let own = record.endpoints.first(where: { $0.address == remote.address }),
+                isDeaf || reached.entry(at: own) == nil
             {
-                // The connection proves key and address, and a deaf node cannot try the port.
+                // The connection proves key and address. No datagram can try the port where either
+                // side is deaf, and a deaf caller may be the last one that others could call. A
+                // peer that has answered at that port does not give way to a caller's word.
                 reach(record, at: own, now: now, using: &chance)
             }
             hear(record, from: remote, using: &chance)

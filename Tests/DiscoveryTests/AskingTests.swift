@@ -71,6 +71,31 @@ import Testing
         #expect(desk.wait(seconds: 60).datagrams.count == 3 && desk.reached.isEmpty)
     }
 
+    /// It calls from a port of its system's choice, and asks.
+    private mutating func takeCall(of record: PeerRecord, from address: IPAddress) {
+        desk.give(
+            .connected(record.key, remote: IPEndpoint(address, port: 40_000), isOutbound: false))
+        desk.give(.message(question(by: record, byteCount: 0), from: record.key))
+    }
+
+    @Test mutating func `a caller without datagrams is told to others while it stays`() {
+        let deaf = peer(2)
+        hear([])
+        takeCall(of: deaf, from: deaf.endpoints[0].address)
+        desk.live(seconds: 120, among: [first])
+        #expect(desk.give(.datagram(question(), from: place(8, 8, 8, 8))).told.contains(deaf))
+        desk.give(.disconnected(deaf.key))
+        desk.live(seconds: 300, among: [first])
+        #expect(desk.reached == [first])
+    }
+
+    @Test mutating func `a caller is not believed about another address, or another's port`() {
+        hear([])
+        takeCall(of: peer(2), from: place(8, 8, 8, 8).address)
+        takeCall(of: record(3, at: there), from: there.address)
+        #expect(desk.reached == [first])
+    }
+
     @Test mutating func `a network holds four heard places, and names no more than 64`() {
         let flood = { (desk: inout Desk, records: [PeerRecord]) in
             for record in records {

@@ -24,6 +24,19 @@ import Testing
         #expect(outcome.violations.isEmpty, "\(outcome.violations)")
     }
 
+    /// Of the five that are left none both takes calls and has UDP, but one takes calls.
+    @Test(arguments: [733, 964] as [UInt64])
+    func `D7 survivors behind NAT meet at one that has no UDP`(seed: UInt64) {
+        var plan = PeerPlan(seed: seed)
+        plan.nodes = 10
+        var random = SeededRandom(seed: seed)
+        let left = (0..<10).map { PeerHost(number: $0, &random) }[5...]
+        #expect(plan.event == .halfGone && left.allSatisfy { $0.isHidden || $0.isDeaf })
+        #expect(left.contains { !$0.isHidden })
+        let outcome = PeerWorld(plan).run()
+        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
+    }
+
     @Test func `D6 D8 nodes without UDP get in though the known address is full`() {
         var plan = PeerPlan(seed: 12)
         plan.nodes = 120

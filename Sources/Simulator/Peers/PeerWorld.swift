@@ -80,8 +80,9 @@ public final class PeerWorld {
             let have = Set(neighbours(of: index).map { hosts[$0].network }).count
             if have < offered.count { return "node \(index) has \(have) of \(offered.count)" }
         }
-        // Nodes behind NAT take no call, and of those without UDP nobody is told.
-        guard !found.isEmpty else { return nil }
+        // Every connection has a side that takes the call, so none can be made where all are behind
+        // NAT. One that has no UDP takes calls like any other, and is no excuse.
+        guard running.contains(where: { !hosts[$0].isHidden }) else { return nil }
         let joined = reach(from: hosts.count - 1).count
         return joined == running.count ? nil : "\(joined) of \(running.count) are one network"
     }
