@@ -265,7 +265,8 @@ let package = Package(
             name: "althingTests",
             dependencies: [
                 "Cryptography", "Chain", "Texts", "API", "Node", "Terminal", "KeyTool",
-                "GenesisTool", "AlthingClient", "althing", argumentParser,
+                "GenesisTool", "AlthingClient", "althing", "Codec", "StateTree", "Ledger", "Host",
+                "Consensus", "Simulator", argumentParser,
             ], exclude: ["Examples"]),
         .testTarget(
             name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],

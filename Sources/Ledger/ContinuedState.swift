@@ -15,19 +15,21 @@ extension Ledger {
     /// the next epoch, whose keys every node has by now.
     ///
     /// - Parameter header: of the block that the state is after.
+    /// - Precondition: the state has its frame (`hasFrame`); nothing else of it is read.
     public static func genesis(
         after header: Header, without absent: [Address], at time: Timestamp,
         over reader: some StateReader
     ) -> Genesis {
         let facts = Queries.chainFacts(over: reader)
         let first = Queries.epoch(over: reader).advanced(by: 1)
-        let seats = Queries.seats(of: first, over: reader)
-            .filter { !absent.contains($0.record.operatorAddress) }
-            .map {
-                Continuation.Seat(
-                    moniker: $0.record.moniker, endpoint: $0.record.endpoint,
-                    validator: Validator(key: $0.key, power: $0.power))
-            }
+        let elected = Queries.validatorSet(of: first, over: reader)?.validators ?? []
+        let seats = elected.compactMap { seat -> Continuation.Seat? in
+            guard let record = Queries.validator(key: seat.key, over: reader),
+                !absent.contains(record.operatorAddress)
+            else { return nil }
+            return Continuation.Seat(
+                moniker: record.moniker, endpoint: record.endpoint, validator: seat)
+        }
         guard let asset = Queries.asset(.native, over: reader) else {
             preconditionFailure("a state has its native asset")
         }
@@ -52,7 +54,7 @@ extension Ledger {
         guard let continuation = genesis.continuation, continuation.follows(header),
             reader.root.hash == header.stateRoot, let validators = try? genesis.validatorSet()
         else { throw ContinuationProblem(path: "continues") }
-        guard hasFrame(State(over: reader), after: header) else {
+        guard hasFrame(reader, after: header), hasRoomForEpochs(reader) else {
             throw ContinuationProblem(path: "continues.stateRoot")
         }
         guard genesis.time > header.timestamp else { throw ContinuationProblem(path: "time") }
@@ -82,9 +84,12 @@ extension Ledger {
     }
 
     /// Whether a state has what no block can do without: its rules, its validators, and the epoch
-    /// of the next block with the one behind it. All other readers take that for granted, but here
-    /// the genesis alone may vouch for the state.
-    private static func hasFrame(_ state: State, after header: Header) -> Bool {
+    /// of the next block with those beside it. All other readers take that for granted, but a state
+    /// that comes whole from outside has only signatures or a genesis to vouch for it.
+    ///
+    /// - Parameter header: of the block that the state is after.
+    public static func hasFrame(_ reader: some StateReader, after header: Header) -> Bool {
+        let state = State(over: reader)
         func value<Value: CanonicalCodable>(_ key: StateKey, _ type: Value.Type) -> Value? {
             state.bytes(at: key).flatMap { try? Value(decoding: $0) }
         }
@@ -97,10 +102,13 @@ extension Ledger {
             isSound(.upgrades(.version), ProtocolVersion.self),
             isSound(.revisions, RevisionHistory.self), isSound(.chainClock, ChainClock.self),
             let epoch = value(.currentEpoch, Epoch.self), epoch.value < 1 << 62,
+            epoch == header.epoch || epoch == header.epoch.advanced(by: 1),
+            isSound(.epoch(epoch.lowered(by: 1)), EpochRecord.self),
+            isSound(.validatorSet(epoch.lowered(by: 1)), ValidatorSet.self),
             let record = value(.epoch(epoch), EpochRecord.self),
             let planned = value(.epoch(epoch.advanced(by: 1)), EpochRecord.self),
             header.height < record.last, record.last < planned.first,
-            planned.first <= planned.last, planned.last.value < 1 << 62
+            planned.first <= planned.last
         else { return false }
         let hasSeats = [epoch, epoch.advanced(by: 1)].allSatisfy { epoch in
             value(.validatorSet(epoch), ValidatorSet.self)?.validators
@@ -110,5 +118,11 @@ extension Ledger {
             && state.entries(in: .validators, limit: .max).allSatisfy {
                 (try? ValidatorRecord(decoding: $0.value)) != nil
             }
+    }
+
+    /// Whether the heights of the epochs that the new chain plans are far from the largest number.
+    private static func hasRoomForEpochs(_ reader: some StateReader) -> Bool {
+        let next = Queries.epoch(over: reader).advanced(by: 1)
+        return Queries.epochRecord(next, over: reader).map { $0.last.value < 1 << 62 } ?? false
     }
 }

@@ -1,5 +1,6 @@
 import Chain
 import Codec
+import Consensus
 import Cryptography
 import Ledger
 import LightClient
@@ -131,6 +132,70 @@ import Testing
             }
             #expect(problem?.path == "continues.stateRoot", "\(write)")
         }
+    }
+
+    /// The state of a forgery as a snapshot, whose finalization nobody checks here.
+    private static func snapshot(
+        of old: ServedChain, with write: StateWrite
+    ) throws -> SnapshotShelf<NodeDisk>.Entry {
+        let head = try #require(old.blocks.finalizedHead(at: old.head))
+        let disk = NodeDisk(old.disk.memory)
+        disk.commit(StateTree.apply([write], version: 21, over: old.state), with: [])
+        let state = try #require(disk.state())
+        var header = head.header
+        header.stateRoot = state.root.hash
+        let folder = SnapshotFolder(path: "fetched", on: NodeDisk())
+        var maker = try SnapshotMaker(state, after: header, head.certificate.value, into: folder)
+        try folder.write(EpochProofs([old.proofs[0]]), as: "epochs-0")
+        return (try maker.finish(), folder)
+    }
+
+    @Test func `a node does not take a state without its frame though validators sign it`() throws {
+        let old = try Self.old(height: 20)
+        // An epoch that ends with the last number is a frame; only a new chain has no room there.
+        let endless = EpochRecord(first: Height(33), last: Height(.max)).encoded()
+        let more = [
+            StateWrite(key: StateKey.epoch(.zero).bytes, value: [0xFF]),
+            StateWrite(key: StateKey.validatorSet(.zero).bytes, value: [0xFF]),
+        ]
+        for write in try Self.forgeries(of: old).filter({ $0.value != endless }) + more {
+            let (manifest, folder) = try Self.snapshot(of: old, with: write)
+            let error = #expect(throws: StorageError.self, "\(write)") {
+                try folder.install(manifest, of: old.genesis, into: BlockStore(NodeDisk()))
+            }
+            #expect(error?.description.contains("forged") == true && folder.manifest == nil)
+        }
+    }
+
+    @Test func `a genesis is made of a state of which nothing but the frame can be read`() throws {
+        let old = try Self.old(height: 20)
+        let header = try #require(old.blocks.header(at: old.head))
+        let genesis = try Self.genesis(after: old)
+        var refused = 0
+        for entry in old.state.entries(from: [], to: [.max], limit: .max) {
+            let disk = NodeDisk(old.disk.memory)
+            let write = StateWrite(key: entry.key, value: [0xFF])
+            disk.commit(StateTree.apply([write], version: 21, over: old.state), with: [])
+            let state = try #require(disk.state())
+            guard Ledger.hasFrame(state, after: header) else {
+                refused += 1
+                continue
+            }
+            let absent = try #require(genesis.continuation).absent
+            #expect(
+                Ledger.genesis(after: header, without: absent, at: genesis.time, over: state)
+                    == genesis)
+        }
+        #expect(refused > 10)
+    }
+
+    @Test func `a genesis cannot begin where the numbers end`() throws {
+        var genesis = try Self.genesis(after: try Self.old(height: 3))
+        let real = try #require(genesis.continuation)
+        genesis.continuation = Continuation(
+            genesisHash: real.genesisHash, height: Height(.max), blockHash: real.blockHash,
+            stateRoot: real.stateRoot, firstEpoch: Epoch(1 << 62), seats: real.seats, absent: [])
+        #expect(genesis.check().map(\.path) == ["continues.height", "continues.firstEpoch"])
     }
 
     @Test func `a genesis that continues a state adds nothing to it`() throws {

@@ -95,6 +95,11 @@ extension Genesis {
         if continuation.firstEpoch == .zero {
             problems.add("continues.firstEpoch", "is 0")
         }
+        // No chain comes so far, and a node counts on from both without looking.
+        let counts = [("height", continuation.height.value), ("firstEpoch", firstEpoch.value)]
+        for (name, count) in counts where count >= 1 << 62 {
+            problems.add("continues.\(name)", "must be below 2^62")
+        }
         return problems
     }
 }

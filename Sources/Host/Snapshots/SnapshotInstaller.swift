@@ -40,17 +40,21 @@ public struct SnapshotInstaller<Rows: Tables> {
 
     /// Commits the state as that of the snapshot's own chain.
     ///
+    /// - Returns: false for a state that lacks what every block needs, which only validators that
+    ///   lie can have signed. The database is to be thrown away then.
     /// - Precondition: all chunks were added.
-    public mutating func finish() {
+    public mutating func finish() -> Bool {
         var writes: [RowWrite] = []
         blocks.putGenesisHash(manifest.header.genesisHash, in: &writes)
         blocks.putBase(manifest.header, manifest.finalization, in: &writes)
         let state = commit(with: writes)
+        guard Ledger.hasFrame(state, after: manifest.header) else { return false }
         // After an epoch's last block that epoch is over too.
         if Queries.epoch(over: state) > manifest.header.epoch {
             blocks.keepProof(of: manifest.header.epoch, over: state)
         }
         blocks.tables.sync()
+        return true
     }
 
     /// Commits the state, and what a genesis does that continues it.
@@ -79,6 +83,7 @@ extension SnapshotFolder {
     /// Makes an empty database that of the snapshot that was fetched.
     ///
     /// - Returns: false if a file is damaged. It is removed then, and fetched again.
+    /// - Throws: also for a state that no node can run on, which is removed.
     public func install(
         _ manifest: SnapshotManifest, of genesis: Genesis, into blocks: BlockStore<some Tables>
     ) throws(StorageError) -> Bool {
@@ -98,7 +103,13 @@ extension SnapshotFolder {
                 return false
             }
         }
-        installer.finish()
+        guard installer.finish() else {
+            try remove()
+            throw .io(
+                path: path,
+                detail: "the validators have signed a state of block \(manifest.height) that is "
+                    + "forged, or of rules that this program does not know")
+        }
         return true
     }
 }

@@ -46,9 +46,9 @@ struct DiskCheck {
                 throw Violation("K3", "chunk \(index) of \(manifest.height) is not taken")
             }
         }
-        installer.finish()
+        let isTaken = installer.finish()
         let all = [disk.state(), state].map { $0?.values.rows(from: [], to: [.max, .max]) }
-        guard disk.state()?.root.hash == state.root.hash, all[0] == all[1] else {
+        guard isTaken, disk.state()?.root.hash == state.root.hash, all[0] == all[1] else {
             throw Violation("K3", "the snapshot of \(manifest.height) has another state")
         }
     }

@@ -58,8 +58,10 @@ struct ContinueCommand: ParsableCommand {
             throw CommandError("file.write", "\(writeTo) cannot be written")
         }
         let blocks = BlockStore(NodeTables(database: database))
-        try file.install(of: old, checkpoint: nil, into: blocks)
-        guard let state = blocks.tables.state(), state.height == file.manifest.height else {
+        if old.continuation?.follows(file.manifest.header) != true {
+            try file.install(of: old, checkpoint: nil, into: blocks)
+        }
+        guard let state = blocks.tables.state() else {
             throw CommandError(
                 "snapshot.unproven", "\(genesis) continues \(snapshot) already",
                 hint: "name the genesis of the snapshot's own chain: --genesis FILE", exit: .refused
@@ -86,7 +88,9 @@ struct ContinueCommand: ParsableCommand {
         let records = Queries.validators(over: state, limit: .max)
         let names = without.flatMap { $0.split(separator: ",") }
             .map { $0.trimmingCharacters(in: .whitespaces) }
-        let next = Queries.seats(of: Queries.epoch(over: state).advanced(by: 1), over: state)
+        let epoch = Queries.epoch(over: state).advanced(by: 1)
+        let next = (Queries.validatorSet(of: epoch, over: state)?.validators ?? [])
+            .compactMap { Queries.validator(key: $0.key, over: state) }
         let found = try names.map { name in
             let address = Address(given: name, prefix: prefix)
             let named = records.filter { $0.moniker == name || $0.operatorAddress == address }
@@ -104,7 +108,7 @@ struct ContinueCommand: ParsableCommand {
             throw ValidationError("--without names 1 to \(Continuation.absentMax) validators")
         }
         // Naming one that is in jail and has no seat changes nothing, so it changes no hash.
-        let changed = found.filter { $0.jail == nil || next.map(\.record).contains($0) }
+        let changed = found.filter { $0.jail == nil || next.contains($0) }
         return Array(Set(changed.map(\.operatorAddress)))
     }
 

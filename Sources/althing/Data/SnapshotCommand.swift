@@ -14,7 +14,7 @@ import Texts
 struct SnapshotCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "snapshot", abstract: "Carry a node's state to another machine as a file.",
-        subcommands: [Create.self, List.self, Verify.self, Restore.self])
+        subcommands: [Create.self, List.self, Verify.self, Restore.self, Rehearse.self])
 
     struct Create: ParsableCommand {
         static let configuration = CommandConfiguration(
@@ -147,8 +147,11 @@ struct SnapshotCommand: ParsableCommand {
             try snapshot.read(
                 of: chain, checkpoint: checkpoint, keep: { _ in },
                 take: { snapshot.manifest.open($0) != nil })
-            snapshot.manifest.show(
-                of: file, options.output, then: ["The block is final, and the state is whole."])
+            let verdict =
+                chain.continuation?.follows(snapshot.manifest.header) == true
+                ? "The genesis names the block, and the state is whole."
+                : "The block is final, and the state is whole."
+            snapshot.manifest.show(of: file, options.output, then: [verdict])
         }
     }
 
@@ -187,6 +190,9 @@ struct SnapshotCommand: ParsableCommand {
             try home.files.makeFolders()
             try home.files.whileStopped {
                 try checkGain(of: snapshot.manifest, for: home, goesOver: isOther)
+                if !isOther, chain.continuation?.follows(snapshot.manifest.header) == true {
+                    try Rehearse.run(snapshot, in: home.files)
+                }
                 // The old chain's data stay until the new ones are whole, and for good.
                 let target = isOther ? HomeFolder(path: home.files.path + "/next") : home.folder
                 defer { if isOther { try? FileManager.default.removeItem(atPath: target.path) } }

@@ -154,15 +154,29 @@ struct SnapshotFile {
         try read(
             of: genesis, after: old, checkpoint: checkpoint, keep: { installer.add($0) },
             take: { installer.add($0) })
-        guard manifest.header.genesisHash != genesis.hash else { return installer.finish() }
+        guard manifest.header.genesisHash != genesis.hash else {
+            guard installer.finish() else { throw forged(Self.lacksFrame) }
+            return
+        }
         do {
             try installer.finish(founding: genesis)
         } catch {
+            guard error.path != "continues.stateRoot" else { throw forged(Self.lacksFrame) }
             throw CommandError(
                 "genesis.invalid",
                 "the genesis does not follow from \(path): \(error.path) differs",
                 hint: "take it as `genesis continue` has written it")
         }
+    }
+
+    private static let lacksFrame = "its rules, validators or epochs are missing or unreadable"
+
+    /// For a state that is whole and vouched for, and that no blocks can have made.
+    func forged(_ reason: String) -> CommandError {
+        CommandError(
+            "snapshot.forged", "\(path) has a state that no chain can go on from: \(reason)",
+            hint: "the file and the genesis are forged, or of a later release: compare the hash of "
+                + "the genesis with somebody whom you trust; nothing was changed", exit: .refused)
     }
 }
 

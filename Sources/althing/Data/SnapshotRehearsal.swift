@@ -1,0 +1,75 @@
+import ArgumentParser
+import Chain
+import Foundation
+import GenesisTool
+import Host
+import Ledger
+import Node
+import Storage
+import Terminal
+
+extension SnapshotCommand {
+    /// Founds a chain on trial, from a state for which nothing but a genesis vouches.
+    ///
+    /// The rules take a state for the work of blocks, and stop the process at every record that
+    /// contradicts another. No list of checks could keep up with all that they take for granted, so
+    /// they meet such a state first in a process that may end.
+    struct Rehearse: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Found a chain in a folder that is thrown away, and say what is wrong.",
+            shouldDisplay: false)
+
+        @Option var file: String
+        @Option var genesis: String
+        @Option var folder: String
+
+        /// - Parameter home: whose genesis continues the snapshot, and whose lock the caller holds.
+        /// - Throws: for a state that the rules do not bear, or whose sums are wrong.
+        static func run(_ snapshot: SnapshotFile, in home: NodeHome) throws {
+            let folder = home.data + "/rehearsal"
+            // A command that was killed has left its own.
+            try? FileManager.default.removeItem(atPath: folder)
+            defer { try? FileManager.default.removeItem(atPath: folder) }
+            let process = Process.ofThisProgram([
+                "snapshot", "rehearse", "--file=\(snapshot.path)", "--genesis=\(home.genesis)",
+                "--folder=\(folder)",
+            ])
+            // Nobody reads a backtrace here, and it takes seconds.
+            process.environment = ProcessInfo.processInfo.environment
+                .merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
+            let pipe = Pipe()
+            (process.standardOutput, process.standardError) = (pipe, pipe)
+            try process.run()
+            let said = String(
+                decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self
+            ).trimmingCharacters(in: .whitespacesAndNewlines)
+            process.waitUntilExit()
+            let (reason, status) = (process.terminationReason, process.terminationStatus)
+            if reason == .uncaughtSignal, [SIGILL, SIGTRAP, SIGABRT].contains(status) {
+                throw snapshot.forged("its records are unreadable or contradict each other")
+            }
+            guard reason == .exit, status == 0 else {
+                throw CommandError(
+                    "snapshot.untried",
+                    "the trial of \(snapshot.path) has ended with \(status): \(printable(said))",
+                    hint: "it needs as much disk and memory as the state; nothing was changed")
+            }
+            guard said.isEmpty else { throw snapshot.forged(printable(said)) }
+        }
+
+        /// Prints the first parameter or sum that is wrong.
+        func run() throws {
+            let blocks = BlockStore(NodeTables(database: try Database(path: folder)))
+            let (snapshot, chain) = (try SnapshotFile(file), try GenesisFile.readChecked(genesis))
+            if let problem = chain.parameters.validate(supply: nil).first {
+                return Console.write("\(problem.parameter) \(problem.message)")
+            }
+            // The caller takes the same steps next, and says why a file is refused.
+            guard (try? snapshot.install(of: chain, checkpoint: nil, into: blocks)) != nil,
+                let state = blocks.tables.state(),
+                let violation = Invariants.violations(over: state).first
+            else { return }
+            Console.write(violation.description)
+        }
+    }
+}
