@@ -289,6 +289,39 @@ extension ServedChain {
         #expect(isFinal ? folder.chunk(0) == nil : folder.disk.names(in: folder.path) == names)
     }
 
+    /// Block 32, the snapshot's, is 32 s after the genesis, and block 16 half as long.
+    @Test(
+        arguments: [(40, false, true), (39, false, false), (24, true, true), (23, true, false)]
+            as [(UInt64, Bool, Bool)])
+    func `a snapshot is taken only while the genesis or a checkpoint is recent`(
+        trustingSeconds: UInt64, hasCheckpoint: Bool, isTaken: Bool
+    ) throws {
+        var chain = try Self.chain(height: 16)
+        var configuration = SnapshotSync<NodeDisk>.Configuration(genesis: chain.genesis)
+        (configuration.signatures, configuration.lead) = (ToySignature.check, 0)
+        configuration.trustingMilliseconds = 1_000 * trustingSeconds
+        configuration.checkpoint = hasCheckpoint ? chain.checkpoint : nil
+        try chain.grow(to: 32)
+        let manifest = try chain.snapshot().manifest
+        let folder = SnapshotFolder(path: "fetched", on: NodeDisk())
+        var sync = SnapshotSync(configuration, into: folder, head: .genesis, at: .zero)
+        let peer = PublicKey(Digest.zero.bytes)
+        let inputs: [SnapshotSync<NodeDisk>.Input] = [
+            .connected(peer), .message(.snapshots([manifest]), from: peer),
+            .tick(head: .genesis, nil), .tick(head: .genesis, nil),
+            .message(.epochs(from: .zero, EpochProofs(chain.proofs)), from: peer),
+        ]
+        var outputs: [SnapshotSync<NodeDisk>.Output] = []
+        for (second, input) in inputs.enumerated() {
+            let now = Moment(
+                monotonic: Instant.zero.advanced(byMilliseconds: 1_000 * UInt64(second)),
+                wall: chain.genesis.time.advanced(by: 40_000))
+            try sync.handle(input, at: now, into: &outputs)
+        }
+        #expect(folder.wanted == (isTaken ? manifest : nil))
+        #expect(outputs.contains { if case .forgeable = $0 { true } else { false } } == !isTaken)
+    }
+
     @Test func `a header that the finalization does not name is refused`() throws {
         let chain = try Self.chain(height: 32)
         let real = try chain.snapshot().manifest

@@ -11,8 +11,18 @@ import Testing
     }
 
     @Test func `J3 liars that withdraw each offer for a newer one do not hold a node for ever`() {
-        let plan = JoinPlan(seed: 513)
+        var plan = JoinPlan(seed: 513)
+        plan.renewsKeys = false
         #expect(plan.peers.count { $0 == .crumbles } > 1)
+        #expect(JoinWorld.run(plan).violations == [])
+    }
+
+    @Test(arguments: [(87, .forgesState), (175, .crumbles)] as [(UInt64, JoinPlan.Conduct)])
+    func `J3 a majority of liars with ever new keys does not hold a node for ever`(
+        seed: UInt64, conduct: JoinPlan.Conduct
+    ) {
+        let plan = JoinPlan(seed: seed)
+        #expect(plan.renewsKeys && plan.peers.count { $0 == conduct } > 1)
         #expect(JoinWorld.run(plan).violations == [])
     }
 

@@ -21,11 +21,14 @@ public struct SnapshotSync<Disk: Files> {
         public var lead: UInt64 = 64
         /// A snapshot of which less comes in half a minute is given up, if a peer has another.
         public var windowBytesMin = 4 * Chunk.bytesMax
+        /// For how long the genesis or a checkpoint vouches for a history; nil: for ever.
+        var trustingMilliseconds: UInt64?
         public var signatures = SignatureCheck.ed25519
         public var seed: UInt64 = 0
 
         public init(genesis: Genesis) {
             self.genesis = genesis
+            trustingMilliseconds = genesis.trustingMilliseconds
         }
     }
 
@@ -43,7 +46,7 @@ public struct SnapshotSync<Disk: Files> {
         case fetched(Int, of: SnapshotManifest)
         case abandoned
         case unproven(SnapshotTrust.Problem, by: PublicKey)
-        /// The snapshot is taken, though nothing recent vouches for its history.
+        /// A snapshot is signed and not taken, since nothing recent vouches for its history.
         case forgeable
         case wrongChunk(by: PublicKey)
         /// No block comes, a peer offers a snapshot of this height, and the node may not take it.
@@ -120,6 +123,9 @@ public struct SnapshotSync<Disk: Files> {
     private var newUntil: Instant
     /// Whether it was new as it chose the last snapshot.
     private var wasNew: Bool
+    /// Whether the next choice is left to the peer that has waited longest, as every second one is.
+    /// Liars may be most of the peers and shed all doubt with new keys, but those queue up behind.
+    private var isSeniorsTurn = false
 
     /// Goes on with the snapshot that an earlier run has begun to fetch.
     ///
@@ -224,9 +230,12 @@ public struct SnapshotSync<Disk: Files> {
     /// The peers that offer a snapshot, as far as their word counts.
     private func holders(of id: Digest, at now: Instant) -> [Source] {
         sources.filter { source in
-            source.offers.contains { $0.id == id }
-                && !doubted.contains { $0.key == source.key && now < $0.until }
+            source.offers.contains { $0.id == id } && !isDoubted(source.key, at: now)
         }
+    }
+
+    private func isDoubted(_ peer: PublicKey, at now: Instant) -> Bool {
+        doubted.contains { $0.key == peer && now < $0.until }
     }
 
     /// What most peers offer, then the newest, then that with the fewest chunks: a liar may cut a
@@ -234,7 +243,11 @@ public struct SnapshotSync<Disk: Files> {
     private func best(
         above height: Height, at now: Instant
     ) -> (manifest: SnapshotManifest, holders: [Source])? {
-        sources.flatMap(\.offers).filter { $0.height > height }
+        let senior = sources.first { source in
+            !isDoubted(source.key, at: now) && source.offers.contains { $0.height > height }
+        }
+        let offers = isSeniorsTurn ? senior?.offers ?? [] : sources.flatMap(\.offers)
+        return offers.filter { $0.height > height }
             .map { (manifest: $0, holders: holders(of: $0.id, at: now)) }
             .filter { !$0.holders.isEmpty }
             .max {
@@ -256,17 +269,19 @@ public struct SnapshotSync<Disk: Files> {
         }
         // The first of them is the last one next time, should it fail.
         sources = sources.filter { $0.key != source.key } + [source]
+        isSeniorsTurn.toggle()
         guard configuration.mayJump else {
             outputs.append(.stranded(manifest.height))
             for holder in holders { doubt(holder.key, at: now) }
             return
         }
         guard
-            let trust = try? SnapshotTrust(
+            var trust = try? SnapshotTrust(
                 manifest, of: configuration.genesis,
                 checkpoints: [configuration.checkpoint, ownCheckpoint].compactMap(\.self),
                 signatures: configuration.signatures)
         else { return doubt(source.key, at: now) }
+        trust.trustingMilliseconds = configuration.trustingMilliseconds
         wasNew = now < newUntil
         try folder.begin(under: configuration.checkpoint, isOfNewNode: wasNew)
         phase = .following(
@@ -415,9 +430,14 @@ public struct SnapshotSync<Disk: Files> {
         }
         following.deadline = nil
         guard following.trust.nextEpoch == nil else { return phase = .following(following) }
+        guard !following.trust.isForgeable(at: now.wall) else {
+            // The peer may be honest. The doubt only keeps the node from asking it without pause.
+            outputs.append(.forgeable)
+            doubt(following.peer, at: now.monotonic)
+            return try folder.dropOffer()
+        }
         try folder.want(following.manifest)
         fetch(following.manifest, held: ChunkBitmap(), at: now.monotonic)
-        if following.trust.isForgeable(at: now.wall) { outputs.append(.forgeable) }
         outputs.append(.fetched(0, of: following.manifest))
     }
 }

@@ -35,8 +35,7 @@ public struct SnapshotTrust: Sendable {
         self.manifest = manifest
         self.signatures = signatures
         vouchedAt = genesis.time
-        trustingMilliseconds =
-            genesis.kind == .development ? nil : genesis.parameters.unbonding / 3 * 2
+        trustingMilliseconds = genesis.trustingMilliseconds
         self.checkpoints = checkpoints.filter { $0.epoch >= genesis.firstEpoch }
         do {
             client = try LightClient(genesis)
@@ -109,4 +108,12 @@ public struct SnapshotTrust: Sendable {
     /// Whether the genesis and all checkpoints are so old that validators whose stake is free could
     /// have signed all behind them.
     public func isForgeable(at now: Timestamp) -> Bool { !isTrusted(vouchedAt, at: now) }
+}
+
+extension Genesis {
+    /// For how long a genesis or a checkpoint vouches for what is signed behind it: two thirds of
+    /// the unbonding time. Nil on a chain of development, whose stake is free within minutes.
+    public var trustingMilliseconds: UInt64? {
+        kind == .development ? nil : parameters.unbonding / 3 * 2
+    }
 }

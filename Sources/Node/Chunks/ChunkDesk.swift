@@ -202,8 +202,12 @@ actor ChunkDesk {
                 metadata: ["peer": "\(PeerID(peer).short)"])
         case .forgeable:
             logger.warning(
-                "No recent checkpoint vouches for the snapshot: former validators could forge it.",
-                metadata: ["advice": "compare `althing node status` with a node that you trust"])
+                "A snapshot is not taken: no recent checkpoint vouches for its history.",
+                metadata: [
+                    "advice": .string(
+                        "set \(DiskSettings.checkpointKey) to what `althing node status` prints "
+                            + "of a node that you trust, and start again")
+                ])
         case .wrongChunk(let peer):
             logger.warning(
                 "A peer sent a wrong chunk; it is not asked for an hour.",

@@ -34,6 +34,8 @@ public struct JoinPlan: Sendable {
     let crashPermille: UInt64
     let breakPermille: UInt64
     let rotPermille: UInt64
+    /// Whether all liars come again under new keys as soon as the node turns from an offer.
+    var renewsKeys: Bool
 
     static let epochLength: UInt64 = 16
     static let snapshotInterval: UInt64 = 32
@@ -58,6 +60,7 @@ public struct JoinPlan: Sendable {
         crashPermille = random.pick([0, 10, 50])
         breakPermille = random.pick([0, 10])
         rotPermille = random.pick([0, 0, 20])
+        renewsKeys = random.chance(300)
     }
 }
 

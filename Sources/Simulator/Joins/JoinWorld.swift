@@ -28,6 +28,9 @@ public final class JoinWorld {
     private var stored: (set: Digest, count: Int)?
     /// Then the next start has to begin anew.
     private var isManifestRotten = false
+    /// How often the liars have taken new keys, and whether they are about to.
+    private var renewals: UInt64 = 0
+    private var isOfferRefused = false
 
     private var folder: SnapshotFolder<NodeDisk> { SnapshotShelf(root: "in", on: files).fetched }
     private var hasFaults: Bool { now < JoinPlan.faultMilliseconds }
@@ -68,6 +71,7 @@ public final class JoinWorld {
             arrivals.removeAll { $0.time <= now }
             for arrival in due { try give(.message(arrival.message, from: key(arrival.peer))) }
             try give(.tick(head: own.head, own.checkpoint))
+            if isOfferRefused, plan.renewsKeys { try renewKeys() }
             try fetchBlocks()
         }
         outcome.milliseconds = now
@@ -75,7 +79,8 @@ public final class JoinWorld {
     }
 
     private func key(_ peer: Int) -> PublicKey {
-        PublicKey(Digest(.network, encoding: UInt64(peer)).bytes)
+        let number = UInt64(peer) + (isTrue(peer) ? 0 : renewals << 8)
+        return PublicKey(Digest(.network, encoding: number).bytes)
     }
 
     // MARK: The node
@@ -143,14 +148,14 @@ public final class JoinWorld {
                 }
                 stored = (manifest.id, count)
                 if count == manifest.prefixes.count { sync = nil }
-            case .abandoned: stored = nil
+            case .abandoned: (stored, isOfferRefused) = (nil, true)
             case .wrongChunk(let peer), .unproven(_, let peer):
                 outcome.lies += 1
+                isOfferRefused = true
                 guard !plan.peers.indices.contains(where: { key($0) == peer && isTrue($0) }) else {
                     throw Violation("J4", "an honest peer is blamed: \(output)")
                 }
-            case .forgeable: continue
-            case .stranded: throw Violation("J3", "the node takes no snapshot")
+            case .forgeable, .stranded: throw Violation("J3", "the node takes no snapshot")
             }
         }
     }
@@ -167,6 +172,15 @@ public final class JoinWorld {
         let isSlow = plan.peers[peer] == .slow || plan.peers[peer] == .crumbles && answer.isChunk
         let time = now + (isSlow ? 9_000 : random.within(10...300))
         arrivals.append((time, peer, try ChunkMessage(decoding: answer.encoded())))
+    }
+
+    private func renewKeys() throws {
+        let liars = plan.peers.indices.filter { !isTrue($0) }
+        arrivals.removeAll { liars.contains($0.peer) }
+        for peer in liars { try give(.disconnected(key(peer))) }
+        renewals += 1
+        for peer in liars { try give(.connected(key(peer))) }
+        isOfferRefused = false
     }
 
     private func strike() throws {

@@ -32,12 +32,14 @@ extension NodeCommand {
         @Option(help: "The hash of the chain's genesis, as somebody whom you trust has told it.")
         var genesisHash: String?
 
-        @Option(help: "EPOCH:HASH of a node that you trust; else that of the node at the URL.")
+        @Option(help: "EPOCH:HASH of a node that you trust; an old chain asks for it.")
         var checkpoint: String?
 
         @OptionGroup var options: NewHomeOptions
 
-        @Flag(name: .shortAndLong, help: "Take the genesis that the node at the URL names.")
+        @Flag(
+            name: .shortAndLong,
+            help: "Take the genesis and the checkpoint that the node at the URL names.")
         var yes = false
 
         @Flag(name: .customLong("exit"), help: "Stop once the node is ready, as for a service.")
@@ -59,7 +61,8 @@ extension NodeCommand {
             let isNew = !home.exists(home.genesis)
             let genesis = isNew ? try await genesis(client, status) : try home.checkedGenesis()
             try compare(genesis, status, isNew: isNew, home)
-            try await checkWay(through: client, status)
+            warnOfPruning(status)
+            try await checkTrust(in: genesis, through: client, status, home: isNew ? nil : home)
             if !home.exists(home.configuration) {
                 var words = ["--home", home.path, "--moniker=\(options.moniker)", "--quiet"]
                 words += options.given.flatMap { [$0.flag, $0.value] }
@@ -71,6 +74,7 @@ extension NodeCommand {
             let configuration = try home.settings()
             let watch = JoinWatch(
                 api: configuration.api, goal: status.height,
+                checkpoint: configuration.disk.checkpoint,
                 isContinued: genesis.continuation != nil)
             let run = NodeRun(home: home, configuration: configuration, observer: watch.observer)
             try await watch.follow(run, exits: exits)
@@ -88,7 +92,7 @@ extension NodeCommand {
         }
 
         /// Says at once what the node would wait for in vain.
-        private func checkWay(through client: Client, _ status: StatusJSON) async throws {
+        private func warnOfPruning(_ status: StatusJSON) {
             if options.keep == Retention.archive.rawValue, let oldest = status.oldestHeight,
                 oldest > Height(1)
             {
@@ -96,18 +100,24 @@ extension NodeCommand {
                     "warning: this node has the blocks from \(oldest) on; an archive waits until a "
                         + "peer has all")
             }
-            guard let checkpoint = checkpoint.flatMap({ Checkpoint($0) }) else { return }
-            let bytes = try? await client.bytes(
-                Routes.epochProof, checkpoint.epoch, query: [("limit", "1")])
-            let end = bytes.flatMap { try? EpochProofs(decoding: $0) }?.items.first?.end
-            guard end?.header.hash != checkpoint.hash else { return }
-            throw CommandError(
-                "checkpoint.other",
-                end == nil
-                    ? "the node does not have the end of epoch \(checkpoint.epoch)"
-                    : "the node's history does not have that checkpoint",
-                hint: "compare it again, or ask for another node; nothing was changed",
-                exit: .refused)
+        }
+
+        /// - Parameter home: nil for one that is to be made.
+        private func checkTrust(
+            in genesis: Genesis, through client: Client, _ status: StatusJSON, home: NodeHome?
+        ) async throws {
+            let root = TrustRoot(genesis: genesis, now: .now)
+            if let given = checkpoint.flatMap({ Checkpoint($0) }) {
+                let end = try await TrustRoot.end(of: given, through: client)
+                // The command that made a home goes on with it, however long ago that was.
+                guard (try? home?.diskSettings().checkpoint) != given else { return }
+                return try root.checkAge(of: end)
+            }
+            guard home == nil, !root.isGenesisEnough else { return }
+            if let told = status.checkpoint {
+                try root.checkAge(of: try await TrustRoot.end(of: told, through: client))
+            }
+            try root.confirm(status.checkpoint, isConfirmed: yes)
         }
 
         private func genesis(_ client: Client, _ status: StatusJSON) async throws -> Genesis {
@@ -173,15 +183,6 @@ extension NodeCommand {
             changes.append(("p2p.known", (known.map(String.init) + more).joined(separator: ",")))
             if let text = checkpoint ?? (isNew ? status.checkpoint?.description : nil) {
                 changes.append((DiskSettings.checkpointKey, text))
-            }
-            let age = Timestamp.now.lowered(by: genesis.time.value).value
-            if isNew, checkpoint == nil, genesis.kind != .development,
-                age > genesis.parameters.unbonding / 3 * 2, let told = status.checkpoint
-            {
-                Console.note(
-                    "Former validators of so old a chain could sign another history. This node "
-                        + "follows the one with the checkpoint \(told); compare it with "
-                        + "`althing node status` of somebody whom you trust.")
             }
             var toml = try GivenText.read(file: home.configuration)
             for (key, value) in changes {
