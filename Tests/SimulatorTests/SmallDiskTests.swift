@@ -58,6 +58,34 @@ import Testing
         #expect(violation?.rule == "K3")
     }
 
+    /// Node 3 is a validator, node 4 a follower. Node 1 dies once it is back, so that no block is
+    /// final without node 3.
+    @Test(arguments: [3, 4])
+    func `a node starts from the snapshot of another, and goes on by blocks`(node: Int) {
+        var plan = WorldPlan(seed: 1, validators: 4)
+        plan.epochs = WorldPlan.Epochs(length: 16, seats: 4)
+        (plan.followers, plan.blockInterval, plan.latency, plan.milliseconds) = (1, 50, 5, 14_000)
+        plan.load = WorldPlan.Load(perSecondThousandths: 4_000)
+        plan.faults = [
+            .smallDisk(node: 0, interval: 1), .jumps(node: node),
+            .crash(node: node, at: 300, downMilliseconds: 12_000), .dead(node: 1, from: 13_000),
+        ]
+        let world = World(plan)
+        let outcome = world.run()
+        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
+        #expect(outcome.nodes[node].jumps == 1 && outcome.nodes[node].rangesReplayed > 0)
+        let lowest = BlockStore(world.nodes[node].disk).lowest
+        #expect(lowest > Height(16) && world.nodes[node].head.height >= lowest.advanced(by: 10))
+    }
+
+    @Test func `in the swarm both validators and followers jump`() {
+        let areValidators = (1...200 as ClosedRange<UInt64>).flatMap { seed in
+            let plan = Swarm.plan(seed: seed)
+            return plan.faults.filter { $0.name == "jumps" }.map { $0.nodes[0] < plan.validators }
+        }
+        #expect(areValidators.count > 20 && Set(areValidators) == [true, false])
+    }
+
     @Test func `in many seeds of the swarm somebody prunes`() {
         let count = (1...200 as ClosedRange<UInt64>).count { seed in
             Swarm.plan(seed: seed).faults.contains { $0.name == "small-disk" }

@@ -263,6 +263,7 @@ private struct Totals {
     private var included = 0
     private var snapshots: UInt64 = 0
     private var pruned: UInt64 = 0
+    private var jumps: UInt64 = 0
     private var virtualMilliseconds: UInt64 = 0
     /// Where all faults ended.
     private var healed = 0
@@ -286,6 +287,7 @@ private struct Totals {
         included += outcome.included
         snapshots += outcome.nodes.reduce(0) { $0 + $1.snapshots }
         pruned += outcome.nodes.reduce(0) { $0 + $1.prunedBlocks }
+        jumps += outcome.nodes.reduce(0) { $0 + $1.jumps }
         virtualMilliseconds += outcome.virtualMilliseconds
         guard let healing = outcome.healing else { return }
         guard !healing.isPartial else {
@@ -317,7 +319,9 @@ private struct Totals {
         Swift.print(
             "recoveries: \(healed), the slowest in \(slowestHeal) ms of virtual time; "
                 + "worst \(worstHeal) % of its bound, \(overdue) above it")
-        if snapshots > 0 { Swift.print("snapshots: \(snapshots), pruned blocks: \(pruned)") }
+        if snapshots > 0 {
+            Swift.print("snapshots: \(snapshots), pruned blocks: \(pruned), jumps: \(jumps)")
+        }
         if partial > 0 {
             Swift.print(
                 "recoveries with a connection that stays cut: \(partial), "

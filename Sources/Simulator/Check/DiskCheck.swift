@@ -30,26 +30,36 @@ struct DiskCheck {
         }
     }
 
-    /// Does with a new snapshot what a node does that joins by it.
+    /// Holds a new snapshot against the state that it was made of.
     func snapshot(_ manifest: SnapshotManifest, of state: DiskState) throws(Violation) {
+        let disk = NodeDisk()
+        try install(manifest, on: disk)
+        let all = [disk.state(), state].map { $0?.values.rows(from: [], to: [.max, .max]) }
+        guard disk.state()?.root.hash == state.root.hash, all[0] == all[1] else {
+            throw Violation("K3", "the snapshot of \(manifest.height) has another state")
+        }
+    }
+
+    /// Does with a snapshot of the node what another does that joins by it.
+    ///
+    /// - Parameter disk: has an empty database.
+    func install(_ manifest: SnapshotManifest, on disk: NodeDisk) throws(Violation) {
         var trust = try? SnapshotTrust(
             manifest, of: genesis, checkpoints: [], signatures: ToySignature.check)
         let proofs = store.epochProofs(from: .zero, limit: .max, over: node.published)
-        guard (try? trust?.follow(proofs, at: manifest.header.timestamp)) != nil,
+        guard let earlier = try? trust?.follow(proofs, at: manifest.header.timestamp),
             trust?.nextEpoch == nil
         else { throw Violation("K2", "the proofs do not lead to block \(manifest.height)") }
-        let disk = NodeDisk()
         var installer = SnapshotInstaller(manifest, into: BlockStore(disk))
+        installer.add(earlier)
         let folder = node.snapshots.made(at: manifest.height)
         for index in manifest.prefixes.indices {
             guard let chunk = folder.chunk(index), installer.add(chunk) else {
                 throw Violation("K3", "chunk \(index) of \(manifest.height) is not taken")
             }
         }
-        let isTaken = installer.finish()
-        let all = [disk.state(), state].map { $0?.values.rows(from: [], to: [.max, .max]) }
-        guard isTaken, disk.state()?.root.hash == state.root.hash, all[0] == all[1] else {
-            throw Violation("K3", "the snapshot of \(manifest.height) has another state")
+        guard installer.finish() else {
+            throw Violation("K3", "the state of \(manifest.height) is not taken")
         }
     }
 }

@@ -152,6 +152,8 @@ public struct NodeFacts: Hashable, Sendable {
     public var timeouts: UInt64 = 0
     public var rangesReplayed: UInt64 = 0
     public var snapshots: UInt64 = 0
+    /// How often it has started from the snapshot of another node.
+    public var jumps: UInt64 = 0
     public var prunedBlocks: UInt64 = 0
     /// How often its adversary did anything but what the honest code would have done.
     public var lies: UInt64 = 0

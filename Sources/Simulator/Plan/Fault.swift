@@ -55,6 +55,9 @@ public enum Fault: Hashable, Sendable {
     /// A node makes a snapshot every so many blocks and prunes as with a small disk, also after
     /// the faults.
     case smallDisk(node: Int, interval: UInt64)
+    /// Whenever a node starts, it takes a snapshot of another in the place of its database, if one
+    /// is ahead of that; also after the faults.
+    case jumps(node: Int)
 
     /// What one scenario needs at a moment of its own.
     case scripted(ScriptedFault)
@@ -84,6 +87,7 @@ public enum Fault: Hashable, Sendable {
         case .slowNode: "slow-node"
         case .newNetworkKey: "new-key"
         case .smallDisk: "small-disk"
+        case .jumps: "jumps"
         case .scripted: "scripted"
         }
     }
@@ -94,7 +98,8 @@ public enum Fault: Hashable, Sendable {
         case .lastingCut(let a, let b): [a, b]
         case .clockStep(let node, _, _), .crash(let node, _, _), .crashAt(_, let node, _),
             .dead(let node, _), .lostLog(let node), .lostSigner(let node, _),
-            .slowNode(let node, _), .newNetworkKey(let node, _), .smallDisk(let node, _):
+            .slowNode(let node, _), .newNetworkKey(let node, _), .smallDisk(let node, _),
+            .jumps(let node):
             [node]
         case .scripted(let fault): fault.nodes
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .partition, .clockSkew,

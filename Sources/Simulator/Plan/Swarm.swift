@@ -20,6 +20,7 @@ public enum Swarm {
         drawForm(of: &plan)
         drawKeys(of: &plan)
         drawDisks(of: &plan)
+        drawJump(of: &plan)
         return plan
     }
 
@@ -101,9 +102,9 @@ public enum Swarm {
         }
     }
 
-    /// Honest nodes that prune. No node here jumps to a snapshot, so one that is far behind needs
-    /// an honest archive that has the blocks. Every quorum has one if these, like the faulty ones,
-    /// have less than a third of the power, and if no lasting cut keeps it away.
+    /// Honest nodes that prune. No node here looks for a snapshot while it runs, so one that is far
+    /// behind needs an honest archive that has the blocks. Every quorum has one if these, like the
+    /// faulty ones, have less than a third of the power, and if no lasting cut keeps it away.
     private static func drawDisks(of plan: inout WorldPlan) {
         var random = SeededRandom(seed: plan.seed, purpose: "disks")
         guard plan.epochs != nil, !plan.separatesHonestNodes else { return }
@@ -118,6 +119,30 @@ public enum Swarm {
             }
             plan.faults.append(.smallDisk(node: node, interval: random.pick([1, 1, 8, 30])))
         }
+    }
+
+    /// Where somebody makes snapshots, a node that is away for long and comes back by one: a
+    /// validator if archives enough are left without it, or else one more follower.
+    private static func drawJump(of plan: inout WorldPlan) {
+        var random = SeededRandom(seed: plan.seed, purpose: "jump")
+        let small = plan.faults.filter { $0.name == "small-disk" }.flatMap(\.nodes)
+        // A lone validator that prunes leaves no archive for a follower.
+        guard !small.isEmpty, plan.nodes > 1, random.chance(500) else { return }
+        var node = random.below(plan.validators)
+        var trial = plan
+        trial.corrupted = []
+        trial.faults = (small + [node]).map { .dead(node: $0, from: 0) }
+        if small.contains(node) || plan.isByzantine(node) || plan.deadNodes.contains(node)
+            || !Seating(trial).isTolerable
+        {
+            node = plan.nodes
+            plan.followers += 1
+        }
+        let at: UInt64 = node < plan.validators ? random.within(1...15_000) : 1
+        plan.faults += [
+            .crash(node: node, at: at, downMilliseconds: random.within(15_000...45_000)),
+            .jumps(node: node),
+        ]
     }
 
     private static func drawFaults(of plan: inout WorldPlan, _ random: inout SeededRandom) {

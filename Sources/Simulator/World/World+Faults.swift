@@ -43,7 +43,7 @@ extension World {
         case .scripted(let fault): startScript(fault)
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .lastingCut, .clockSkew,
             .clockDrift, .crashes, .crashAt, .slowSyncs, .syncErrors, .readErrors, .lostLog,
-            .lostSigner, .smallDisk:
+            .lostSigner, .smallDisk, .jumps:
             return
         }
     }

@@ -20,6 +20,7 @@ extension World {
         node.view = .zero
         node.names = PeerNames()
         takeNextKey(node)
+        jump(node)
         loseDamagedBlocks(of: node)
         do {
             try open(node)
