@@ -159,11 +159,11 @@ final class NodeDisk: Files, Tables {
         write(batch + outdated(at: changes.version))
     }
 
-    /// What only the API of a node reads: where transactions are, their receipts, and what is
-    /// listed by account.
+    /// What only the API of a node reads: where and how many transactions are, their receipts, and
+    /// what is listed by account.
     private func isUnread(_ write: RowWrite) -> Bool {
         guard !isServed, case .put(let column, let key, _) = write else { return false }
-        return column == .receipts || column == .index && "tap".utf8.contains(key.first ?? 0)
+        return column == .receipts || column == .index && "tapn".utf8.contains(key.first ?? 0)
     }
 
     /// The rows of the height that leaves the retention.
