@@ -12,9 +12,9 @@ import Synchronization
 public final class FinalityFeed: Sendable {
     /// How many blocks are kept in memory for readers.
     static let recentMax = 64
-    /// How many transactions they may have together, beside those of the newest: full blocks would
-    /// take 100 MiB.
-    static let recentTransactionsMax = 4_096
+    /// How many transactions they may have together, beside those of the newest: those of about
+    /// fifteen full blocks, for clients that ask what became of theirs. All would take 100 MiB.
+    static let recentTransactionsMax = 32_768
     /// How many requests may wait for a transaction at once.
     static let waitersMax = 8_192
 

@@ -21,16 +21,19 @@ final class PaidPricesCache: Sendable {
     {
         var known = state.withLock { $0 }
         guard head > known.head else { return known.blocks }
-        known.head = max(known.head, head.lowered(by: PaidPricesCache.lookBackMax))
-        while known.head < head {
-            known.head = known.head.advanced(by: 1)
-            let transactions = await block(known.head)?.block.body.transactions ?? []
+        let lowest = max(known.head, head.lowered(by: PaidPricesCache.lookBackMax))
+        var (height, newer) = (head, [PaidPrices]())
+        // From the newest down, since a full block that has left the memory is dear to read.
+        while height > lowest, newer.count < PaidPricesCache.blocksMax {
+            let transactions = await block(height)?.block.body.transactions ?? []
             let offers = transactions.map(\.transaction).map {
                 GasOffer(maxFee: $0.maxFee, gasLimit: $0.gasLimit)
             }
-            guard let prices = PaidPrices(of: offers) else { continue }
-            known.blocks = known.blocks.suffix(PaidPricesCache.blocksMax - 1) + [prices]
+            if let prices = PaidPrices(of: offers) { newer.append(prices) }
+            height = height.lowered(by: 1)
         }
+        known.head = head
+        known.blocks = (known.blocks + newer.reversed()).suffix(PaidPricesCache.blocksMax)
         state.withLock { if $0.head < known.head { $0 = known } }
         return known.blocks
     }
