@@ -101,18 +101,20 @@ extension DevnetCommand {
             ])
             output.show(json, id: devnet.path) {
                 let count = devnet.nodes.count
+                // A partition needs somebody on its other side.
+                let faults =
+                    count > 2 ? [["partition", "1,2"], ["ps"], ["heal"]] : [["ps"]]
                 return [
                     "# \(count) validator\(count == 1 ? " makes" : "s make") blocks after \(time); "
                         + "page and API: " + first
                 ]
                     + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
-                    + [
+                    + ([
                         ["send", "bob", "12.5alt", "--from", "alice"],
                         ["gov", "propose", "param", "gov.depositPeriod=1h", "--from", "alice"],
                         ["gov", "vote", "\(last + 1)", "yes", "--from", "@validators"],
-                        ["gov", "watch", "\(last + 1)"], ["devnet", "partition", "1,2"],
-                        ["devnet", "ps"], ["devnet", "heal"], ["devnet", "down"],
-                    ].map(Shell.command)
+                        ["gov", "watch", "\(last + 1)"],
+                    ] + (faults + [["down"]]).map { ["devnet"] + $0 }).map(Shell.command)
             }
         }
     }
