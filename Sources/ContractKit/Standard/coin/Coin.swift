@@ -15,6 +15,8 @@
     static let vaults = Table<Address, Loan>(1)
 
     static func create(collateral: Asset, prices: Address, feed: UInt64) throws(Failure) {
+        // A wrong address would stay for good, so the deployment fails unless it answers.
+        let _: UInt64 = ask(prices, "hour", feed.and(UInt64(0)))
         let coin = createAsset(symbol: "coin", name: "Coin against collateral", decimals: 6)
         try require(coin != collateral, "the coin cannot cover itself")
         terms.value = Terms(prices: prices, feed: feed, collateral: collateral, coin: coin)

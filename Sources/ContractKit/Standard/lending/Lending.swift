@@ -22,6 +22,8 @@
         throws(Failure)
     {
         try require(loan != collateral, "the two assets must differ")
+        // A wrong address would stay for good, so the deployment fails unless it answers.
+        let _: UInt64 = ask(prices, "hour", feed.and(UInt64(0)))
         let shares = createAsset(symbol: "lent", name: "Shares of loans", decimals: 6)
         terms.value = Terms(
             prices: prices, feed: feed, loan: loan, collateral: collateral, shares: shares)

@@ -40,6 +40,8 @@
     static var thisHour: UInt64 { now / Milliseconds.hour }
 
     static func create(stake: Asset, prices: Address, feed: UInt64) {
+        // A wrong address would stay for good, so the deployment fails unless it answers.
+        let _: UInt64 = ask(prices, "hour", feed.and(UInt64(0)))
         terms.value = Terms(prices: prices, feed: feed, stake: stake)
     }
 
