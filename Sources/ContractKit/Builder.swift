@@ -23,6 +23,8 @@ struct Builder {
     ]
 
     let toolchain: Toolchain
+    /// Hears what a tool says that succeeds.
+    let warn: (String) -> Void
     private let folder = FileManager.default.temporaryDirectory.resolvingSymlinksInPath()
         .appendingPathComponent("althing-\(UUID())").path
 
@@ -65,9 +67,10 @@ struct Builder {
         for command in commands {
             running.append(try toolchain.start(command.tool, command.arguments, in: folder))
         }
-        guard let failed = running.map({ $0.finish() }).first(where: { !$0.isSuccess }) else {
-            return
+        for result in running.map({ $0.finish() }) {
+            let output = result.output.replacing("\(folder)/", with: "")
+            guard result.isSuccess else { throw failure(output) }
+            if !output.isEmpty { warn(output) }
         }
-        throw failure(failed.output.replacing("\(folder)/", with: ""))
     }
 }

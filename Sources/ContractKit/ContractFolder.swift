@@ -45,10 +45,14 @@ public struct ContractFolder: Sendable {
     }
 
     /// Builds the contract, and writes the image and the ELF file beside its sources.
+    ///
+    /// - Parameter warn: hears the compiler's warnings.
     @discardableResult
-    public func build(anyToolchain: Bool = false) throws(KitError) -> Image {
+    public func build(
+        anyToolchain: Bool = false, warn: @escaping (String) -> Void = { _ in }
+    ) throws(KitError) -> Image {
         let inputs = try inputs()
-        let (image, elf) = try compile(inputs, anyToolchain: anyToolchain)
+        let (image, elf) = try compile(inputs, anyToolchain: anyToolchain, warn: warn)
         let stamp = stamp(of: inputs, image: image.bytes, elf: elf)
         try Files.write(
             ["\(name).image": image.bytes, "\(name).elf": elf, Self.stampName: stamp], into: path)
@@ -69,7 +73,7 @@ public struct ContractFolder: Sendable {
     /// Builds the contract and leaves its folder as it is.
     public func compile(anyToolchain: Bool = false) throws(KitError) -> (image: Image, elf: [UInt8])
     {
-        try compile(inputs(), anyToolchain: anyToolchain)
+        try compile(inputs(), anyToolchain: anyToolchain, warn: { _ in })
     }
 
     private func inputs() throws(KitError) -> Inputs {
@@ -90,9 +94,9 @@ public struct ContractFolder: Sendable {
         return Array("\(Digest(.code, digests).hex)\n".utf8)
     }
 
-    private func compile(_ inputs: Inputs, anyToolchain: Bool) throws(KitError) -> (
-        image: Image, elf: [UInt8]
-    ) {
+    private func compile(
+        _ inputs: Inputs, anyToolchain: Bool, warn: @escaping (String) -> Void
+    ) throws(KitError) -> (image: Image, elf: [UInt8]) {
         let (sources, sdk) = inputs
         let toolchain = try Toolchain()
         let expected = String(
@@ -102,7 +106,7 @@ public struct ContractFolder: Sendable {
         guard anyToolchain || expected == toolchain.version else {
             throw .otherToolchain(expected: expected, found: toolchain.version)
         }
-        let built = try Builder(toolchain: toolchain).build(sources, sdk: sdk)
+        let built = try Builder(toolchain: toolchain, warn: warn).build(sources, sdk: sdk)
         try DescriptionCheck.run(on: built.image)
         return built
     }

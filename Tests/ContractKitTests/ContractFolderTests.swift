@@ -38,6 +38,31 @@ import Testing
         }
     }
 
+    @Test func `the author hears the compiler's warnings, and none of the SDK`() throws {
+        try Folders.withNew { folder in
+            var warnings: [String] = []
+            try folder.build { warnings.append($0) }
+            #expect(warnings.isEmpty)
+            try folder.edit("Vault.swift", "let id =", to: "var id =")
+            try folder.build { warnings.append($0) }
+            #expect(warnings.count == 1)
+            #expect(warnings.first?.contains("Vault.swift:15:13: warning") == true)
+        }
+    }
+
+    @Test func `a call that outgrows its heap is refused with the reason`() throws {
+        try Folders.withNew { folder in
+            let large = "[UInt64](repeating: until, count: 5_000)[Int(until % 5_000)]"
+            try folder.edit("Vault.swift", "last.value + 1", to: large)
+            let text = """
+                alice deploys vault
+                alice vault lock native 1 --pay 1alt → refused: the heap is used up
+                """
+            let report = ContractScenario(text: text).run(own: (folder, try folder.build()))
+            #expect(report.mismatches.isEmpty)
+        }
+    }
+
     @Test func `a new contract overwrites nothing`() throws {
         try Folders.withNew { folder in
             for path in [folder.path, folder.path + "/Vault.swift"] {

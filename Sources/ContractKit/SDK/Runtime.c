@@ -55,7 +55,12 @@ extern char heapStart[];
 int posix_memalign(void **result, Size alignment, Size count) {
     static Size next = (Size)heapStart;
     const Size end = 0x30000, start = (next + alignment - 1) & -alignment;
-    if (start > end || count > end - start) __builtin_trap();
+    if (start > end || count > end - start) {
+        // A trap would look like an overflow. Host call 2 is `refuse`.
+        static const char reason[] = "the heap is used up";
+        hostCall(2, (long)reason, sizeof reason - 1, 0, 0, 0);
+        __builtin_trap();
+    }
     next = start + count;
     *result = (void *)start;
     return 0;

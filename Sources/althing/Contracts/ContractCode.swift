@@ -15,7 +15,13 @@ struct BuildOptions: ParsableArguments {
     var anyToolchain = false
 
     func build(_ folder: ContractFolder) throws -> Image {
-        try CommandError.ofKit { try folder.build(anyToolchain: anyToolchain) }
+        try CommandError.ofKit {
+            try folder.build(anyToolchain: anyToolchain) { warnings in
+                for line in warnings.split(separator: "\n") {
+                    Console.note(printable(String(line)))
+                }
+            }
+        }
     }
 }
 
