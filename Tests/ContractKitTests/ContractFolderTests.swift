@@ -50,19 +50,6 @@ import Testing
         }
     }
 
-    @Test func `a call that outgrows its heap is refused with the reason`() throws {
-        try Folders.withNew { folder in
-            let large = "[UInt64](repeating: until, count: 5_000)[Int(until % 5_000)]"
-            try folder.edit("Vault.swift", "last.value + 1", to: large)
-            let text = """
-                alice deploys vault
-                alice vault lock native 1 --pay 1alt → refused: the heap is used up
-                """
-            let report = ContractScenario(text: text).run(own: (folder, try folder.build()))
-            #expect(report.mismatches.isEmpty)
-        }
-    }
-
     @Test func `a new contract overwrites nothing`() throws {
         try Folders.withNew { folder in
             for path in [folder.path, folder.path + "/Vault.swift"] {

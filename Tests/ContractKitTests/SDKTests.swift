@@ -39,6 +39,7 @@ import Testing
     @Test(
         arguments: [
             ("lisp", [], "there is no such method"),
+            ("list", [.number(5_000)], "the heap is used up"),
             ("list", [.byte(1)], "the method takes more arguments"),
             ("list", [.number(1), .byte(1)], "the method takes fewer arguments"),
             ("init", [.byte(1)], "the method takes fewer arguments"),
@@ -56,7 +57,7 @@ import Testing
     @Test(
         arguments: [
             ("sums", [.max, 0], "a + 1"), ("sums", [0, .max], "b + 1"),
-            ("sums", [1 << 32, 1 << 32], "share(first"), ("list", [5_000], "count > end - start"),
+            ("sums", [1 << 32, 1 << 32], "share(first"),
         ] as [(String, [UInt64], String)])
     func `a stop names its line through inlining`(
         _ method: String, _ input: [UInt64], _ code: String

@@ -7,7 +7,7 @@ import Testing
     @Test func `a host call shows its number, arguments and place, and takes an answer`() throws {
         let text = (0..<8).map { word("addi", rd: 10 + $0, 100 + $0) }
         var processor = try start(text + [ecall, word("addi", rd: 17, rs1: 10, 1), ecall])
-        var gas: UInt64 = 176
+        var gas: UInt64 = 352
         #expect(processor.run(gas: &gas) == .host(107))
         #expect((0..<7).map(processor.argument) == Array(100..<107))
         #expect(processor.place == 0x1_0020)

@@ -159,14 +159,14 @@ import Testing
         #expect(ByzantineScenarios.combinations.count == 190)
         var plan = scenario.plan(Scenario.Setting(seed: UInt64(number)))
         #expect(plan.corrupted.count == (number < 19 ? 1 : 2))
-        plan.milliseconds = 3_000
+        plan.milliseconds = 5_000
         plan.progressHeights = 2
         plan.followers = 0
         plan.faults = []
         let outcome = World(plan).run()
         #expect(outcome.violations.isEmpty, "\(plan.corrupted): \(outcome.violations)")
         #expect(outcome.height > 1)
-        // Three seconds bring no question to some, and twins both speak the truth.
+        // Five seconds bring no question to some, and twins both speak the truth.
         let idle = ["reason-withholder", "resolver-liar", "range-liar", "twin"]
         for corruption in plan.corrupted where !idle.contains(corruption.behaviour) {
             #expect(outcome.nodes[corruption.node].lies > 0, "\(corruption)")

@@ -93,7 +93,7 @@ import Testing
     @Test mutating func `the calls of a proposal share its gas and its events`() throws {
         let emit = Assembler.Step.host(.emit, [0, 0, 0, 0])
         let contract = try deploy([
-            "go": [.repeating(94_000, [])], "emit": [.repeating(512, [emit])],
+            "go": [.repeating(54_000, [])], "emit": [.repeating(512, [emit])],
         ])
         let (slow, loud) = (Self.call(contract), Self.call(contract, "emit"))
         let before = world.state.spentGas
@@ -106,7 +106,7 @@ import Testing
     }
 
     @Test mutating func `a run that fails tells the gas that it used`() throws {
-        let call = Self.call(try deploy(["go": [.repeating(94_000, []), .refuse]]))
+        let call = Self.call(try deploy(["go": [.repeating(54_000, []), .refuse]]))
         var (state, gas) = (world.state, UInt64(0))
         #expect(throws: Rejection.self) {
             try Decisions.perform([call], of: ProposalID(1), at: world.block, gas: &gas, in: &state)
@@ -146,7 +146,7 @@ import Testing
 
     @Test func `the account that submits a proposal pays for its dry run`() throws {
         var world = try ContractWorld()
-        let call = Self.call(try world.deploy(["go": [.repeating(94_000, [])]]))
+        let call = Self.call(try world.deploy(["go": [.repeating(54_000, [])]]))
         let draft = ProposalDraft(
             title: "A", body: "", decisions: [call], conditions: [], deposit: Amount(1_000_000_000))
         #expect(

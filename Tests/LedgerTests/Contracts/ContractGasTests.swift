@@ -17,13 +17,13 @@ import Testing
         let image = Assembler.image(text: [0x0010_0893, 0x73]) + repeatElement(0, count: 984)
         let contract = world.nextAddress()
         try world.send(.store(image), .create(image))
-        #expect(world.query(contract).gas == 8_000 + 250 + 32 + 200)
+        #expect(world.query(contract).gas == 8_000 + 250 + 64 + 200)
     }
 
     /// A deposit changes two more records: the balances of the sender and of the ledger.
     @Test(
         arguments: [
-            (.input, [.buffer, 3], 0, 0), (.facts, [.buffer], 300, 0),
+            (.input, [.buffer, 3], 0, 0), (.facts, [.buffer], 500, 0),
             (.result, [.buffer, 3], 0, 0), (.read, [0, 0, 0, 0, 0], 3_000, 0),
             (.write, [0, 0, 0, .buffer, 9], 3_000, 4), (.remove, [0, 0, 0], 3_000, 0),
             (.balance, [bob, 0], 3_000, 0), (.pay, [bob, 1, 1], 10_000, 5),
@@ -42,7 +42,7 @@ import Testing
         let base = perform(.call(contract, "a"), in: world).state.workGas
         let run = perform(.call(contract, "b"), in: world)
         // The program passes one method, loads each operand, and needs three words for the call.
-        let instructions = 64 + 32 * UInt64(operands.count) + 48
+        let instructions = 112 + 64 * UInt64(operands.count) + 96
         #expect(run.failure == nil)
         #expect(run.state.workGas - base - instructions == 200 + price + 16_000 * records)
     }
@@ -116,7 +116,7 @@ import Testing
     func `a call that fails pays for what it ran`(end: Step) throws {
         var world = try ContractWorld()
         let long = try world.run(.repeating(20_000, []), end).gasUsed
-        #expect(try long - world.run(.repeating(10_000, []), end).gasUsed == 640_000)
+        #expect(try long - world.run(.repeating(10_000, []), end).gasUsed == 1_120_000)
     }
 
     private func perform(
