@@ -1,4 +1,5 @@
 import Chain
+import Simulator
 import Terminal
 import Testing
 
@@ -44,12 +45,12 @@ import Testing
         #expect(mistake?.problem.contains("\u{1B}") == false)
     }
 
-    private func play(_ text: String, seed: UInt64 = 1) async throws -> UInt64 {
+    private func play(_ text: String, seed: UInt64 = 1) async throws -> [UInt64] {
         let scenario = try ScenarioText(text)
         let stage = SimulatedStage(validators: scenario.validators, seed: seed)
         var run = ScenarioRun(stage, validators: scenario.validators) { _ in }
         try await run.play(scenario)
-        return stage.time
+        return [stage.time, stage.trace.digest]
     }
 
     @Test(arguments: ScenarioLibrary.all.map(\.name))
@@ -59,9 +60,9 @@ import Testing
 
     @Test func `a seed repeats a simulation`() async throws {
         let text = try #require(ScenarioLibrary.text("crashes"))
-        let times = [try await play(text, seed: 7), try await play(text, seed: 7)]
-        #expect(times[0] == times[1])
-        #expect(try await play(text, seed: 9) != times[0])
+        let runs = [try await play(text, seed: 7), try await play(text, seed: 7)]
+        #expect(runs[0] == runs[1])
+        #expect(try await play(text, seed: 8) != runs[0])
     }
 
     @Test(arguments: [

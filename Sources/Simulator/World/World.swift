@@ -38,7 +38,7 @@ public final class World {
     var chances: Chances
     var network: VirtualNetwork
     var checker: Checker
-    var trace: Trace
+    public internal(set) var trace: Trace
     var measurements = Measurements()
     var timeline: Timeline
     var script: ActiveScript

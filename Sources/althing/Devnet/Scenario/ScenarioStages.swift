@@ -55,6 +55,9 @@ struct SimulatedStage: ScenarioStage {
 
     var time: UInt64 { world.milliseconds }
 
+    /// All that has happened so far.
+    var trace: Trace { world.trace }
+
     func pass(milliseconds: UInt64) { world.pass(milliseconds: milliseconds) }
 
     func perform(_ fault: DevnetFault) {
