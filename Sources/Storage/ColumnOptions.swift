@@ -20,9 +20,9 @@ extension Column {
     /// walking from a key on, for which it is of no use.
     var isFiltered: Bool { self != .history }
 
-    /// A block has thousands of rows here, in order, so that RocksDB finds the place of each soonest
-    /// from that of the last. Such a column bears no deletion of a range: releases before 2024 mix
-    /// up the hints for rows and for ranges (facebook/rocksdb, pull request 12558).
+    /// A block has thousands of rows here, in order, so that RocksDB finds the place of each
+    /// soonest from that of the last. Such a column bears no deletion of a range: releases before
+    /// 2024 mix up the hints for rows and for ranges (facebook/rocksdb, pull request 12558).
     var isHinted: Bool {
         switch self {
         case .flat, .history, .index: true

@@ -53,7 +53,7 @@ struct ThroughputFigures {
             "finalized transfers/s", perSecond(middle.transfers, middle.microseconds), "1/s",
             "\(middle.transfers) in \(middle.blocks) blocks, block interval \(blockInterval) ms,"
                 + " \(window) waiting at most, \(batch) a request, this client \(own) % of a core")
-        // The machine's pace changes from minute to minute, so it is taken on both sides of the load.
+        // The machine's pace changes by the minute, so it is taken on both sides of the load.
         let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
         report.add(
             "transfers per signature check",
