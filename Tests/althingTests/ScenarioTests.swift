@@ -45,12 +45,14 @@ import Testing
         #expect(mistake?.problem.contains("\u{1B}") == false)
     }
 
-    private func play(_ text: String, seed: UInt64 = 1) async throws -> [UInt64] {
+    private func play(_ text: String, seed: UInt64 = 1) async throws -> (
+        time: UInt64, trace: UInt64
+    ) {
         let scenario = try ScenarioText(text)
         let stage = SimulatedStage(validators: scenario.validators, seed: seed)
         var run = ScenarioRun(stage, validators: scenario.validators) { _ in }
         try await run.play(scenario)
-        return [stage.time, stage.trace.digest]
+        return (stage.time, stage.trace.digest)
     }
 
     @Test(arguments: ScenarioLibrary.all.map(\.name))
@@ -62,7 +64,9 @@ import Testing
         let text = try #require(ScenarioLibrary.text("crashes"))
         let runs = [try await play(text, seed: 7), try await play(text, seed: 7)]
         #expect(runs[0] == runs[1])
-        #expect(try await play(text, seed: 8) != runs[0])
+        let other = try await play(text, seed: 14)
+        #expect(other.time != runs[0].time)
+        #expect(other.trace != runs[0].trace)
     }
 
     @Test(arguments: [
