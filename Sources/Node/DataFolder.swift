@@ -11,6 +11,7 @@ struct OpenedData: ~Copyable {
     let lock: DirectoryLock
     let blocks: BlockStore<NodeTables>
     let chain: OpenedChain<SystemFiles, NodeTables>
+    let anchor: Anchor
 
     var view: StateView.Published {
         StateView.Published(
@@ -67,11 +68,21 @@ enum DataFolder {
         } catch {
             throw .inconsistentData(path: home.database, detail: error.text)
         }
+        let chain = try openChain(blocks, in: home, genesis: genesis)
+        let anchor = Anchor(settings.checkpoint, on: genesis)
+        if let other = anchor.otherHistory(at: chain.instance, blocks) {
+            throw .otherHistory(other)
+        }
+        AccountIndex(blocks).begin(at: chain.head.height)
+        return OpenedData(lock: lock, blocks: blocks, chain: chain, anchor: anchor)
+    }
+
+    private static func openChain(
+        _ blocks: BlockStore<NodeTables>, in home: HomeFolder, genesis: Genesis
+    ) throws(NodeError) -> OpenedChain<SystemFiles, NodeTables> {
         do throws(OpeningError) {
-            let chain = try OpenedChain(
+            return try OpenedChain(
                 blocks, VoteLogs(root: home.voteLog, on: SystemFiles()), genesis: genesis.summary)
-            AccountIndex(blocks).begin(at: chain.head.height)
-            return OpenedData(lock: lock, blocks: blocks, chain: chain)
         } catch {
             switch error {
             case .storage(let error): throw .storage(error)

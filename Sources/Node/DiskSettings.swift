@@ -58,7 +58,7 @@ public struct DiskSettings: Equatable, Sendable {
         # Blocks between two snapshots, which new nodes fetch; 0 makes none. Nodes with the same
         # number make the same ones, and serve a new node together.
         interval = "\(schedule.interval)"
-        # EPOCH:HASH of a node that you trust: no snapshot of another history is taken.
+        # EPOCH:HASH of a node that you trust: this node follows no other history.
         checkpoint = "\(checkpoint?.description ?? "")"
         """
     }

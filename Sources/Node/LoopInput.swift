@@ -57,6 +57,8 @@ public enum NodeFailure: Error, Sendable, CustomStringConvertible {
     case keyInUse(UnknownVote)
     /// The chain goes on under rules that this program does not know.
     case outdated(ProtocolVersion)
+    /// Its peers have given it blocks of another chain than the checkpoint's.
+    case otherHistory(OtherHistory)
     /// The disk did not do what it must.
     case storage(StorageError)
 
@@ -71,6 +73,7 @@ public enum NodeFailure: Error, Sendable, CustomStringConvertible {
             "the consensus key is in use elsewhere"
                 + (vote.isBeyondRecord ? ", or its home was put back from a backup" : "")
                 + ": \(vote)"
+        case .otherHistory(let history): history.description
         case .storage(let error): error.description
         }
     }
@@ -80,7 +83,7 @@ public enum NodeFailure: Error, Sendable, CustomStringConvertible {
         switch self {
         case .safetyHalt(let halt): halt.advice
         case .divergence(let divergence): divergence.advice
-        case .keyInUse, .outdated, .storage: nil
+        case .keyInUse, .outdated, .otherHistory, .storage: nil
         }
     }
 }

@@ -93,7 +93,8 @@ public final class Node: Service {
             software: epochs.software)
         blockDisk = BlockDisk(
             jobs: blockJobs, loop: inputs, executor: executorJobs, votes: voteJobs, epochs: epochs,
-            view: view, network: network, feed: feed, metrics: metrics, clock: clock)
+            anchor: data.anchor, view: view, network: network, feed: feed, metrics: metrics,
+            clock: clock)
         peerServer = PeerServer(
             questions: questions, disk: PeerAnswers(data.blocks.forOthers()), view: view,
             answers: PeerServer.Answers(over: network))
@@ -114,6 +115,7 @@ public final class Node: Service {
         parts = AccessParts(
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
             machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
+            anchor: data.anchor,
             documents: NodeDocuments(configuration.documents, home, view, machinery))
         access = NodeAccess(parts: parts)
         desk = ChunkDesk(parts, configuration.disk, home: home)

@@ -22,6 +22,7 @@ struct AccessParts: Sendable {
     let dataPath: String
     /// What keeps the node from going on since an earlier run.
     let halt: EarlierHalt?
+    let anchor: Anchor
     let documents: NodeDocuments
     let fetching = FetchProgress()
 
@@ -74,6 +75,7 @@ struct AccessParts: Sendable {
         // The epoch that a genesis ends has no last block, and so no proof.
         let isFirst = current.instance.epoch == genesis.firstEpoch
         status.checkpoint = isFirst ? nil : current.instance.checkpoint
+        status.awaitedCheckpoint = anchor.awaited(in: current.instance)
         status.peerPort = network.boundPort.map { UInt16(truncatingIfNeeded: $0) }
         status.oldestHeight = blocks.lowest
         status.snapshot = fetching.current

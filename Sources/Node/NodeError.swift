@@ -9,6 +9,7 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
     case invalidGenesis([GenesisProblem])
     /// The data directory belongs to another chain.
     case genesisMismatch(path: String, expected: Digest, found: Digest)
+    case otherHistory(OtherHistory)
     /// The record of what the consensus key has signed is gone, or never was on this host.
     case signerRecordMissing(path: String)
     /// The record is there, but its bytes are not what was written.
@@ -28,6 +29,7 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
             "the genesis is invalid: " + problems.map(\.description).joined(separator: "; ")
         case .genesisMismatch(let path, let expected, let found):
             "\(path) belongs to the genesis \(found), not to \(expected)"
+        case .otherHistory(let history): history.description
         case .signerRecordMissing(let path):
             "\(path) is missing, so what this key has signed is unknown: signing could equivocate"
         case .signerRecordDamaged(let error):

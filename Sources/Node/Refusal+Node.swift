@@ -25,7 +25,7 @@ extension NodeFailure {
         switch self {
         case .safetyHalt(let halt): .halted(in: halt.second.epoch)
         case .outdated(let version): .outdated(version)
-        case .divergence, .keyInUse, .storage: .stopping
+        case .divergence, .keyInUse, .otherHistory, .storage: .stopping
         }
     }
 }

@@ -159,6 +159,8 @@ struct NodeRun {
                 exit: .refused)
         } catch NodeFailure.keyInUse(let vote) {
             throw StartCommandError.of(vote, home: home.path)
+        } catch NodeFailure.otherHistory(let history) {
+            throw StartCommandError.of(.otherHistory(history), home: home)
         } catch let failure as NodeFailure {
             throw CommandError(
                 "node.halted", "the node stopped: \(failure)",

@@ -89,6 +89,14 @@ enum StartCommandError {
                     + "start again; the folder signer stays as it is: "
                     + Shell.move(home.data, to: "\(home.data)-\(found.hex.prefix(8))"),
                 exit: .refused)
+        case .otherHistory(let history):
+            CommandError(
+                "checkpoint.other", error.description,
+                hint: "compare \(DiskSettings.checkpointKey) in \(home.configuration) again. If it "
+                    + "is right, the peers have lied: name others in p2p.known, put their blocks "
+                    + "away and start again: "
+                    + Shell.move(home.data, to: "\(home.data)-\(history.end.hex.prefix(8))"),
+                exit: .refused)
         case .signerRecordMissing:
             CommandError(
                 "signer.record_missing", error.description,

@@ -200,7 +200,12 @@ extension ReadinessJSON {
     private static let finalityAgeMax: UInt64 = 60_000
 
     public init(_ status: NodeStatus, validatorCount: Int, isVerbose: Bool) {
-        let isBehind = status.isSyncing || status.lag > ReadinessJSON.lagMax
+        let behind =
+            status.isSyncing || status.lag > ReadinessJSON.lagMax
+            ? "The node is \(status.lag) blocks behind the others: it has \(status.progress)."
+            : status.awaitedCheckpoint.map {
+                "The node has not come to its checkpoint, the end of epoch \($0.epoch)."
+            }
         let isStalled =
             status.standsStill != nil || status.finalityAge > ReadinessJSON.finalityAgeMax
         // Without a known cause, the others may have newer blocks.
@@ -213,11 +218,7 @@ extension ReadinessJSON {
             Check(
                 name: "started", ok: status.isStarted,
                 reason: status.isStarted ? nil : "The node is still starting."),
-            Check(
-                name: "behind", ok: !isBehind,
-                reason: isBehind
-                    ? "The node is \(status.lag) blocks behind the others: it has "
-                        + "\(status.progress)." : nil),
+            Check(name: "behind", ok: behind == nil, reason: behind),
             Check(
                 name: "peers", ok: !isAlone,
                 reason: isAlone ? "No peer is connected." : nil),

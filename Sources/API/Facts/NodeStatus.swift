@@ -39,6 +39,8 @@ public struct NodeStatus: Sendable {
     public var finalityTime: UInt64?
     /// The end of the epoch before this one; nil in the first.
     public var checkpoint: Checkpoint?
+    /// The checkpoint that the node was given, until its blocks have led through it.
+    public var awaitedCheckpoint: Checkpoint?
     /// For how many milliseconds the chain had stood still until that block (`ChainTime`), and for
     /// how many more if the next one came now.
     public var stood: UInt64

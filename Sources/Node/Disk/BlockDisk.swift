@@ -21,6 +21,7 @@ actor BlockDisk {
     private let executor: Mailbox<Executor.Job>
     private let votes: Mailbox<VoteJob>
     private let epochs: EpochSource<NodeTables>
+    private let anchor: Anchor
     private var keeper: BlockKeeper<NodeTables>
     private let view: StateView
     private let network: Network
@@ -31,7 +32,7 @@ actor BlockDisk {
 
     init(
         jobs: Mailbox<BlockJob>, loop: Mailbox<LoopInput>, executor: Mailbox<Executor.Job>,
-        votes: Mailbox<VoteJob>, epochs: EpochSource<NodeTables>, view: StateView,
+        votes: Mailbox<VoteJob>, epochs: EpochSource<NodeTables>, anchor: Anchor, view: StateView,
         network: Network, feed: FinalityFeed, metrics: NodeMetrics, clock: WallClock
     ) {
         self.jobs = jobs
@@ -39,6 +40,7 @@ actor BlockDisk {
         self.executor = executor
         self.votes = votes
         self.epochs = epochs
+        self.anchor = anchor
         let current = view.current
         keeper = BlockKeeper(
             epochs: epochs, head: current.head, state: current.snapshot,
@@ -118,6 +120,10 @@ actor BlockDisk {
     /// Everybody prepares for the next epoch; its log is opened before the loop hears of it.
     private func begin(_ epoch: BlockKeeper<NodeTables>.NextEpoch) {
         let instance = epoch.start.instance
+        if let other = anchor.otherHistory(at: instance, epochs.blocks) {
+            loop.send(.fatal(.otherHistory(other)))
+            return
+        }
         view.begin(instance)
         let state = view.current.snapshot
         if let key = epochs.recordedNetworkKey(over: state) { loop.send(.misnamed(key)) }

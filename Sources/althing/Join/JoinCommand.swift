@@ -74,7 +74,6 @@ extension NodeCommand {
             let configuration = try home.settings()
             let watch = JoinWatch(
                 api: configuration.api, goal: status.height,
-                checkpoint: configuration.disk.checkpoint,
                 isContinued: genesis.continuation != nil)
             let run = NodeRun(home: home, configuration: configuration, observer: watch.observer)
             try await watch.follow(run, exits: exits)

@@ -15,7 +15,6 @@ final class JoinWatch: Sendable {
         var fetching: FetchProgress?
         var addressNote: @Sendable () -> String? = { nil }
         var isReady = false
-        var hasOtherHistory = false
         /// Whether the log has the terminal to itself.
         var showsLog = false
     }
@@ -24,13 +23,10 @@ final class JoinWatch: Sendable {
     private let api: NodeConfiguration.Endpoint
     /// A node without peers may take itself for ready; the one that was named had this block.
     private let goal: Height
-    private let checkpoint: Checkpoint?
     /// Then no node runs before a snapshot is here.
     private let isContinued: Bool
 
-    init(api: NodeConfiguration.Endpoint, goal: Height, checkpoint: Checkpoint?, isContinued: Bool)
-    {
-        self.checkpoint = checkpoint
+    init(api: NodeConfiguration.Endpoint, goal: Height, isContinued: Bool) {
         self.isContinued = isContinued
         self.api = api
         self.goal = goal
@@ -71,13 +67,6 @@ final class JoinWatch: Sendable {
             try await run.run()
         }
         guard !seen.withLock({ $0.isReady }) else { return }
-        if let checkpoint, seen.withLock({ $0.hasOtherHistory }) {
-            throw CommandError(
-                "checkpoint.other",
-                "the blocks that the node has fetched do not have the checkpoint \(checkpoint)",
-                hint: "compare it again; if it is right, the peers have lied: join through "
-                    + "another node, into a new --home", exit: .refused)
-        }
         throw CommandError(
             "join.stopped", "the node was stopped before it was ready",
             hint: "it goes on where it was with the same command, or with " + start)
@@ -97,16 +86,11 @@ final class JoinWatch: Sendable {
             var line = progress.line(stage(snapshot, status), atMilliseconds: milliseconds)
             if let status, status.height >= goal, let checks = try? await client?.readiness().checks
             {
-                guard await !leavesCheckpoint(client) else {
-                    seen.withLock { $0.hasOtherHistory = true }
-                    kill(getpid(), SIGTERM)
-                    return nil
-                }
                 guard let failing = checks.first(where: { !$0.ok }) else {
                     return "ready at block \(status.height) after \(milliseconds / 1_000) s; "
                         + "the API answers at \(base ?? "")"
                 }
-                if failing.name != "behind" {
+                if failing.name != "behind" || status.height >= status.networkHeight ?? goal {
                     line = "not ready: " + printable(failing.reason ?? failing.name)
                 }
             }
@@ -117,14 +101,6 @@ final class JoinWatch: Sendable {
             }
         }
         return nil
-    }
-
-    /// Only a snapshot is held against the checkpoint as it comes, and blocks may have been faster.
-    private func leavesCheckpoint(_ client: Client?) async -> Bool {
-        guard let checkpoint, let end = await client?.end(of: checkpoint.epoch) else {
-            return false
-        }
-        return end.hash != checkpoint.hash
     }
 
     private func address(at port: Int) -> String {
