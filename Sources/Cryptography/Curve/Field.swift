@@ -1,10 +1,7 @@
 /// A number modulo p = 2^255 − 19, over which Ed25519's curve is defined (RFC 8032, 5.1).
 ///
-/// Five limbs of 51 bits, so that a sum of products fits 128 bits and carries wait. A product's
-/// limbs are below 2^51 + 2^13, and so are those of a decoded number: such a number is *reduced*.
-/// Factors may have limbs below 2^54. So sums and differences of reduced numbers, and one more sum
-/// or difference of those, need no carries before they are multiplied; what is subtracted must be
-/// reduced. Arithmetic wraps where these bounds keep it from doing so, which saves the checks.
+/// Any number of four words stands for its remainder, so no operation asks anything of its
+/// operands. 2^256 is 38 modulo p: what passes the top comes back at the bottom 38 times.
 ///
 /// Only public values come here: how long it takes depends on them.
 struct Field {
@@ -12,52 +9,37 @@ struct Field {
     private var b: UInt64
     private var c: UInt64
     private var d: UInt64
-    private var e: UInt64
 
-    private init(_ a: UInt64, _ b: UInt64, _ c: UInt64, _ d: UInt64, _ e: UInt64) {
-        self.a = a
-        self.b = b
-        self.c = c
-        self.d = d
-        self.e = e
+    /// The number of 256 bits, little-endian.
+    init(_ a: UInt64, _ b: UInt64, _ c: UInt64, _ d: UInt64) {
+        (self.a, self.b, self.c, self.d) = (a, b, c, d)
     }
 
-    static let zero = Field(0, 0, 0, 0, 0)
-    static let one = Field(1, 0, 0, 0, 0)
-
-    private static let mask: UInt64 = 1 << 51 - 1
-
-    /// The number of 255 bits, little-endian; the top bit of the words is left out. A number from p
-    /// on stands for what remains of it modulo p.
-    init(_ words: Words32) {
+    private init(_ low: UInt128, _ high: UInt128) {
         self.init(
-            words.w0 & Field.mask,
-            (words.w0 >> 51 | words.w1 << 13) & Field.mask,
-            (words.w1 >> 38 | words.w2 << 26) & Field.mask,
-            (words.w2 >> 25 | words.w3 << 39) & Field.mask,
-            words.w3 >> 12 & Field.mask)
+            UInt64(truncatingIfNeeded: low), UInt64(truncatingIfNeeded: low >> 64),
+            UInt64(truncatingIfNeeded: high), UInt64(truncatingIfNeeded: high >> 64))
+    }
+
+    private var low: UInt128 { UInt128(a) | UInt128(b) << 64 }
+    private var high: UInt128 { UInt128(c) | UInt128(d) << 64 }
+
+    static let zero = Field(0, 0, 0, 0)
+    static let one = Field(1, 0, 0, 0)
+
+    /// The number of 255 bits, little-endian; the top bit of the words is left out.
+    init(_ words: Words32) {
+        self.init(words.w0, words.w1, words.w2, words.w3 & .max >> 1)
     }
 
     /// The one form below p, little-endian.
     var words: Words32 {
-        // Of such limbs the number is below 2^255 + 2^52, so below 2p.
-        var number = reduced
-        // Whether the number is p or more is the carry out of the top when 19 is added.
-        var carry = (number.a &+ 19) >> 51
-        carry = (number.b &+ carry) >> 51
-        carry = (number.c &+ carry) >> 51
-        carry = (number.d &+ carry) >> 51
-        carry = (number.e &+ carry) >> 51
-        // Taking p away is adding 19 and leaving out the bit above the top.
-        number.a &+= 19 &* carry
-        number.b &+= number.a >> 51
-        number.c &+= number.b >> 51
-        number.d &+= number.c >> 51
-        number.e &+= number.d >> 51
-        let (a, b, c) = (number.a & Field.mask, number.b & Field.mask, number.c & Field.mask)
-        let (d, e) = (number.d & Field.mask, number.e & Field.mask)
-        return Words32(
-            a | b << 51, b >> 13 | c << 38, c >> 26 | d << 25, d >> 39 | e << 12)
+        // This is below 2^255 + 19, so below 2p.
+        let number = Field(a, b, c, d & .max >> 1) + Field(19 &* (d >> 63), 0, 0, 0)
+        // Taking p away is adding 19 and leaving out the top bit, which is set from p on.
+        let more = number + Field(19, 0, 0, 0)
+        let least = more.d >> 63 == 1 ? more : number
+        return Words32(least.a, least.b, least.c, least.d & .max >> 1)
     }
 
     var isZero: Bool { words == Words32(0, 0, 0, 0) }
@@ -67,41 +49,51 @@ struct Field {
 
     static func == (x: Field, y: Field) -> Bool { x.words == y.words }
 
+    @inline(__always)
     static func + (x: Field, y: Field) -> Field {
-        Field(x.a &+ y.a, x.b &+ y.b, x.c &+ y.c, x.d &+ y.d, x.e &+ y.e)
+        var carry = Carry()
+        let sum = Field(
+            carry.sum(x.a, y.a), carry.sum(x.b, y.b), carry.sum(x.c, y.c), carry.sum(x.d, y.d))
+        return sum.adding(top: carry.word)
     }
 
-    /// `y` is reduced: 2p is added, whose limbs are larger than any of it.
-    static func - (x: Field, y: Field) -> Field {
-        let low: UInt64 = 1 << 52 - 38
-        let high: UInt64 = 1 << 52 - 2
-        return Field(
-            x.a &+ low &- y.a, x.b &+ high &- y.b, x.c &+ high &- y.c, x.d &+ high &- y.d,
-            x.e &+ high &- y.e)
-    }
+    /// With all bits flipped a number is 37 less that number. The compiler would branch on a borrow,
+    /// which the processor cannot predict.
+    @inline(__always)
+    static func - (x: Field, y: Field) -> Field { (x.flipped + y).flipped }
+
+    private var flipped: Field { Field(~a, ~b, ~c, ~d) }
 
     @inline(__always)
     static func * (x: Field, y: Field) -> Field {
-        // 2^255 is 19 modulo p, so what passes the top comes back at the bottom 19 times.
-        let (b, c, d, e) = (y.b &* 19, y.c &* 19, y.d &* 19, y.e &* 19)
-        return carrying(
-            x.a ** y.a &+ x.b ** e &+ x.c ** d &+ x.d ** c &+ x.e ** b,
-            x.a ** y.b &+ x.b ** y.a &+ x.c ** e &+ x.d ** d &+ x.e ** c,
-            x.a ** y.c &+ x.b ** y.b &+ x.c ** y.a &+ x.d ** e &+ x.e ** d,
-            x.a ** y.d &+ x.b ** y.c &+ x.c ** y.b &+ x.d ** y.a &+ x.e ** e,
-            x.a ** y.e &+ x.b ** y.d &+ x.c ** y.c &+ x.d ** y.b &+ x.e ** y.a)
+        var upper = Field.zero
+        let a = upper.shift(adding: x.a, times: y)
+        let b = upper.shift(adding: x.b, times: y)
+        let c = upper.shift(adding: x.c, times: y)
+        let d = upper.shift(adding: x.d, times: y)
+        return Field(a, b, c, d).adding(38, times: upper)
     }
 
+    /// With ten products of words instead of sixteen: those of two different ones count twice.
     @inline(__always)
     var squared: Field {
-        let (a2, b2, c2) = (a &* 2, b &* 2, c &* 2)
-        let (d19, e19) = (d &* 19, e &* 19)
-        return Field.carrying(
-            a ** a &+ b2 ** e19 &+ c2 ** d19,
-            a2 ** b &+ c2 ** e19 &+ d ** d19,
-            a2 ** c &+ b ** b &+ (d &* 2) ** e19,
-            a2 ** d &+ b2 ** c &+ e ** e19,
-            a2 ** e &+ b2 ** d &+ c ** c)
+        var carry = Carry()
+        let w1 = carry.sum(0, a, times: b)
+        let w2 = carry.sum(0, a, times: c)
+        var w3 = carry.sum(0, a, times: d)
+        var w4 = carry.take()
+        w3 = carry.sum(w3, b, times: c)
+        w4 = carry.sum(w4, b, times: d)
+        var w5 = carry.take()
+        w5 = carry.sum(w5, c, times: d)
+        let w6 = carry.take()
+        let lower = Field(
+            carry.sum(0, a, times: a), carry.sum(w1 << 1),
+            carry.sum(w2 << 1 | w1 >> 63, b, times: b), carry.sum(w3 << 1 | w2 >> 63))
+        let upper = Field(
+            carry.sum(w4 << 1 | w3 >> 63, c, times: c), carry.sum(w5 << 1 | w4 >> 63),
+            carry.sum(w6 << 1 | w5 >> 63, d, times: d), carry.sum(w6 >> 63))
+        return lower.adding(38, times: upper)
     }
 
     /// The square of the square … `count` times.
@@ -137,44 +129,62 @@ struct Field {
     /// The power p − 2, which is the inverse (Fermat).
     var power: Field { rootPower.squared(times: 3) * squared * self }
 
-    /// u·x + v·y for reduced numbers, where u and v without their signs are at most 2^56 together.
+    /// u·x + v·y, where u and v without their signs are at most 2^56.
     static func sum(_ u: Int64, _ x: Field, _ v: Int64, _ y: Field) -> Field {
-        let x = u < 0 ? .zero - x : x
-        let y = v < 0 ? .zero - y : y
-        let (u, v) = (u.magnitude, v.magnitude)
-        return carrying(
-            u ** x.a &+ v ** y.a, u ** x.b &+ v ** y.b, u ** x.c &+ v ** y.c,
-            u ** x.d &+ v ** y.d, u ** x.e &+ v ** y.e)
+        Field.zero.adding(u.magnitude, times: u < 0 ? .zero - x : x)
+            .adding(v.magnitude, times: v < 0 ? .zero - y : y)
     }
 
-    /// A sum that another limb would change.
-    var checksum: UInt64 { a &+ b &+ c &+ d &+ e }
+    /// One of its words, for whoever wants the number in the processor's cache.
+    var sample: UInt64 { a }
 
-    /// The same number, reduced, if its limbs are below 2^54.
-    var reduced: Field {
-        Field.carrying(UInt128(a), UInt128(b), UInt128(c), UInt128(d), UInt128(e))
+    /// - Precondition: the factor is below 2^58.
+    @inline(__always)
+    private func adding(_ factor: UInt64, times y: Field) -> Field {
+        var upper = self
+        let lowest = upper.shift(adding: factor, times: y)
+        return Field(lowest, upper.a, upper.b, upper.c).adding(top: upper.d)
     }
 
-    /// A reduced number of five sums below 2^116.
-    private static func carrying(
-        _ a: UInt128, _ b: UInt128, _ c: UInt128, _ d: UInt128, _ e: UInt128
-    ) -> Field {
-        let b = b &+ a >> 51
-        let c = c &+ b >> 51
-        let d = d &+ c >> 51
-        let e = e &+ d >> 51
-        let first = low(a) &+ 19 &* UInt64(truncatingIfNeeded: e >> 51)
-        return Field(first & mask, low(b) &+ first >> 51, low(c), low(d), low(e))
+    /// Adds top·2^256, for a top of at most 2^58.
+    @inline(__always)
+    private func adding(top: UInt64) -> Field {
+        let sum = low.addingReportingOverflow(UInt128(38 &* top))
+        if _fastPath(!sum.overflow) { return Field(sum.partialValue, high) }
+        // A carry beyond the top leaves less than 2^64, so that there is no third.
+        let last = high.addingReportingOverflow(1)
+        return Field(sum.partialValue &+ (last.overflow ? 38 : 0), last.partialValue)
     }
 
-    private static func low(_ sum: UInt128) -> UInt64 {
-        UInt64(truncatingIfNeeded: sum) & mask
+    /// Adds a product as whole numbers do, and keeps the upper four of the sum's five words.
+    ///
+    /// - Returns: the lowest.
+    @inline(__always)
+    private mutating func shift(adding x: UInt64, times y: Field) -> UInt64 {
+        var carry = Carry()
+        let lowest = carry.sum(a, x, times: y.a)
+        a = carry.sum(b, x, times: y.b)
+        b = carry.sum(c, x, times: y.c)
+        c = carry.sum(d, x, times: y.d)
+        d = carry.word
+        return lowest
     }
 }
 
-infix operator ** : MultiplicationPrecedence
+/// What one word of a long sum hands on to the next.
+private struct Carry {
+    private(set) var word: UInt64 = 0
 
-/// The whole product of two words.
-private func ** (x: UInt64, y: UInt64) -> UInt128 {
-    UInt128(x) &* UInt128(y)
+    mutating func take() -> UInt64 {
+        defer { word = 0 }
+        return word
+    }
+
+    /// A product of two words and two more words fit 128 bits.
+    @inline(__always)
+    mutating func sum(_ addend: UInt64, _ x: UInt64 = 0, times y: UInt64 = 1) -> UInt64 {
+        let sum = UInt128(x) &* UInt128(y) &+ UInt128(addend) &+ UInt128(word)
+        word = UInt64(truncatingIfNeeded: sum >> 64)
+        return UInt64(truncatingIfNeeded: sum)
+    }
 }

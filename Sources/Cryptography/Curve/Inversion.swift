@@ -42,7 +42,7 @@ struct Inversion {
             round += 1
         } while !inversion.isAtEnd && round < roundsMax
         let inverse = inversion.d * scales[round]
-        return inversion.f[4] < 0 ? (.zero - inverse).reduced : inverse
+        return inversion.f[4] < 0 ? .zero - inverse : inverse
     }
 
     private var isAtEnd: Bool { g[0] | g[1] | g[2] | g[3] | g[4] == 0 }

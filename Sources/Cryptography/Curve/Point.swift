@@ -1,5 +1,5 @@
 /// A point of Ed25519's curve −x² + y² = 1 + d·x²·y² (RFC 8032, 5.1), as x = X/Z, y = Y/Z and
-/// x·y = T/Z, all reduced. T is kept as two factors, since only an addition needs it.
+/// x·y = T/Z. T is kept as two factors, since only an addition needs it.
 ///
 /// The formulas are those of Hisil, Wong, Carter and Dawson, "Twisted Edwards Curves Revisited"
 /// (2008). They hold for every pair of points, so no case is special: d is no square.
@@ -44,7 +44,7 @@ struct Point {
         let u = y.squared - .one
         let v = Point.d * y.squared + .one
         guard let root = Point.root(of: u, over: v) else { return nil }
-        x = root.isOdd == isOdd ? root : (.zero - root).reduced
+        x = root.isOdd == isOdd ? root : .zero - root
         // Only 0 is its own negative.
         guard x.isOdd == isOdd else { return nil }
         z = .one
@@ -88,27 +88,17 @@ struct Point {
         add(other.plain, doubleZ: z * other.doubleZ)
     }
 
-    @inline(__always)
-    mutating func add(_ other: PlainAddend) {
-        add(other, doubleZ: z + z)
+    /// The negative has x and T with the other sign.
+    mutating func add(_ other: PlainAddend, negated: Bool = false) {
+        add(other, doubleZ: z + z, negated: negated)
     }
 
     @inline(__always)
-    private mutating func add(_ other: PlainAddend, doubleZ d: Field) {
-        let a = (y - x) * other.yMinusX
-        let b = (y + x) * other.yPlusX
+    private mutating func add(_ other: PlainAddend, doubleZ d: Field, negated: Bool = false) {
+        let a = (y - x) * (negated ? other.yPlusX : other.yMinusX)
+        let b = (y + x) * (negated ? other.yMinusX : other.yPlusX)
         let c = t * other.doubleDT
-        set(b - a, d - c, d + c, b + a)
-    }
-
-    /// Adds the negative, whose x and T are those of the point with the other sign.
-    @inline(__always)
-    mutating func subtract(_ other: PlainAddend) {
-        let a = (y - x) * other.yPlusX
-        let b = (y + x) * other.yMinusX
-        let c = t * other.doubleDT
-        let d = z + z
-        set(b - a, d + c, d - c, b + a)
+        set(b - a, negated ? d + c : d - c, negated ? d - c : d + c, b + a)
     }
 
     private mutating func set(_ e: Field, _ f: Field, _ g: Field, _ h: Field) {
@@ -154,9 +144,7 @@ struct Point {
             self.doubleDT = doubleDT
         }
 
-        var checksum: UInt64 {
-            yPlusX.checksum &+ yMinusX.checksum &+ doubleDT.checksum
-        }
+        var sample: UInt64 { yPlusX.sample ^ doubleDT.sample }
 
         var negated: PlainAddend {
             PlainAddend(yPlusX: yMinusX, yMinusX: yPlusX, doubleDT: .zero - doubleDT)

@@ -56,39 +56,22 @@ struct Scalar {
         return words[index] >> (position % 64) | words[index + 1] << (64 - position % 64)
     }
 
-    /// Six rows of 43 signs, a set bit for plus: the sum of ±2^i, where sign i is bit i % 43 of row
-    /// i / 43, is this number if it is odd, and one more if it is even.
-    ///
-    /// All bits b that are not the lowest count twice as 2b − 1 = ±1; together these are 2^257 too
-    /// little, which is the last sign.
-    var signs: InlineArray<6, UInt64> {
-        var rows = InlineArray<6, UInt64>(repeating: 0)
-        for row in 0..<5 {
-            rows[row] = bits(from: 43 * row + 1) & (1 << 43 - 1)
-        }
-        rows[5] = bits(from: 216) | 1 << 42
-        return rows
-    }
+    typealias Signs = InlineArray<22, UInt16>
 
-    /// Digits that are 0 or odd and within ±127, of which at most every eighth is not 0: the sum of
-    /// digit i times 2^i is this number (signed sliding windows; Solinas, "Low-weight binary
-    /// representations", 2005).
-    var digits: InlineArray<258, Int8> {
-        var digits = InlineArray<258, Int8>(repeating: 0)
-        var carry: UInt64 = 0
-        var position = 0
-        // A number below L has 253 bits.
-        while position < 253 {
-            let window = bits(from: position) & 0xFF + carry
-            guard window & 1 == 1 else {
-                // An even window with a carry has a lowest bit of 1, so the carry goes on.
-                position += 1
-                continue
+    /// Twelve rows of signs by their 22 columns, a set bit for plus: the sum of ±2^i, where sign i
+    /// is bit i / 22 of column i % 22, is this number if it is odd, and one more if it is even.
+    ///
+    /// All bits b that are not the lowest count twice as 2b − 1 = ±1; together these are 2^263 too
+    /// little, which is the last sign.
+    var signs: Signs {
+        var columns = Signs(repeating: 0)
+        for row in 0..<Comb.rowCount {
+            let signs = bits(from: Comb.columnCount * row + 1)
+            for column in columns.indices {
+                columns[column] |= UInt16(signs &>> column & 1) &<< row
             }
-            digits[position] = Int8(truncatingIfNeeded: window)
-            carry = window >> 7
-            position += 8
         }
-        return digits
+        columns[Comb.columnCount - 1] |= 1 << (Comb.rowCount - 1)
+        return columns
     }
 }

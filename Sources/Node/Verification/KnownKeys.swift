@@ -21,7 +21,7 @@ final class KnownKeys: Sendable {
     /// comes too seldom to keep its table would get one in vain each time.
     private let seen: SignatureCache
 
-    /// Keeps the tables of at least the last `capacity` keys and of at most twice as many, of 4 KB
+    /// Keeps the tables of at least the last `capacity` keys and of at most twice as many, of 6 KB
     /// each.
     init(capacity: Int = 4_096) {
         self.capacity = capacity

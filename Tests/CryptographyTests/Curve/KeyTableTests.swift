@@ -37,43 +37,36 @@ import Testing
         return PublicKey(words: sum(main, part).encoding)
     }
 
+    /// Holds every sum of a comb against plain additions of the point's powers.
+    private static func check(_ comb: Comb, of point: Point, teeth: Int) {
+        var powers = [point]
+        while powers.count < 12 {
+            powers.append((0..<22).reduce(powers[powers.count - 1]) { half, _ in sum(half, half) })
+        }
+        let half = 1 << (teeth - 1)
+        #expect(comb.multiples.count == 12 / teeth * half + 1)
+        for (index, entry) in comb.multiples.enumerated() {
+            var plain = Point.neutral
+            for row in 0..<teeth where index < comb.multiples.count - 1 {
+                let power = Point.Addend(powers[index / half * teeth + row])
+                plain.add((index % half) >> row & 1 == 1 ? power.negated : power)
+            }
+            var found = Point.neutral
+            found.add(entry)
+            let expected = index < comb.multiples.count - 1 ? plain : point
+            #expect(found.encoding == expected.encoding, "\(index)")
+        }
+    }
+
     @Test(arguments: [0, 1, 4] as [UInt64])
     func `every sum in a table is that of plain additions`(small: UInt64) throws {
         let key = try Self.key(Self.number(1), small: small)
         let table = try #require(KeyTable(key))
-        let point = try #require(Point(encoding: key.words))
-        #expect(table.multiples.count == 33)
-        for (index, entry) in table.multiples.prefix(32).enumerated() {
-            // 2^215 ± 2^172 ± … ± 1 is no number below L, and need not be.
-            var number = Residue(Words32(0, 0, 0, 1 << 23), modulo: .prime)
-            for row in 0..<5 {
-                let bit = 43 * row
-                var words = [0, 0, 0, 0] as [UInt64]
-                words[bit / 64] = 1 << (bit % 64)
-                let power = Residue(
-                    Words32(words[0], words[1], words[2], words[3]), modulo: .prime)
-                number = index >> row & 1 == 1 ? number - power : number + power
-            }
-            var found = Point.neutral
-            found.add(entry)
-            #expect(found.encoding == Self.multiple(number, of: point).encoding, "\(index)")
-        }
+        Self.check(table.comb, of: try #require(Point(encoding: key.words)), teeth: 6)
     }
 
     @Test func `every multiple of the base point is that of plain additions`() throws {
-        #expect(BasePoint.multiples.count == 6 * 64)
-        var power = try Self.base()
-        for row in 0..<6 {
-            let double = Self.sum(power, power)
-            var multiple = power
-            for index in 0..<64 {
-                var found = Point.neutral
-                found.add(BasePoint.multiples[64 * row + index])
-                #expect(found.encoding == multiple.encoding, "\(row) \(index)")
-                multiple = Self.sum(multiple, double)
-            }
-            for _ in 0..<43 { power = Self.sum(power, power) }
-        }
+        Self.check(BasePoint.comb, of: try Self.base(), teeth: 12)
     }
 
     /// Numbers at their bounds, which no signature can be made for.

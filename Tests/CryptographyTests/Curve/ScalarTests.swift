@@ -7,13 +7,13 @@ import Testing
     private static let greatest = Words32(
         0x5812_631A_5CF5_D3EC, 0x14DE_F9DE_A2F7_9CD6, 0, 1 << 60)
 
-    /// Both ends, long runs of ones, windows that are all carries, and two arbitrary numbers.
+    /// Both ends, long runs of ones, patterns, and two arbitrary numbers.
     static let numbers = [
         Words32(0, 0, 0, 0), Words32(1, 0, 0, 0), Words32(2, 0, 0, 0), Words32(127, 0, 0, 0),
         Words32(128, 0, 0, 0), Words32(129, 0, 0, 0), Words32(255, 0, 0, 0), greatest,
         Words32(0x5812_631A_5CF5_D3EB, 0x14DE_F9DE_A2F7_9CD6, 0, 1 << 60),
         Words32(0, 0, 0, 1 << 60), Words32(.max, .max, .max, .max >> 4),
-        Words32(.max - 1, .max, .max, .max >> 4), Words32(1 << 43 - 1, 0, 0, 0),
+        Words32(.max - 1, .max, .max, .max >> 4), Words32(1 << 22 - 1, 0, 0, 0),
         Words32(0x8181_8181_8181_8181, 0x8181_8181_8181_8181, 0x8181_8181_8181_8181, 1 << 59),
         Words32(0x7F7F_7F7F_7F7F_7F7F, 0x7F7F_7F7F_7F7F_7F7F, 0x7F7F_7F7F_7F7F_7F7F, 127),
         Words32(
@@ -36,13 +36,13 @@ import Testing
         #expect(Scalar(Words32(.max, .max, .max, .max)) == nil)
     }
 
-    /// Whether the sum of digit i times 2^i is the number: two sums of 259 bits that are equal
+    /// Whether the sum of digit i times 2^i is the number: two sums of 265 bits that are equal
     /// modulo p and modulo L are equal.
     private static func areDigits(
         of words: Words32, adding one: UInt64 = 0, _ digit: (Int) -> Int
     ) -> Bool {
         [Residue.Modulus.prime, .order].allSatisfy { modulus in
-            let sum = (0..<258).reversed().reduce(Residue(0, modulo: modulus)) { sum, index in
+            let sum = (0..<264).reversed().reduce(Residue(0, modulo: modulus)) { sum, index in
                 let digit = digit(index)
                 let size = Residue(UInt64(digit.magnitude), modulo: modulus)
                 return digit < 0 ? sum + sum - size : sum + sum + size
@@ -52,17 +52,7 @@ import Testing
     }
 
     @Test(arguments: numbers)
-    func `odd digits within 127 make the number`(words: Words32) throws {
-        let digits = try #require(Scalar(words)).digits
-        #expect(Self.areDigits(of: words) { Int(digits[$0]) })
-        for index in 0..<258 where digits[index] != 0 {
-            #expect(digits[index] & 1 == 1 && digits[index] != -128)
-            #expect((index + 1..<min(index + 8, 258)).allSatisfy { digits[$0] == 0 })
-        }
-    }
-
-    @Test(arguments: numbers)
-    func `258 signs make an odd number, and the next one of an even number`(
+    func `264 signs make an odd number, and the next one of an even number`(
         words: Words32
     ) throws {
         let scalar = try #require(Scalar(words))
@@ -70,7 +60,7 @@ import Testing
         #expect(scalar.isEven == (words.w0 % 2 == 0))
         #expect(
             Self.areDigits(of: words, adding: scalar.isEven ? 1 : 0) { index in
-                signs[index / 43] >> (index % 43) & 1 == 1 ? 1 : -1
+                signs[index % 22] >> (index / 22) & 1 == 1 ? 1 : -1
             })
     }
 }
