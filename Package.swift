@@ -168,6 +168,9 @@ let package = Package(
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
                 "Harness", argumentParser,
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
             ],
             path: "Tools/benchmark"),
 

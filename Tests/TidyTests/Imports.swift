@@ -67,7 +67,7 @@ enum Imports {
         "Tools/harness": system,
         "Tools/faults": system.union(["ArgumentParser", "FoundationNetworking", "Harness"]),
         "Tools/benchmark": pure.union(system).union([
-            "ArgumentParser", "Chain", "Consensus", "Dispatch", "FoundationNetworking",
+            "ArgumentParser", "Chain", "Consensus", "Dispatch", "NIOCore", "NIOHTTP1", "NIOPosix",
             "GenesisTool", "KeyTool", "Ledger", "Node", "Replica", "StateTree", "Storage",
             "Terminal", "ContractKit", "Harness", "Host",
         ]),

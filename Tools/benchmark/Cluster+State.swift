@@ -43,12 +43,12 @@ struct ClusterSize {
     let idleAccounts: Int
 
     /// Makes the homes of such a cluster.
-    func cluster(_ program: String, blockInterval: UInt64, connectionsPerNode: Int = 4) throws
+    func cluster(_ program: String, blockInterval: UInt64) throws
         -> Cluster
     {
         let cluster = try Cluster(
             program: program, blockInterval: blockInterval, idleInterval: 1_000,
-            validators: validators, connectionsPerNode: connectionsPerNode)
+            validators: validators)
         if idleAccounts > 0 { try cluster.writeState(accounts: idleAccounts, haveSigned: false) }
         return cluster
     }

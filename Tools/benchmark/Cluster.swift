@@ -10,7 +10,7 @@ import Terminal
 final class Cluster {
     let genesis: Genesis
     let accounts: Accounts
-    let client: HTTPClient
+    let client = HTTPClient()
     private let program: String
     let folder: String
     let homes: [NodeHome]
@@ -25,8 +25,7 @@ final class Cluster {
     ///   - idleInterval: milliseconds between blocks while there is nothing to put in them.
     init(
         program: String, blockInterval: UInt64, idleInterval: UInt64,
-        validators count: Int = 4, accounts: Accounts = Accounts(count: 1_000),
-        connectionsPerNode: Int = 4
+        validators count: Int = 4, accounts: Accounts = Accounts(count: 1_000)
     ) throws {
         let ports = try FreePorts.take(2 * count)
         let peerPorts = Array(ports[..<count])
@@ -35,7 +34,6 @@ final class Cluster {
         genesis = Members(ports: peerPorts).genesis(
             accounts: accounts,
             [("consensus.blockInterval", blockInterval), ("consensus.idleInterval", idleInterval)])
-        client = HTTPClient(connectionsPerNode: connectionsPerNode)
         addresses = ports[count...].map { "http://127.0.0.1:\($0)" }
         processes = [Process?](repeating: nil, count: count)
         let folder = NSTemporaryDirectory() + "althing-benchmark-\(UUID().uuidString)"

@@ -14,7 +14,7 @@ struct LatencyFigures {
 
     func measure(into report: inout Report) async throws {
         let cluster = try size.cluster(
-            program, blockInterval: LatencyFigures.blockInterval, connectionsPerNode: 32)
+            program, blockInterval: LatencyFigures.blockInterval)
         let watch = Stopwatch()
         try cluster.startAll()
         try await cluster.wait(for: 1)

@@ -146,7 +146,9 @@ struct Load: Sendable {
         throw CommandError("benchmark.refused", "\(address) takes no transfers for 10 s")
     }
 
-    private static func allAccepted(_ count: Int) -> Data { Data("{\"accepted\":\(count),".utf8) }
+    private static func allAccepted(_ count: Int) -> [UInt8] {
+        Array("{\"accepted\":\(count),".utf8)
+    }
 
     /// Why the transactions of a batch, or the whole of it, were refused.
     private static func codes(of answer: HTTPClient.Answer) -> [String] {
