@@ -2,7 +2,7 @@ import Codec
 
 /// A number with one meaning. Types of different meaning do not mix: a view passed for a height is
 /// a consensus bug that the compiler finds.
-public protocol Quantity: CanonicalCodable, Hashable, Comparable, Sendable,
+public protocol Quantity: CanonicalCodable, QuicklyHashable, Comparable, Sendable,
     CustomStringConvertible, StateKeyField
 {
     var value: UInt64 { get }
@@ -19,6 +19,8 @@ extension Quantity {
     }
 
     public static func < (a: Self, b: Self) -> Bool { a.value < b.value }
+
+    public var quickHash: QuickHash { QuickHash((value, 0, 0, 0)) }
 
     public var description: String { String(value) }
 

@@ -70,18 +70,26 @@ public enum Domain: String, CaseIterable, Sendable {
     // The checksum of a secret that a password seals.
     case sealedKey = "alt.sealed.v1"
 
-    // A block hashes the state under these many thousands of times.
+    // A block hashes under these many thousands of times.
     private static let ofStateKeys = stateKey.computedWords
     private static let ofStateValues = stateValue.computedWords
     private static let ofTreeLeaves = treeLeaf.computedWords
     private static let ofTreeNodes = treeNode.computedWords
+    private static let ofTransactionLeaves = transactionLeaf.computedWords
+    private static let ofTransactionNodes = transactionNode.computedWords
+    private static let ofReceiptLeaves = receiptLeaf.computedWords
+    private static let ofReceiptNodes = receiptNode.computedWords
 
     /// The tag in its 16 bytes, as two little-endian words.
     public var words: (UInt64, UInt64) {
-        if self == .treeNode { return Self.ofTreeNodes }
-        if self == .treeLeaf { return Self.ofTreeLeaves }
-        if self == .stateKey { return Self.ofStateKeys }
-        if self == .stateValue { return Self.ofStateValues }
+        if case .treeNode = self { return Self.ofTreeNodes }
+        if case .treeLeaf = self { return Self.ofTreeLeaves }
+        if case .stateKey = self { return Self.ofStateKeys }
+        if case .stateValue = self { return Self.ofStateValues }
+        if case .transactionLeaf = self { return Self.ofTransactionLeaves }
+        if case .transactionNode = self { return Self.ofTransactionNodes }
+        if case .receiptLeaf = self { return Self.ofReceiptLeaves }
+        if case .receiptNode = self { return Self.ofReceiptNodes }
         return computedWords
     }
 

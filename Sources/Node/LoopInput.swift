@@ -10,18 +10,18 @@ enum LoopInput: Sendable {
     /// loop has handled it, so that peers cannot fill the loop's mailbox faster than it is emptied.
     case replica(ReplicaInput, credit: InboxCredit? = nil)
     /// A peer's message, decoded.
-    case message(PeerMessage, from: Peer, credit: InboxCredit)
+    indirect case message(PeerMessage, from: Peer, credit: InboxCredit)
     /// A question of the API about the replica, as `ask` makes it. The loop calls exactly one of
     /// the two: `refuse` if it has ended.
     case question(answer: @Sendable (borrowing Replica) -> Void, refuse: @Sendable () -> Void)
     /// Work of a shell's own thread failed in a way that the process cannot go on from.
-    case fatal(NodeFailure)
+    indirect case fatal(NodeFailure)
     /// The block that this leader filled failed its own check, and an empty one took its place.
     case substituted(View)
     /// The chain goes on under rules that this program does not know.
     case outdated(ProtocolVersion)
     /// An earlier run ended with a safety halt, which a new start does not undo.
-    case halted(SafetyHalt)
+    indirect case halted(SafetyHalt)
     /// The record of this validator names this network key, and the node has another one.
     case misnamed(PublicKey)
     /// Network keys that validators have taken in this epoch, with those that their seats had

@@ -9,35 +9,35 @@ public enum ReplicaEffect: Sendable {
     /// Append to the log of this instance; `durable` after the sync.
     case persist([SafetyRecord], instance: Digest, sequence: UInt64)
     case sign(VoteIntent)
-    case send(PeerMessage, to: Destination)
+    indirect case send(PeerMessage, to: Destination)
     case setTimer(ReplicaTimer, Instant)
     case cancelTimer(ReplicaTimer)
 
     /// Check what a peer sent: `Door`. Transactions are checked against the state too, and come
     /// back as `transaction` inputs.
-    case verify(VerificationJob, in: Instance, from: Peer)
+    indirect case verify(VerificationJob, in: Instance, from: Peer)
     /// Ask the committed state once more about transactions that wait; answer `unfit`.
     case recheck([SignedTransaction])
     /// Fill, execute and answer `built`, or `buildFailed`.
-    case build(BlockDraft)
+    indirect case build(BlockDraft)
     /// Write a block's bytes durably.
-    case store(Block)
-    case execute(ExecutionRequest, Block)
+    indirect case store(Block)
+    indirect case execute(ExecutionRequest, Block)
     /// Write these executed blocks, ascending, into the committed state; the certificate makes the
     /// last one final. If that is the last of its epoch: sync the state and the certificate, make
     /// the next instance and open its log; answer `committed`, then `epochBegan`. So for `replay`.
     case commit([Header], Verified<Certificate>)
     /// Execute and commit these blocks one after the other.
-    case replay([Block], head: FinalizedHead)
+    indirect case replay([Block], head: FinalizedHead)
     /// Answer a peer, beside everything else and after it.
-    case serve(ServeRequest, to: PublicKey)
+    indirect case serve(ServeRequest, to: PublicKey)
 
     /// Who waits for the admission of a transaction gets this.
     case admitted(Digest, ticket: UInt64)
     case refused(Digest, Refusal, ticket: UInt64)
 
     case penalize(PublicKey, Offence)
-    case report(Report)
+    indirect case report(Report)
     /// Somebody else has voted in this view with this node's key. The replica votes no more; the
     /// process must end, and its operator find the other one.
     case keyInUse(View)

@@ -26,12 +26,14 @@ public struct Moment: Hashable, Sendable {
 }
 
 /// Everything that a node can hear.
+///
+/// The large cases are indirect: each transaction is an input, and is copied at the largest's size.
 public enum ReplicaInput: Sendable {
     /// The first input, exactly once: the stored blocks above the committed one.
     case start(blocks: [Block])
     /// After the `commit` or `replay` of an epoch's last block was answered: the state and what
     /// made that block final are durable, and the log of the next instance is open.
-    case epochBegan(EpochStart)
+    indirect case epochBegan(EpochStart)
 
     case connected(Peer)
     case disconnected(Peer)
@@ -39,9 +41,9 @@ public enum ReplicaInput: Sendable {
     /// by the old name.
     case renamed(Peer, to: Peer, remains: Bool)
     /// A decoded message, nothing in it verified.
-    case received(PeerMessage, from: Peer)
+    indirect case received(PeerMessage, from: Peer)
     /// The answers to `verify`; the instance is that of the job.
-    case verified(VerifiedMessage, instance: Digest, from: Peer)
+    indirect case verified(VerifiedMessage, instance: Digest, from: Peer)
     case verificationFailed(VerificationError, instance: Digest, from: Peer)
     /// A peer passed on a transaction with a wrong signature.
     case forgedTransaction(from: Peer)
@@ -56,7 +58,7 @@ public enum ReplicaInput: Sendable {
 
     /// The answers to `build`. Dropped are the ids of candidates, transactions and evidence, that
     /// can be in no later block either.
-    case built(instance: Digest, view: View, Block, dropped: [Digest])
+    indirect case built(instance: Digest, view: View, Block, dropped: [Digest])
     case buildFailed(instance: Digest, view: View)
     /// The answer to `store`.
     case stored(Digest)
@@ -64,7 +66,7 @@ public enum ReplicaInput: Sendable {
     case executed(instance: Digest, hash: Digest, ExecutionResult)
     /// The answer to `persist`.
     case durable(instance: Digest, sequence: UInt64)
-    case signed(Verified<Vote>)
+    indirect case signed(Verified<Vote>)
     case refused(instance: Digest, kind: VoteKind, view: View)
     /// The answer to `commit`.
     case committed(Height)
