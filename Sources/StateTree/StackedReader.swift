@@ -18,9 +18,9 @@ public struct StackedReader<Base: StateReader>: StateReader {
     public var root: TreeRoot { changes.last?.tree ?? base.root }
 
     public func value(for key: [UInt8]) -> [UInt8]? {
-        let hashed = BytesKey(key)
+        let (hashed, kind) = (BytesKey(key), StateChanges.kindBit(of: key))
         // By index: a copy of each layer would cost more than the look into it.
-        for index in changes.indices.reversed() {
+        for index in changes.indices.reversed() where changes[index].kinds & kind != 0 {
             if let write = changes[index].write(for: hashed) { return write.value }
         }
         return base.value(for: key)

@@ -21,6 +21,8 @@ public struct StateChanges: Sendable {
     /// The tree after the changes.
     public let tree: TreeRoot
 
+    /// Which kinds of keys the writes have (`kindBit`).
+    let kinds: UInt128
     private let indexByKey: [BytesKey: Int]
     private let indexByPath: [TreePath: Int]
 
@@ -38,9 +40,12 @@ public struct StateChanges: Sendable {
         self.tree = tree
         var indexByKey: [BytesKey: Int] = [:]
         indexByKey.reserveCapacity(writes.count)
+        var kinds: UInt128 = 0
         for (index, write) in writes.enumerated() {
             indexByKey[BytesKey(write.key)] = index
+            kinds |= Self.kindBit(of: write.key)
         }
+        self.kinds = kinds
         var indexByPath: [TreePath: Int] = [:]
         indexByPath.reserveCapacity(nodes.count)
         for (index, node) in nodes.enumerated() {
@@ -49,6 +54,12 @@ public struct StateChanges: Sendable {
         }
         self.indexByKey = indexByKey
         self.indexByPath = indexByPath
+    }
+
+    /// Keys that begin with the same three bytes have the same bit. Most reads that find nothing in a
+    /// block's changes are of a kind of record that the block has not written at all.
+    static func kindBit(of key: [UInt8]) -> UInt128 {
+        key.count < 3 ? 1 : 1 << ((19 * Int(key[0]) + Int(key[1]) + Int(key[2])) & 127)
     }
 
     /// The write at `key`, if there is one.
