@@ -1,6 +1,7 @@
 import Chain
 import Codec
 import Cryptography
+import Ledger
 
 /// Where finalized blocks say something of an account, for histories that an API shows.
 ///
@@ -52,33 +53,34 @@ public struct AccountIndex<Disk: Tables> {
             position: ~key[25...].reduce(0) { $0 << 8 | UInt32($1) })
     }
 
-    /// Lists a final block under all accounts that it concerns.
+    /// Notes that the index reaches through these consecutive final blocks.
     ///
-    /// - Parameters:
-    ///   - receipts: of the transactions, in order.
-    ///   - events: of the block's own steps.
-    func list(_ block: Block, _ receipts: [Receipt], _ events: [Event], in writes: inout [RowWrite])
-    {
-        writes += Self.rows(of: block, receipts, events)
-        writes.append(
-            .put(.meta, MetaKey.accountsThrough.bytes, bigEndian(block.header.height.value)))
+    /// - Returns: the rows that list them under all accounts that they concern, in order.
+    func list(_ blocks: [FinalBlock], in writes: inout [RowWrite]) -> RowList {
+        guard let last = blocks.last?.block.header.height else { return RowList() }
+        var mentions = Mentions()
+        for final in blocks {
+            mentions.add(final.block, final.execution.receipts, final.execution.blockEvents)
+        }
+        writes.append(.put(.meta, MetaKey.accountsThrough.bytes, bigEndian(last.value)))
+        return Self.rows(of: mentions)
     }
 
     private static func rows(
         of block: Block, _ receipts: [Receipt], _ events: [Event]
-    ) -> [RowWrite] {
+    ) -> [Row] {
         var mentions = Mentions()
-        var position: UInt32 = 1
-        for (signed, receipt) in zip(block.body.transactions, receipts) {
-            mentions.add(signed.transaction, at: position)
-            mentions.add(receipt.events, at: position)
-            position += 1 + UInt32(receipt.events.count)
+        mentions.add(block, receipts, events)
+        return rows(of: mentions).rows
+    }
+
+    private static func rows(of mentions: Mentions) -> RowList {
+        var rows = RowList()
+        for mention in mentions.inOrderOfRows {
+            let place = Place(height: mention.height, position: mention.position)
+            rows.append(key(mention.account, place), [mention.activity.rawValue])
         }
-        mentions.add(events, at: position)
-        return mentions.merged.map {
-            let place = Place(height: block.header.height, position: $0.position)
-            return .put(.index, key($0.account, place), [$0.activity.rawValue])
-        }
+        return rows
     }
 
     // MARK: Reading
@@ -157,7 +159,7 @@ public struct AccountIndex<Disk: Tables> {
             guard let block = blocks.hash(at: from).flatMap({ blocks.block($0) }),
                 let (receipts, events) = blocks.outcome(of: block)
             else { continue }
-            writes += Self.rows(of: block, receipts, events)
+            writes += Self.rows(of: block, receipts, events).map { .put(.index, $0.key, $0.value) }
         }
         writes.append(.put(.meta, MetaKey.accountsFrom.bytes, bigEndian(from.value)))
         tables.write(writes)
@@ -168,56 +170,64 @@ public struct AccountIndex<Disk: Tables> {
     public func remove(
         _ block: Block, _ receipts: [Receipt], _ events: [Event], in writes: inout [RowWrite]
     ) {
-        for case .put(let column, let key, _) in Self.rows(of: block, receipts, events) {
-            writes.append(.delete(column, key))
-        }
+        writes += Self.rows(of: block, receipts, events).map { .delete(.index, $0.key) }
     }
 }
 
 extension AccountIndex: Sendable where Disk: Sendable {}
 
-/// The accounts that a block's transactions and its own steps concern, and what it was to each.
+/// The accounts that the transactions and the own steps of blocks concern, and what it was to each.
 private struct Mentions {
     struct Mention {
         let account: Address
+        let height: Height
         let position: UInt32
         var activity: Activity
     }
 
+    /// One for each account and place, the oldest place first.
     private var all: [Mention] = []
+    /// Of the place at hand.
+    private var atHand: [(account: Address, activity: Activity)] = []
 
-    mutating func add(_ events: [Event], at position: UInt32) {
+    /// - Parameters:
+    ///   - receipts: of the transactions, in order.
+    ///   - events: of the block's own steps.
+    mutating func add(_ block: Block, _ receipts: [Receipt], _ events: [Event]) {
+        var position: UInt32 = 1
+        for (signed, receipt) in zip(block.body.transactions, receipts) {
+            // Its sender and its payer are concerned as well: one that failed has no events.
+            let transaction = signed.transaction
+            for action in transaction.actions {
+                atHand.append((transaction.sender, action.activity))
+            }
+            if let payer = transaction.feePayer { atHand.append((payer, [])) }
+            close(with: receipt.events, block.header.height, position)
+            position += 1 + UInt32(receipt.events.count)
+        }
+        close(with: events, block.header.height, position)
+    }
+
+    private mutating func close(with events: [Event], _ height: Height, _ position: UInt32) {
         for event in events {
-            for account in event.accounts { add(account, event.activity, at: position) }
+            for account in event.accounts { atHand.append((account, event.activity)) }
         }
-    }
-
-    /// Its sender and its payer are concerned as well: a transaction that failed has no events.
-    mutating func add(_ transaction: Transaction, at position: UInt32) {
-        for action in transaction.actions { add(transaction.sender, action.activity, at: position) }
-        if let payer = transaction.feePayer { add(payer, [], at: position) }
-    }
-
-    private mutating func add(_ account: Address, _ activity: Activity, at position: UInt32) {
-        all.append(Mention(account: account, position: position, activity: activity))
-    }
-
-    /// One for each account and position, in the order of their rows: a database finds the place of
-    /// a row soonest from that of the row before it.
-    var merged: [Mention] {
-        let sorted = all.sorted {
-            $0.account == $1.account ? $0.position > $1.position : $0.account < $1.account
-        }
-        var merged: [Mention] = []
-        for mention in sorted {
-            if let last = merged.last, last.account == mention.account,
-                last.position == mention.position
-            {
-                merged[merged.count - 1].activity.formUnion(mention.activity)
+        atHand.sort { $0.account < $1.account }
+        let first = all.count
+        for (account, activity) in atHand {
+            if all.count > first, all[all.count - 1].account == account {
+                all[all.count - 1].activity.formUnion(activity)
             } else {
-                merged.append(mention)
+                all.append(
+                    Mention(
+                        account: account, height: height, position: position, activity: activity))
             }
         }
-        return merged
+        atHand.removeAll(keepingCapacity: true)
+    }
+
+    /// A database finds the place of a row soonest from that of the row before it.
+    var inOrderOfRows: [Mention] {
+        Array(all.reversed()).sorted(byWord: { $0.account.words.w0.bigEndian })
     }
 }

@@ -6,12 +6,27 @@ import Ledger
 import Mutants
 import Replica
 
+/// A block that is final, with what it did.
+public struct FinalBlock: Sendable {
+    public let block: Block
+    public let execution: BlockExecution
+    /// Nil for one that is final through a descendant.
+    public let certificate: Certificate?
+
+    public init(_ block: Block, _ execution: BlockExecution, certificate: Certificate?) {
+        self.block = block
+        self.execution = execution
+        self.certificate = certificate
+    }
+}
+
 /// Work for the keeper of blocks and states.
 public enum BlockJob: Sendable {
     /// Make a block's bytes durable.
     case store(Block)
-    /// Make a final block's state the newest.
-    case commit(Block, BlockExecution, certificate: Certificate?, mustSync: Bool)
+    /// Make the state after consecutive final blocks the newest, in one write. The last block of an
+    /// epoch comes alone.
+    case commit([FinalBlock], mustSync: Bool)
     /// Follows the commits of a replayed range.
     case replayed([Block])
     /// Follows the commit of an epoch's last block.
@@ -26,19 +41,12 @@ public enum BlockJob: Sendable {
 public struct BlockKeeper<Disk: Tables> {
     public enum Output: Sendable {
         case replica(ReplicaInput)
-        /// The state after a block is here to read.
-        case committed(CommittedBlock)
+        /// The state after these blocks is here to read.
+        case committed([FinalBlock], Disk.State)
         /// The next epoch follows from the committed state.
         case begins(NextEpoch)
         /// The chain goes on under rules that this program does not know.
         case outdated(ProtocolVersion, Instance)
-    }
-
-    public struct CommittedBlock: Sendable {
-        public let block: Block
-        public let execution: BlockExecution
-        public let certificate: Certificate?
-        public let state: Disk.State
     }
 
     public struct NextEpoch: Sendable {
@@ -86,12 +94,18 @@ public struct BlockKeeper<Disk: Tables> {
         switch job {
         case .store(let block):
             var writes: [RowWrite] = []
-            put(block, in: &writes)
+            blocks.put(
+                hash: block.hash, height: block.header.height, header: block.header.encoded(),
+                body: block.body.encoded(), in: &writes)
             blocks.tables.write(writes)
+            undecidedFrom = min(undecidedFrom, block.header.height)
             waiting = .stored(block.hash)
             return true
-        case .commit(let block, let execution, let certificate, let mustSync):
-            guard commit(block, execution, certificate, into: &outputs) else { return false }
+        case .commit(let final, let mustSync):
+            // A block that became final through two finalizations is committed once.
+            let new = final.filter { $0.block.header.height > head.height }
+            guard let last = new.last else { return false }
+            commit(new, through: last.block.header, into: &outputs)
             return mustSync || now > lastSync.advanced(byMilliseconds: Self.syncMilliseconds)
         case .replayed(let blocks):
             // The end of a range counts as durable, also where another way had committed it before
@@ -124,54 +138,51 @@ public struct BlockKeeper<Disk: Tables> {
 
     // MARK: Writing
 
-    private mutating func put(_ block: Block, in writes: inout [RowWrite]) {
-        let height = block.header.height
-        blocks.put(
-            hash: block.hash, height: height, header: block.header.encoded(),
-            body: block.body.encoded(), in: &writes)
-        undecidedFrom = min(undecidedFrom, height)
-    }
-
-    /// False: a block that became final through two finalizations is committed once.
     private mutating func commit(
-        _ block: Block, _ execution: BlockExecution, _ certificate: Certificate?,
-        into outputs: inout [Output]
-    ) -> Bool {
-        let header = block.header
-        guard header.height > head.height else { return false }
+        _ final: [FinalBlock], through header: Header, into outputs: inout [Output]
+    ) {
         var writes: [RowWrite] = []
-        if !blocks.hasBlock(block.hash) { put(block, in: &writes) }
-        blocks.finalize(
-            height: header.height, hash: block.hash, receipts: execution.encodedReceipts,
-            transactions: block.body.transactions.map(\.id), undecidedFrom: undecidedFrom,
-            in: &writes)
-        // The search does not see what the list itself has, which may be this very block: the next
-        // one begins here.
-        undecidedFrom = header.height
-        if let certificate {
-            blocks.putFinalization(certificate.encoded(), height: header.height, in: &writes)
-        }
-        for (account, key) in block.body.signersOfLanes {
-            blocks.putSigner(key, of: account, in: &writes)
-        }
-        AccountIndex(blocks).list(block, execution.receipts, execution.blockEvents, in: &writes)
+        for block in final { put(block, in: &writes) }
+        var index = AccountIndex(blocks).list(final, in: &writes)
+        blocks.list(
+            final.map { ($0.block.header.height, $0.block.body.transactions.map(\.id)) },
+            in: &writes, &index)
+        writes.append(.putAll(.index, index))
         if header.height == instance.boundary {
+            precondition(final.count == 1, "uptimes are read from the state before the boundary")
             blocks.putUptimes(endOf: header.epoch, over: state, in: &writes)
         }
-        blocks.tables.commit(execution.changes, with: writes)
+        blocks.tables.commit(final.map(\.execution.changes), with: writes)
         guard let state = blocks.tables.state() else {
             preconditionFailure("a state was committed")
         }
         self.state = state
         head = header.summary
         unsynced = header.height
-        outputs.append(
-            .committed(
-                CommittedBlock(
-                    block: block, execution: execution, certificate: certificate, state: state)))
-        let accounts = execution.narrowedAccounts
-        if !accounts.isEmpty { outputs.append(.replica(.rightsChanged(accounts))) }
-        return true
+        outputs.append(.committed(final, state))
+        for block in final {
+            let accounts = block.execution.narrowedAccounts
+            if !accounts.isEmpty { outputs.append(.replica(.rightsChanged(accounts))) }
+        }
+    }
+
+    private mutating func put(_ final: FinalBlock, in writes: inout [RowWrite]) {
+        let (block, hash) = (final.block, final.block.hash)
+        let height = block.header.height
+        if !blocks.hasBlock(hash) {
+            blocks.putFinal(
+                hash: hash, header: block.header.encoded(), body: block.body.encoded(), in: &writes)
+        }
+        blocks.finalize(
+            height: height, hash: hash, receipts: final.execution.encodedReceipts,
+            undecidedFrom: undecidedFrom, in: &writes)
+        undecidedFrom = height.advanced(by: 1)
+        if let certificate = final.certificate {
+            blocks.putFinalization(certificate.encoded(), height: height, in: &writes)
+        }
+        for (account, key) in block.body.signersOfLanes {
+            blocks.putSigner(key, of: account, in: &writes)
+        }
     }
 
     // MARK: Epochs
@@ -207,11 +218,13 @@ extension BlockExecution {
     /// The accounts of which a key may have lost a right, each once.
     fileprivate var narrowedAccounts: [Address] {
         var accounts: Set<Address> = []
-        for events in [blockEvents] + receipts.map(\.events) {
+        func note(_ events: [Event]) {
             for case .account(let event) in events where event.narrowsRights {
                 accounts.insert(event.account)
             }
         }
+        note(blockEvents)
+        for index in receipts.indices { note(receipts[index].events) }
         return accounts.sorted()
     }
 
@@ -235,5 +248,3 @@ extension BlockBody {
         }
     }
 }
-
-// MARK: The executor's part

@@ -20,12 +20,19 @@ public struct BlockStore<Disk: Tables> {
     private static func headerKey(_ hash: Digest) -> [UInt8] { [UInt8(ascii: "h")] + hash.bytes }
     private static func bodyKey(_ hash: Digest) -> [UInt8] { [UInt8(ascii: "b")] + hash.bytes }
 
+    /// Writes a block that is not decided.
     public func put(
         hash: Digest, height: Height, header: [UInt8], body: [UInt8], in writes: inout [RowWrite]
     ) {
+        putFinal(hash: hash, header: header, body: body, in: &writes)
+        writes.append(.put(.index, Self.undecidedKey(height) + hash.bytes, []))
+    }
+
+    /// Writes a block that the same list makes final.
+    public func putFinal(hash: Digest, header: [UInt8], body: [UInt8], in writes: inout [RowWrite])
+    {
         writes.append(.put(.blocks, Self.headerKey(hash), header))
         writes.append(.put(.blocks, Self.bodyKey(hash), body))
-        writes.append(.put(.index, Self.undecidedKey(height) + hash.bytes, []))
     }
 
     public func hasBlock(_ hash: Digest) -> Bool {
@@ -60,28 +67,19 @@ public struct BlockStore<Disk: Tables> {
         [UInt8(ascii: "u")] + bigEndian(height.value)
     }
 
-    /// Notes that `hash` is the final block of `height`, its receipts and where its transactions
-    /// are, and deletes the blocks up to `height` that no one decided for.
+    /// Notes that `hash` is the final block of `height`, and its receipts, and deletes the blocks up
+    /// to `height` that no one decided for.
     ///
     /// - Parameter lowest: no undecided block is below this height. Each commit deletes such rows
     ///   up to its own height, and a search from the genesis on would walk over all that were ever
     ///   deleted.
+    /// - Precondition: the list makes no height from `lowest` on final; the search does not see it.
     public func finalize(
-        height: Height, hash: Digest, receipts: [UInt8], transactions: [Digest],
-        undecidedFrom lowest: Height = .genesis, in writes: inout [RowWrite]
+        height: Height, hash: Digest, receipts: [UInt8], undecidedFrom lowest: Height = .genesis,
+        in writes: inout [RowWrite]
     ) {
         writes.append(.put(.index, Self.finalKey(height), hash.bytes))
         writes.append(.put(.receipts, bigEndian(height.value), receipts))
-        if !transactions.isEmpty {
-            writes.append(
-                .put(.index, Self.countKey(height), bigEndian(UInt64(transactions.count))))
-        }
-        // A database finds the place of a row soonest from that of the row before it.
-        for (index, id) in transactions.enumerated().sorted(by: { $0.element < $1.element }) {
-            var place = ByteWriter(capacity: 16)
-            place.write(height.value.byteSwapped, UInt64(index).byteSwapped)
-            writes.append(.put(.index, Self.transactionKey(id), place.bytes))
-        }
         let undecided = tables.rows(
             .index, from: Self.undecidedKey(min(lowest, height)),
             to: Self.undecidedKey(height.advanced(by: 1)), limit: .max)
@@ -94,6 +92,25 @@ public struct BlockStore<Disk: Tables> {
             }
             writes.append(.delete(.blocks, Self.headerKey(other)))
             writes.append(.delete(.blocks, Self.bodyKey(other)))
+        }
+    }
+
+    /// Notes how many transactions final blocks have, and where they are.
+    ///
+    /// - Parameter rows: of the index; those of the transactions are added in order.
+    public func list(
+        _ blocks: [(height: Height, ids: [Digest])], in writes: inout [RowWrite],
+        _ rows: inout RowList
+    ) {
+        var places: [(id: Digest, height: Height, index: Int)] = []
+        for (height, ids) in blocks where !ids.isEmpty {
+            writes.append(.put(.index, Self.countKey(height), bigEndian(UInt64(ids.count))))
+            for (index, id) in ids.enumerated() { places.append((id, height, index)) }
+        }
+        for (id, height, index) in places.sorted(byWord: { $0.id.words.w0.bigEndian }) {
+            var place = ByteWriter(capacity: 16)
+            place.write(height.value.byteSwapped, UInt64(index).byteSwapped)
+            rows.append(Self.transactionKey(id), place.bytes)
         }
     }
 

@@ -11,7 +11,7 @@ public enum LedgerJob<Base> {
     case build(BlockDraft)
     case commit([Header], Verified<Certificate>)
     case replay([Block], head: FinalizedHead)
-    /// The disk has committed a block; the state after it is here to read.
+    /// The disk has committed the blocks up to this one; the state after it is here to read.
     case committed(BlockSummary, Base)
     /// The next epoch begins; the block that it builds on is committed.
     case begin(Instance)
@@ -35,7 +35,7 @@ extension BlockExecutor {
     /// - Parameters:
     ///   - execute: executes one block with the shell's check of signatures.
     ///   - shouldStop: whether a leader has filled its block for long enough.
-    ///   - send: takes each output at once, so that the disk writes while the next block runs.
+    ///   - send: takes each output at once, so that the disk need not wait for the rest.
     public mutating func perform(
         _ job: LedgerJob<Base>, execute: (inout BlockExecutor, Block) -> Verdict,
         shouldStop: () -> Bool, send: (LedgerOutput) -> Void
@@ -75,7 +75,7 @@ extension BlockExecutor {
             }
             let mustSync =
                 header.height == instance.boundary && !Mutant.isActive(.skipsBoundarySync)
-            jobs.append(.commit(executed, certificate, mustSync: mustSync))
+            jobs.append(.commit([FinalBlock(executed, certificate)], mustSync: mustSync))
         }
         return jobs + end(with: headers.last)
     }
@@ -86,34 +86,42 @@ extension BlockExecutor {
         return [.endEpoch(header.summary)]
     }
 
-    /// Executes final blocks, and says what the disk has to do so that they are committed.
+    /// Executes final blocks, and says what the disk has to do so that they are committed. They go
+    /// there together, which halves its work (<doc:LatePeers#Range-sync>).
     private mutating func replay(
         _ final: [Block], head: FinalizedHead, execute: (inout BlockExecutor, Block) -> Verdict,
         send: (LedgerOutput) -> Void
     ) {
-        let last = final.last?.hash
+        var run: [FinalBlock] = []
+        var failure: LedgerOutput?
         for block in final where block.header.height > committed.height {
             switch execute(&self, block) {
             case .valid: break
-            case .unavailable: return send(.replica(.replayFailed(block.header.height)))
-            case .invalid: return send(.divergent(block.header))
+            case .unavailable: failure = .replica(.replayFailed(block.header.height))
+            case .invalid: failure = .divergent(block.header)
             }
-            guard let executed = execution(of: block.hash) else { return }
-            // The end of a range counts as durable.
-            send(.disk(.commit(executed, head.certificate, mustSync: block.hash == last)))
+            guard failure == nil else { break }
+            guard let executed = execution(of: block.hash) else {
+                preconditionFailure("a valid block above the committed one is kept: \(block.hash)")
+            }
+            if block.header.height == instance.boundary {
+                send(.disk(.commit(run, mustSync: false)))
+                run = []
+            }
+            run.append(FinalBlock(executed, head.certificate))
         }
+        // The end of a range counts as durable.
+        send(.disk(.commit(run, mustSync: failure == nil)))
+        if let failure { return send(failure) }
         for job in [.replayed(final)] + end(with: final.last?.header) { send(.disk(job)) }
     }
 }
 
-extension BlockJob {
+extension FinalBlock {
     /// - Parameter certificate: kept with the block that it names.
-    fileprivate static func commit(
-        _ executed: ExecutedBlock, _ certificate: Verified<Certificate>, mustSync: Bool
-    ) -> BlockJob {
+    fileprivate init(_ executed: ExecutedBlock, _ certificate: Verified<Certificate>) {
         let isNamed = certificate.value.statement.candidate?.blockHash == executed.block.hash
-        return .commit(
-            executed.block, executed.execution,
-            certificate: isNamed ? certificate.value : nil, mustSync: mustSync)
+        self.init(
+            executed.block, executed.execution, certificate: isNamed ? certificate.value : nil)
     }
 }

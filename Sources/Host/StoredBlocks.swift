@@ -52,9 +52,10 @@ extension BlockStore {
         guard finalization(at: height) == nil || finalizedHead(at: height) != nil else {
             throw .wrongFinalization(height)
         }
-        guard block.body.transactions.allSatisfy({ transaction($0.id)?.height == height }) else {
-            throw .unlistedTransaction(height)
-        }
+        let transactions = block.body.transactions
+        guard transactions.allSatisfy({ transaction($0.id)?.height == height }),
+            transactionCount(at: height) ?? transactions.count == transactions.count
+        else { throw .unlistedTransaction(height) }
     }
 
     /// Executes the final blocks above the state again, which there are after it was rolled back.

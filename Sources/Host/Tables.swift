@@ -16,12 +16,19 @@ public protocol Tables {
     func lastRow(_ column: Column, from lower: [UInt8], to upper: [UInt8]) -> Row?
 
     func write(_ writes: [RowWrite])
-    /// Makes the state of the next height the newest, in one write with these rows.
-    func commit(_ changes: StateChanges, with writes: [RowWrite])
+    /// Goes on through the states of the next heights, in one write with these rows.
+    func commit(_ versions: [StateChanges], with writes: [RowWrite])
     func sync()
 
     /// The newest state; nil before the genesis is committed.
     func state() -> State?
+}
+
+extension Tables {
+    /// Makes the state of the next height the newest, in one write with these rows.
+    public func commit(_ changes: StateChanges, with writes: [RowWrite]) {
+        commit([changes], with: writes)
+    }
 }
 
 /// The state after the block of one height, while later ones are committed.
@@ -56,6 +63,8 @@ public struct Row: Hashable, Sendable {
 
 public enum RowWrite: Hashable, Sendable {
     case put(Column, [UInt8], [UInt8])
+    /// Many rows, which are written soonest in the order of their keys.
+    case putAll(Column, RowList)
     case delete(Column, [UInt8])
     /// The rows with lower <= key < upper; not in `flat`, `history` or `index`.
     case deleteAll(Column, from: [UInt8], to: [UInt8])

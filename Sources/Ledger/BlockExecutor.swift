@@ -80,14 +80,20 @@ public struct BlockExecutor<Base: StateReader> {
         executed[hash]
     }
 
-    /// A block is in the committed state; what lies at or below it is forgotten.
+    /// A block is in the committed state with those before it; what lies at or below it is forgotten.
     ///
     /// - Parameter base: the state after `summary`.
     public mutating func committed(_ summary: BlockSummary, base: Base) {
+        var hashes = [summary.hash]
+        while let parent = executed[hashes[hashes.count - 1]]?.block.header.parentHash,
+            executed[parent] != nil
+        {
+            hashes.append(parent)
+        }
         committed = summary
         self.base = base
         executed = executed.filter { $0.value.block.header.height > summary.height }
-        past.append(summary.hash)
+        past += hashes.reversed()
         if past.count > 2 * Self.pastMax { past.removeFirst(Self.pastMax) }
     }
 

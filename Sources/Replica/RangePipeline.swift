@@ -13,7 +13,8 @@ struct RangePipeline: Sendable {
         var response: RangeResponse?
     }
 
-    static let executingMax = 2
+    /// One at the disk, one in the executor, and one that waits for it.
+    static let executingMax = 3
     static let earlyMax = 3
     /// Larger ranges take longer to send than to ask for, and may end before their last height.
     static let smallBytesMax = Limits.rangeBytesMax / 4

@@ -1,4 +1,5 @@
 import CRocksDB
+import Host
 
 #if canImport(Glibc)
     import Glibc
@@ -15,6 +16,20 @@ func withCBytes<Result>(
             return unsafe body(&nothing, 0)
         }
         return unsafe body(start.assumingMemoryBound(to: CChar.self), raw.count)
+    }
+}
+
+extension RowList {
+    /// Calls `body` with the key and the value of each row as C wants them.
+    func forEachInC(_ body: (UnsafePointer<CChar>, Int, UnsafePointer<CChar>, Int) -> Void) {
+        // Safe because every place lies within the bytes.
+        unsafe withCBytes(bytes) { start, _ in
+            for place in places {
+                unsafe body(
+                    start + place.key.lowerBound, place.key.count, start + place.value.lowerBound,
+                    place.value.count)
+            }
+        }
     }
 }
 

@@ -226,12 +226,29 @@ public final class Database: @unchecked Sendable {
         }
     }
 
+    /// Writes into tables what only the log has, which the next opening would else read row by row.
+    /// Where that fails, the log stays.
+    ///
+    /// - Precondition: nobody writes meanwhile. The columns go one by one, and none may be ahead of
+    ///   what a crash leaves of the log.
+    public func emptyLog() {
+        sync()
+        // Safe because the handles are open, and the options are destroyed after their last use.
+        let options = unsafe rocksdb_flushoptions_create()
+        defer { unsafe rocksdb_flushoptions_destroy(options) }
+        for column in Column.allCases {
+            var message: UnsafeMutablePointer<CChar>?
+            unsafe rocksdb_flush_cf(handle, options, columnHandle(column), &message)
+            guard unsafe takeMessage(&message) == nil else { return }
+        }
+    }
+
     /// The database as it is now, unchanged by later writes.
     public func snapshot() -> DatabaseSnapshot {
         DatabaseSnapshot(self)
     }
 
-    /// What the table files of a column take, and about how many rows they have.
+    /// What the files of a column take, and about how many rows they have.
     public func size(of column: Column) -> (bytes: UInt64, rows: UInt64) {
         func property(_ name: String) -> UInt64 {
             var value: UInt64 = 0
@@ -239,7 +256,9 @@ public final class Database: @unchecked Sendable {
             _ = unsafe rocksdb_property_int_cf(handle, columnHandle(column), name, &value)
             return value
         }
-        return (property("rocksdb.live-sst-files-size"), property("rocksdb.estimate-num-keys"))
+        let bytes =
+            property("rocksdb.live-sst-files-size") + property("rocksdb.live-blob-file-size")
+        return (bytes, property("rocksdb.estimate-num-keys"))
     }
 
     /// Writes all tables anew, so that the room of deleted rows is free now and not in time.
@@ -264,96 +283,5 @@ public final class Database: @unchecked Sendable {
         if let text = unsafe takeMessage(&message) {
             throw .io(path: path, detail: text)
         }
-    }
-}
-
-/// RocksDB's options as the database wants them.
-private enum DatabaseOptions {
-    // Numbers of RocksDB's enumerations (include/rocksdb/options.h, env.h).
-    private static let noCompression: Int32 = 0
-    private static let lz4: Int32 = 4
-    private static let pointInTimeRecovery: Int32 = 2
-    private static let warnings: Int32 = 2
-
-    static func cache() -> OpaquePointer {
-        // Safe because the constructors return an object or end the process, and the cache copies
-        // its options.
-        let options = unsafe rocksdb_lru_cache_options_create()
-        defer { unsafe rocksdb_lru_cache_options_destroy(options) }
-        unsafe rocksdb_lru_cache_options_set_capacity(options, Database.cacheBytes)
-        unsafe rocksdb_lru_cache_options_set_num_shard_bits(options, Database.cacheShardBits)
-        return unsafe rocksdb_cache_create_lru_opts(options)
-    }
-
-    static func general() -> OpaquePointer {
-        // Safe because the options outlive every call here.
-        let options = unsafe rocksdb_options_create()
-        unsafe rocksdb_options_set_create_if_missing(options, 1)
-        unsafe rocksdb_options_set_create_missing_column_families(options, 1)
-        unsafe rocksdb_options_set_paranoid_checks(options, 1)
-        unsafe rocksdb_options_set_max_open_files(options, 256)
-        unsafe rocksdb_options_set_db_write_buffer_size(options, Database.memtableBytesMax)
-        // A column that was written to tables alone is ahead of a bad record in the log that the
-        // others still need, and RocksDB refuses to open such a database ("SST file is ahead of
-        // WALs").
-        unsafe rocksdb_options_set_atomic_flush(options, 1)
-        unsafe rocksdb_options_set_max_total_wal_size(options, 64 << 20)
-        unsafe rocksdb_options_set_wal_recovery_mode(options, pointInTimeRecovery)
-        unsafe rocksdb_options_set_info_log_level(options, warnings)
-        unsafe rocksdb_options_set_max_log_file_size(options, 1 << 20)
-        unsafe rocksdb_options_set_keep_log_file_num(options, 2)
-        unsafe rocksdb_options_set_stats_dump_period_sec(options, 0)
-        unsafe rocksdb_options_set_max_manifest_file_size(options, 4 << 20)
-        return unsafe options!
-    }
-
-    static func column(_ column: Column, _ cache: OpaquePointer) -> OpaquePointer {
-        // Safe because RocksDB copies the table options and takes over the filter policy.
-        let table = unsafe rocksdb_block_based_options_create()
-        defer { unsafe rocksdb_block_based_options_destroy(table) }
-        unsafe rocksdb_block_based_options_set_block_cache(table, cache)
-        unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1)
-        unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
-        if column.isFiltered {
-            unsafe rocksdb_block_based_options_set_filter_policy(
-                table, rocksdb_filterpolicy_create_bloom_full(10))
-        }
-        // A table's filter grows with its rows, and 400,000 have one of half a MiB. In parts of 4
-        // KiB each search needs one part, whatever size the table has.
-        unsafe rocksdb_block_based_options_set_index_type(
-            table, Int32(rocksdb_block_based_table_index_type_two_level_index_search))
-        unsafe rocksdb_block_based_options_set_partition_filters(table, 1)
-        unsafe rocksdb_block_based_options_set_format_version(table, 5)
-        let options = unsafe column.isHinted ? hinting() : rocksdb_options_create()!
-        unsafe rocksdb_options_set_block_based_table_factory(options, table)
-        unsafe rocksdb_options_set_paranoid_checks(options, 1)
-        // One full column would take all others with it into small tables, so that only the memory
-        // of all together is a reason to write them: a fifth fewer bytes for a stream of blocks.
-        unsafe rocksdb_options_set_write_buffer_size(options, Database.memtableBytesMax)
-        // An eighth of that for each column, as by default, would fill the memory with nothing.
-        unsafe rocksdb_options_set_arena_block_size(options, 256 << 10)
-        unsafe rocksdb_options_set_max_write_buffer_number(options, 2)
-        // New rows of these two lie between all old ones, so that each merge writes the next level
-        // anew. With twice as many tables in a merge there are half as many.
-        if column == .history || column == .index {
-            unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 8)
-        }
-        unsafe rocksdb_options_set_compression(
-            options, column.isCompressed ? lz4 : noCompression)
-        return unsafe options
-    }
-
-    /// New options by which RocksDB looks for a row's place in memory from that of the last row
-    /// with the same first byte. The interface for C has no function for this option.
-    private static func hinting() -> OpaquePointer {
-        // Safe because RocksDB copies the text and the plain options.
-        let (plain, options) = unsafe (rocksdb_options_create(), rocksdb_options_create())
-        defer { unsafe rocksdb_options_destroy(plain) }
-        var message: UnsafeMutablePointer<CChar>?
-        unsafe rocksdb_get_options_from_string(
-            plain, "memtable_insert_with_hint_prefix_extractor=capped:1", options, &message)
-        // A release of RocksDB that does not know it is slower, and as right.
-        _ = unsafe takeMessage(&message)
-        return unsafe options!
     }
 }

@@ -48,8 +48,8 @@ public struct NodeTables: Tables, Sendable {
         database.write(batch, sync: false)
     }
 
-    public func commit(_ changes: StateChanges, with writes: [RowWrite]) {
-        states.commit(changes, sync: false) { $0.add(writes) }
+    public func commit(_ versions: [StateChanges], with writes: [RowWrite]) {
+        states.commit(versions, sync: false) { $0.add(writes) }
     }
 
     public func sync() { database.sync() }
@@ -67,6 +67,7 @@ extension WriteBatch {
         for write in writes {
             switch write {
             case .put(let column, let key, let value): put(column, key, value)
+            case .putAll(let column, let rows): put(column, rows)
             case .delete(let column, let key): delete(column, key)
             case .deleteAll(let column, let lower, let upper):
                 delete(column, from: lower, to: upper)

@@ -97,27 +97,29 @@ final class StateCache: Sendable {
     }
 
     /// Goes on to the version that was just written to the database.
-    func commit(_ changes: StateChanges) {
-        commitValues(of: changes)
+    func commit(_ run: ChangeRun) {
+        commit(run.newest, at: run.last.version)
         gaps.withLock { gaps in
-            for write in changes.writes {
+            for write in run.newest {
                 if write.value == nil {
                     gaps.known.clear(write.key)
                 } else {
                     gaps.known.fill(write.key)
                 }
             }
-            gaps.version = changes.version
+            gaps.version = run.last.version
         }
-        nodes.withLock { nodes in
-            for key in changes.stale { nodes.remove(key) }
-            for node in changes.nodes { nodes.insert(node.bytes, for: node.key) }
+        for changes in run.versions {
+            nodes.withLock { nodes in
+                for key in changes.stale { nodes.remove(key) }
+                for node in changes.nodes { nodes.insert(node.bytes, for: node.key) }
+            }
         }
     }
 
-    private func commitValues(of changes: StateChanges) {
+    private func commit(_ writes: [StateWrite], at version: UInt64) {
         var parts = [[(key: BytesKey, value: [UInt8]?)]](repeating: [], count: Self.shardCount)
-        for write in changes.writes {
+        for write in writes {
             let key = BytesKey(write.key)
             parts[Self.shard(of: key)].append((key, write.value))
         }
@@ -128,10 +130,10 @@ final class StateCache: Sendable {
                         content.entries.remove(key)
                         continue
                     }
-                    let entry = Entry(value: value, since: changes.version, isCurrent: true)
+                    let entry = Entry(value: value, since: version, isCurrent: true)
                     content.entries.insert(entry, for: key)
                 }
-                content.version = changes.version
+                content.version = version
             }
         }
     }

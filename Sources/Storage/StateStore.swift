@@ -46,10 +46,10 @@ public struct StateStatus: CanonicalCodable, Hashable, Sendable {
 /// older row, so the value at a height is in the first row of the key above that height, or in
 /// `flat` if there is none. `stale` has one row for each version with the tree nodes and history
 /// rows that nobody needs once the version is out of the retention; pruning reads that row and
-/// deletes what it lists, at most two versions with each commit.
+/// deletes what it lists, at most two versions for each new one.
 public final class StateStore: Sendable {
-    /// Versions pruned with one commit, so that a shorter retention is reached over many blocks.
-    static let prunedVersionsPerCommitMax = 2
+    /// Versions pruned for each new one, so that a shorter retention is reached over many blocks.
+    static let prunedPerVersionMax = 2
 
     public let database: Database
     /// How many heights below the newest one can be asked for.
@@ -70,58 +70,79 @@ public final class StateStore: Sendable {
         StateStatus.read(database.get(.meta, MetaKey.state.bytes), path: database)
     }
 
-    /// Makes the state of `changes.version` the newest, in one atomic batch with everything that
-    /// `extra` adds, and prunes what left the retention.
+    /// Makes the state of the last of these versions the newest, in one atomic batch with everything
+    /// that `extra` adds, and prunes what left the retention.
     ///
     /// With `sync` false the last commits can be lost in a crash of the machine, the newest first;
     /// their blocks are executed again then.
     ///
-    /// - Precondition: the changes were made over the newest state; versions follow one another.
+    /// - Precondition: the changes were made over the newest state; versions follow one another. The
+    ///   first state comes alone.
     public func commit(
-        _ changes: StateChanges, sync: Bool, extra: (borrowing WriteBatch) -> Void = { _ in }
+        _ versions: [StateChanges], sync: Bool, extra: (borrowing WriteBatch) -> Void = { _ in }
     ) {
-        let before = status
+        let (run, before) = (ChangeRun(versions), status)
+        let batch = WriteBatch(database)
+        var oldest = run.last.version
         if let before {
             precondition(
-                changes.version == before.version + 1,
-                "version \(changes.version) follows \(before.version)")
+                versions[0].version == before.version + 1,
+                "version \(versions[0].version) follows \(before.version)")
+            writeHistory(of: run, after: before.version, to: batch)
+            oldest = prune(for: run, after: before, in: batch)
+        } else {
+            // Nothing can be asked below the first version, so it needs no history.
+            precondition(versions.count == 1, "the first state comes alone")
         }
-        let batch = WriteBatch(database)
-        write(changes, after: before?.version, to: batch)
-        let oldest = prune(newest: changes.version, oldest: before?.oldest, in: batch)
-        let status = StateStatus(
-            version: changes.version, oldest: oldest, tree: changes.tree)
-        batch.put(.meta, MetaKey.state.bytes, status.encoded())
-        batch.put(.meta, MetaKey.root(changes.version), status.encoded())
-        extra(batch)
-        database.write(batch, sync: sync)
-        cache.commit(changes)
-    }
-
-    private func write(
-        _ changes: StateChanges, after before: UInt64?, to batch: borrowing WriteBatch
-    ) {
-        for node in changes.nodes {
-            batch.put(.nodes, node.key.bytes, node.bytes)
-        }
-        // Nothing can be asked below the first version, so it needs no history.
-        var history: [[UInt8]] = []
-        history.reserveCapacity(before == nil ? 0 : changes.writes.count)
-        for write in changes.writes {
-            if let before {
-                let key = HistoryKey.bytes(write.key, version: changes.version)
-                batch.put(.history, key, HistoryValue.bytes(value(for: write.key, before)))
-                history.append(key)
-            }
+        for write in run.newest {
             if let value = write.value {
                 batch.put(.flat, write.key, value)
             } else {
                 batch.delete(.flat, write.key)
             }
         }
-        guard before != nil else { return }
-        let stale = StaleList(nodes: changes.stale.map(\.bytes), history: history)
-        batch.put(.stale, bigEndian(changes.version), stale.encoded())
+        for changes in versions {
+            for node in changes.nodes { batch.put(.nodes, node.key.bytes, node.bytes) }
+            let status = StateStatus(version: changes.version, oldest: oldest, tree: changes.tree)
+            batch.put(.meta, MetaKey.root(changes.version), status.encoded())
+        }
+        let status = StateStatus(version: run.last.version, oldest: oldest, tree: run.last.tree)
+        batch.put(.meta, MetaKey.state.bytes, status.encoded())
+        extra(batch)
+        database.write(batch, sync: sync)
+        cache.commit(run)
+    }
+
+    /// The same for one version.
+    public func commit(
+        _ changes: StateChanges, sync: Bool, extra: (borrowing WriteBatch) -> Void = { _ in }
+    ) {
+        commit([changes], sync: sync, extra: extra)
+    }
+
+    private func writeHistory(
+        of run: ChangeRun, after before: UInt64, to batch: borrowing WriteBatch
+    ) {
+        var values = run.newest.map { value(for: $0.key, before) }
+        var rows = RowList()
+        var order: [UInt64] = []
+        for changes in run.versions {
+            var keys: [[UInt8]] = []
+            keys.reserveCapacity(changes.writes.count)
+            for write in changes.writes {
+                let place = run.places[order.count]
+                let key = HistoryKey.bytes(write.key, version: changes.version)
+                rows.append(key, HistoryValue.bytes(values[place]))
+                values[place] = write.value
+                keys.append(key)
+                // Rows stand by the length of the key, then by the key, then by the version.
+                order.append(UInt64(write.key.count) << 48 | UInt64(place))
+            }
+            let stale = StaleList(nodes: changes.stale.map(\.bytes), history: keys)
+            batch.put(.stale, bigEndian(changes.version), stale.encoded())
+        }
+        rows.sort(byWords: order)
+        batch.put(.history, rows)
     }
 
     /// The newest value, which is that of `version`.
@@ -133,24 +154,29 @@ public final class StateStore: Sendable {
     }
 
     /// Deletes what only heights below the new floor need; the new floor.
-    private func prune(newest: UInt64, oldest: UInt64?, in batch: borrowing WriteBatch) -> UInt64 {
-        guard var oldest else { return newest }
-        let wanted = newest < retention ? 0 : newest - retention
-        for _ in 0..<Self.prunedVersionsPerCommitMax where oldest < wanted {
+    private func prune(
+        for run: ChangeRun, after before: StateStatus, in batch: borrowing WriteBatch
+    ) -> UInt64 {
+        // The lists of the run itself are not on the disk yet.
+        let wanted = min(run.last.version - min(retention, run.last.version), before.version)
+        var oldest = before.oldest
+        var history: [[UInt8]] = []
+        for _ in 0..<Self.prunedPerVersionMax * run.versions.count where oldest < wanted {
             batch.delete(.meta, MetaKey.root(oldest))
             oldest += 1
             let key = bigEndian(oldest)
-            guard let bytes = database.get(.stale, key) else {
+            guard let bytes = database.get(.stale, key, cache: .pass) else {
                 database.failure.fail("read", database.path, "no stale list of version \(oldest)")
             }
             let list = StaleList.read(bytes, path: database)
             for node in list.nodes {
                 batch.delete(.nodes, node)
             }
-            for row in list.history {
-                batch.delete(.history, row)
-            }
+            history += list.history
             batch.delete(.stale, key)
+        }
+        for row in history.sorted(by: BytesKey.precedes) {
+            batch.delete(.history, row)
         }
         return oldest
     }

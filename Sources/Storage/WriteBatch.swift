@@ -27,6 +27,14 @@ public struct WriteBatch: ~Copyable {
         }
     }
 
+    public func put(_ column: Column, _ rows: RowList) {
+        // Safe because RocksDB copies keys and values into the batch.
+        let column = unsafe database.columnHandle(column)
+        unsafe rows.forEachInC { key, keyCount, value, valueCount in
+            unsafe rocksdb_writebatch_put_cf(handle, column, key, keyCount, value, valueCount)
+        }
+    }
+
     public func delete(_ column: Column, _ key: [UInt8]) {
         // Safe because RocksDB copies the key into the batch.
         unsafe withCBytes(key) { key, count in

@@ -58,7 +58,7 @@ import Testing
         case .replica(.committed(let height)): "\(height) is durable"
         case .replica(.replayed): "replayed"
         case .replica: "something else"
-        case .committed(let block): "\(block.block.header.height) is committed"
+        case .committed(_, let state): "\(state.height) is committed"
         case .begins(let next): "epoch \(next.start.instance.epoch)"
         case .outdated: "outdated"
         }
@@ -68,7 +68,7 @@ import Testing
     @Test func `a range that was committed before is synced before it counts`() throws {
         let (block, execution) = try block()
         func commit(mustSync: Bool) -> BlockJob {
-            .commit(block, execution, certificate: nil, mustSync: mustSync)
+            .commit([FinalBlock(block, execution, certificate: nil)], mustSync: mustSync)
         }
         let jobs = [
             .store(block), commit(mustSync: false), commit(mustSync: true), .replayed([block]),
@@ -87,7 +87,8 @@ import Testing
         milliseconds: UInt64, steps: [String]
     ) throws {
         let (block, execution) = try block()
-        let commit = BlockJob.commit(block, execution, certificate: nil, mustSync: false)
+        let commit = BlockJob.commit(
+            [FinalBlock(block, execution, certificate: nil)], mustSync: false)
         #expect(run([commit], at: milliseconds) == steps)
     }
 }

@@ -81,6 +81,10 @@ import Testing
                 .wrongFinalization(Height(9))
             ),
             (.delete(.index, [UInt8(ascii: "t")] + id.bytes), .unlistedTransaction(Height(9))),
+            (
+                .put(.index, [UInt8(ascii: "n")] + bigEndian(9), bigEndian(77)),
+                .unlistedTransaction(Height(9))
+            ),
         ]
         for (write, fault) in cases {
             let disk = NodeDisk(chain.disk.memory, isServed: true)

@@ -16,10 +16,11 @@ import Testing
 
     private func finalize(_ store: BlockStore<NodeTables>, _ height: UInt64, _ hash: Digest) {
         var batch: [RowWrite] = []
-        store.finalize(
-            height: Height(height), hash: hash, receipts: [UInt8(height)],
-            transactions: [Digest(.transactionID, [UInt8(height), 0])], in: &batch)
-        store.tables.write(batch)
+        store.finalize(height: Height(height), hash: hash, receipts: [UInt8(height)], in: &batch)
+        let id = Digest(.transactionID, [UInt8(height), 0])
+        var places = RowList()
+        store.list([(Height(height), [id])], in: &batch, &places)
+        store.tables.write(batch + [.putAll(.index, places)])
     }
 
     @Test func `a block is on the disk when it was put`() throws {
@@ -89,7 +90,7 @@ import Testing
         let hash = Digest(.block, bigEndian(height))
         store.put(hash: hash, height: Height(height), header: [1], body: [2], in: &batch)
         store.finalize(
-            height: Height(height), hash: hash, receipts: [], transactions: [],
+            height: Height(height), hash: hash, receipts: [],
             undecidedFrom: Height(lowest), in: &batch)
         store.tables.write(batch)
     }
@@ -106,6 +107,20 @@ import Testing
         store.keep(hash: Self.hash(7), height: Height(3), header: [7], body: [7])
         commit(store, 502, undecidedFrom: 3)
         #expect(!store.hasBlock(Self.hash(7)))
+    }
+
+    @Test func `a large block stands beside the tables, counts, and leaves with its row`() throws {
+        let tables = NodeTables(database: try Database(path: directory.path("db")))
+        var random = XorShift(seed: 3)
+        let body = random.bytes(100_000)
+        tables.write([.put(.blocks, [1], body)])
+        tables.database.emptyLog()
+        #expect(try directory.names("db").contains { $0.hasSuffix(".blob") })
+        #expect(tables.value(.blocks, [1]) == body)
+        #expect(tables.database.size(of: .blocks).bytes > 100_000)
+        tables.write([.delete(.blocks, [1])])
+        tables.database.compact()
+        #expect(tables.database.size(of: .blocks).bytes < 10_000)
     }
 
     @Test func `a walk ends at its bound, whatever was deleted behind it`() throws {

@@ -26,7 +26,7 @@ import Testing
                     body: XorShift.noise(height), in: &batch)
                 blocks.finalize(
                     height: Height(height), hash: Self.hash(height),
-                    receipts: XorShift.noise(height), transactions: [], in: &batch)
+                    receipts: XorShift.noise(height), in: &batch)
                 blocks.putFinalization(
                     XorShift.noise(height), height: Height(height), in: &batch)
                 batch.append(.put(.flat, bigEndian(height), XorShift.noise(height)))

@@ -41,7 +41,7 @@ import Testing
                 StateWrite(key: [1], value: [9]),
                 StateWrite(key: [4], value: [UInt8](repeating: 1, count: 60_000)),
             ], version: 5, over: MemoryState())
-        cache.commit(changes)
+        cache.commit(ChangeRun([changes]))
         #expect(!Self.isKnown(cache, [1], 4))
         guard case .known([9]) = cache.value(for: [1], at: 5) else {
             Issue.record("the written value is known")

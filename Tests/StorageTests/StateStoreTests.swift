@@ -167,6 +167,65 @@ import Testing
         return count
     }
 
+    private func rows(_ column: Column, _ store: StateStore) -> [Row] {
+        NodeTables(database: store.database).rows(column, from: [], to: [255, 255], limit: .max)
+    }
+
+    /// With the shorter retention a run outgrows it, and what it leaves is pruned later.
+    @Test(arguments: [2, 12] as [UInt64])
+    func `versions that are committed together leave the rows of one after the other`(
+        retention: UInt64
+    ) throws {
+        var random = XorShift(seed: 8)
+        let (single, together) = (
+            try open("single", retention: retention), try open("together", retention: retention)
+        )
+        var memory = MemoryState()
+        var states: [MemoryState] = []
+        for length in [1, 5, 1, 9, 2, 12, 3] + [Int](repeating: 1, count: 12) {
+            let run = (0..<length).map { _ in
+                let changes = StateTree.apply(
+                    Self.randomWrites(&random), version: UInt64(states.count), over: memory)
+                memory.apply(changes)
+                states.append(memory)
+                single.commit(changes, sync: false)
+                return changes
+            }
+            together.commit(run, sync: false)
+            let snapshot = try #require(together.snapshot())
+            Self.compare(snapshot, memory, &random)
+            for version in snapshot.status.oldest...snapshot.status.version {
+                let (past, state) = (try snapshot.past(Height(version)), states[Int(version)])
+                #expect(past.root == state.root)
+                #expect(
+                    (0..<60).allSatisfy {
+                        past.value(for: [1, 0, $0]) == state.value(for: [1, 0, $0])
+                    })
+            }
+            guard retention == 12 || states.count == 45 else { continue }
+            #expect(together.status == single.status)
+            for column in [Column.flat, .history, .nodes, .stale] {
+                #expect(rows(column, together) == rows(column, single), "\(column)")
+            }
+        }
+    }
+
+    @Test func `a database whose log was emptied has all of its rows in tables`() throws {
+        var random = XorShift(seed: 9)
+        let store = try open()
+        for version in UInt64(0)...5 {
+            commit(Self.randomWrites(&random), version: version, to: store)
+        }
+        store.database.emptyLog()
+        try directory.copy("db", to: "copy")
+        for name in try FileSystem.list(directory.path("copy")) where name.hasSuffix(".log") {
+            try FileSystem.remove(directory.path("copy") + "/" + name)
+        }
+        let copy = try open("copy")
+        #expect(copy.status == store.status)
+        for column in Column.allCases { #expect(rows(column, copy) == rows(column, store)) }
+    }
+
     @Test func `a shorter retention is reached over several commits`() throws {
         var random = XorShift(seed: 7)
         let path = directory.path("db")

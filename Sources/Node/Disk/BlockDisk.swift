@@ -69,9 +69,10 @@ actor BlockDisk {
         for output in outputs {
             switch output {
             case .replica(let input): loop.send(.replica(input))
-            case .committed(let block): publish(block)
+            case .committed(let blocks, let state): publish(blocks, state)
             case .begins(let epoch): begin(epoch)
             case .outdated(let version, let instance):
+                guard holdsAnchor(at: instance) else { break }
                 view.begin(instance)
                 loop.send(.outdated(version))
             }
@@ -79,33 +80,36 @@ actor BlockDisk {
         outputs.removeAll(keepingCapacity: true)
     }
 
-    private func publish(_ committed: BlockKeeper<NodeTables>.CommittedBlock) {
-        let header = committed.block.header
-        let execution = committed.execution
+    private func publish(_ blocks: [FinalBlock], _ state: Snapshot) {
+        guard let header = blocks.last?.block.header else { return }
         view.publish(
             StateView.Published(
-                head: header.summary, snapshot: committed.state,
-                rules: Rules(over: committed.state), instance: view.current.instance))
-        executor.send(.committed(header.summary, committed.state))
+                head: header.summary, snapshot: state, rules: Rules(over: state),
+                instance: view.current.instance))
+        executor.send(.committed(header.summary, state))
         network.setHead(height: header.height.value, epoch: header.epoch.value)
-        if execution.receipts.contains(where: \.editsValidator) { noteEdits() }
-        noteVotes(committed)
-        feed.publish(
-            FinalizedBlock(
-                block: committed.block, receipts: execution.receipts,
-                events: execution.blockEvents, finalization: committed.certificate))
+        if blocks.contains(where: { $0.execution.receipts.contains(where: \.editsValidator) }) {
+            noteEdits()
+        }
+        for final in blocks {
+            noteVotes(before: final.block, over: state)
+            feed.publish(
+                FinalizedBlock(
+                    block: final.block, receipts: final.execution.receipts,
+                    events: final.execution.blockEvents, finalization: final.certificate))
+        }
     }
 
     /// After so many more blocks nobody names votes that came late.
     private static let lateVotesBlocks: UInt64 = 4
 
-    private func noteVotes(_ committed: BlockKeeper<NodeTables>.CommittedBlock) {
+    private func noteVotes(before block: Block, over state: Snapshot) {
         let instance = view.current.instance
-        let height = committed.block.header.height.lowered(by: BlockDisk.lateVotesBlocks)
+        let height = block.header.height.lowered(by: BlockDisk.lateVotesBlocks)
         let seats = Queries.missingVotes(
-            at: height, in: instance.epoch, of: instance.validators, over: committed.state)
+            at: height, in: instance.epoch, of: instance.validators, over: state)
         metrics.committed(
-            committed.block, seats.map { MissingVotes(height: height, seats: $0) },
+            block, seats.map { MissingVotes(height: height, seats: $0) },
             seat: epochs.seat(in: instance), at: clock.now())
     }
 
@@ -117,13 +121,17 @@ actor BlockDisk {
         loop.send(.newKeys(epochs.newKeys(in: current.instance, over: current.snapshot)))
     }
 
+    /// Else the node stops.
+    private func holdsAnchor(at instance: Instance) -> Bool {
+        let other = anchor.otherHistory(at: instance, epochs.blocks)
+        if let other { loop.send(.fatal(.otherHistory(other))) }
+        return other == nil
+    }
+
     /// Everybody prepares for the next epoch; its log is opened before the loop hears of it.
     private func begin(_ epoch: BlockKeeper<NodeTables>.NextEpoch) {
         let instance = epoch.start.instance
-        if let other = anchor.otherHistory(at: instance, epochs.blocks) {
-            loop.send(.fatal(.otherHistory(other)))
-            return
-        }
+        guard holdsAnchor(at: instance) else { return }
         view.begin(instance)
         let state = view.current.snapshot
         if let key = epochs.recordedNetworkKey(over: state) { loop.send(.misnamed(key)) }

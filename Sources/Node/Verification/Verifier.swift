@@ -73,9 +73,9 @@ final class Verifier: Sendable {
         case .block(let block):
             verifySignatures(of: block.body.transactions)
         case .range(let blocks, _):
-            for block in blocks {
-                verifySignatures(of: block.body.transactions)
-            }
+            // A key's table is fetched from memory once for all of its signatures.
+            let transactions = blocks.flatMap(\.body.transactions)
+            verifySignatures(of: transactions.sorted(byWord: { $0.transaction.sender.words.w0 }))
         case .blockTransactions(let response):
             verifySignatures(of: response.transactions)
         // What it names was verified on its way into the pool.

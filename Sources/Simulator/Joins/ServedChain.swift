@@ -99,10 +99,11 @@ struct ServedChain {
         guard let executed = executor.execution(of: block.hash) else { throw NoBlock() }
         var outputs: [BlockKeeper<NodeDisk>.Output] = []
         _ = keeper.perform(
-            .commit(block, executed.execution, certificate: certificate, mustSync: false),
+            .commit(
+                [FinalBlock(block, executed.execution, certificate: certificate)], mustSync: false),
             at: .zero, into: &outputs)
         if isSynced { keeper.sync(at: .zero, into: &outputs) }
-        for case .committed(let committed) in outputs { state = committed.state }
+        for case .committed(_, let committed) in outputs { state = committed }
         executor.committed(block.header.summary, base: state)
         guard block.header.height == keeper.instance.boundary else { return }
         _ = keeper.perform(.endEpoch(block.header.summary), at: .zero, into: &outputs)

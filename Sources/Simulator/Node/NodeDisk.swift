@@ -98,6 +98,7 @@ final class NodeDisk: Files, Tables {
         }
         switch write {
         case .put(let column, let key, let value): return [row(column, key, value)]
+        case .putAll(let column, let list): return list.rows.map { row(column, $0.key, $0.value) }
         case .delete(let column, let key): return [row(column, key, nil)]
         case .deleteAll(let column, let lower, let upper):
             return rows(column, from: lower, to: upper, limit: .max).map {
@@ -146,32 +147,38 @@ final class NodeDisk: Files, Tables {
         return bytes.flatMap { try? Status(decoding: $0) }?.height ?? .genesis
     }
 
-    func commit(_ changes: StateChanges, with writes: [RowWrite]) {
+    func commit(_ versions: [StateChanges], with writes: [RowWrite]) {
         var batch = writes.filter { !isUnread($0) }
-        batch.reserveCapacity(batch.count + changes.writes.count + changes.nodes.count + 8)
-        for write in changes.writes {
-            batch.append(
-                write.value.map { .put(.flat, write.key, $0) } ?? .delete(.flat, write.key))
+        for changes in versions {
+            batch.reserveCapacity(batch.count + changes.writes.count + changes.nodes.count + 8)
+            for write in changes.writes {
+                batch.append(
+                    write.value.map { .put(.flat, write.key, $0) } ?? .delete(.flat, write.key))
+            }
+            for node in changes.nodes { batch.append(.put(.nodes, node.key.bytes, node.bytes)) }
+            for key in changes.stale { batch.append(.delete(.nodes, key.bytes)) }
+            batch.append(.put(.meta, MetaKey.state.bytes, Status(changes).encoded()))
+            batch += outdated(at: changes.version, beside: writes)
         }
-        for node in changes.nodes { batch.append(.put(.nodes, node.key.bytes, node.bytes)) }
-        for key in changes.stale { batch.append(.delete(.nodes, key.bytes)) }
-        batch.append(.put(.meta, MetaKey.state.bytes, Status(changes).encoded()))
-        write(batch + outdated(at: changes.version))
+        write(batch)
     }
 
     /// What only the API of a node reads: where and how many transactions are, their receipts, and
     /// what is listed by account.
     private func isUnread(_ write: RowWrite) -> Bool {
+        if case .putAll(.index, _) = write { return !isServed }
         guard !isServed, case .put(let column, let key, _) = write else { return false }
-        return column == .receipts || column == .index && "tapn".utf8.contains(key.first ?? 0)
+        return column == .receipts || column == .index && "pn".utf8.contains(key.first ?? 0)
     }
 
     /// The rows of the height that leaves the retention.
-    private func outdated(at newest: UInt64) -> [RowWrite] {
+    private func outdated(at newest: UInt64, beside writes: [RowWrite]) -> [RowWrite] {
         guard let retainedHeights, newest > retainedHeights else { return [] }
         let height = bigEndian(newest - retainedHeights)
         let final = [UInt8(ascii: "c")] + height
-        guard let hash = value(.index, final) else { return [] }
+        var hash = value(.index, final)
+        for case .put(.index, final, let new) in writes { hash = new }
+        guard let hash else { return [] }
         return [
             .delete(.blocks, [UInt8(ascii: "h")] + hash),
             .delete(.blocks, [UInt8(ascii: "b")] + hash),

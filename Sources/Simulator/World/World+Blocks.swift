@@ -59,7 +59,7 @@ extension World {
             case .replica(let input):
                 if case .committed(let height) = input { checker.promised(height, by: node.member) }
                 schedule(.input(input), to: node, after: 0)
-            case .committed(let committed): publish(committed, by: node)
+            case .committed(let blocks, let state): publish(blocks, state, by: node)
             case .begins(let next):
                 if node.disk.durableHeight < next.start.instance.base.height {
                     checker.fail(
@@ -92,19 +92,30 @@ extension World {
         }
     }
 
-    private func publish(
-        _ committed: BlockKeeper<NodeDisk>.CommittedBlock, by node: SimulatedNode
-    ) {
-        let block = committed.block
+    private func publish(_ blocks: [FinalBlock], _ state: DiskState, by node: SimulatedNode) {
+        guard let header = blocks.last?.block.header else { return }
+        let before = node.head.height
+        node.head = header.summary
+        node.published = state
+        node.rules = Rules(over: state)
+        for final in blocks {
+            let isLast = final.block.header.height == header.height
+            note(final, root: isLast ? state.root.hash : final.execution.changes.root, by: node)
+        }
+        checkSupply(of: node, since: before)
+        if header.height == node.instance.boundary { node.chores?.boundary = state }
+        if faults.renewsKeys { learnKeys(of: node) }
+        enqueue(.committed(header.summary, state), at: node)
+    }
+
+    private func note(_ final: FinalBlock, root: Digest, by node: SimulatedNode) {
+        let block = final.block
         let header = block.header
-        if header.height == node.instance.boundary, committed.certificate == nil {
+        if header.height == node.instance.boundary, final.certificate == nil {
             checker.fail("2.13", "node \(node.member) commits a boundary without its certificate")
         }
-        node.head = header.summary
-        node.published = committed.state
-        node.rules = Rules(over: node.published)
         checker.finalized(header, block.body.transactions, by: node.member)
-        checker.committed(header.height, root: node.published.root.hash, by: node.member)
+        checker.committed(header.height, root: root, by: node.member)
         measurements.committed(block)
         endHail(header.height)
         if timeline.isKept {
@@ -115,10 +126,6 @@ extension World {
                     transactions: block.body.transactions.count, hash: header.hash))
             noteConvictions(of: block)
         }
-        checkSupply(of: node)
-        if header.height == node.instance.boundary { node.chores?.boundary = committed.state }
-        if faults.renewsKeys { learnKeys(of: node) }
-        enqueue(.committed(header.summary, node.published), at: node)
     }
 
     /// Whom a block convicts, if nobody committed it before.
@@ -139,8 +146,9 @@ extension World {
     }
 
     /// Now and then: the sum of everything that anybody has.
-    private func checkSupply(of node: SimulatedNode) {
-        guard node.head.height.value % 64 == UInt64(node.endpoint % 64) else { return }
+    private func checkSupply(of node: SimulatedNode, since before: Height) {
+        let heights = stride(from: node.head.height.value, to: before.value, by: -1)
+        guard heights.contains(where: { $0 % 64 == UInt64(node.endpoint % 64) }) else { return }
         checker.checked(
             Invariants.violations(over: node.published), at: node.head.height, of: node.member)
     }

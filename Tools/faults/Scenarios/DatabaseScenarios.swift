@@ -59,7 +59,7 @@ enum DatabaseScenarios {
     private static func damage(_ node: TestNode, _ trial: Trial) throws -> String {
         let all = try FileManager.default.contentsOfDirectory(atPath: node.database).sorted()
         let data = all.filter { file in
-            let isData = file.hasSuffix(".sst") || file.hasSuffix(".log")
+            let isData = [".sst", ".blob", ".log"].contains(where: file.hasSuffix)
             let isMeta = file.hasPrefix("MANIFEST") || file == "CURRENT"
             return (isData || isMeta) && size(of: "\(node.database)/\(file)") > 0
         }

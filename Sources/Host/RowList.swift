@@ -1,0 +1,32 @@
+import Codec
+
+/// Many rows in one piece of memory. As arrays of their own they would lie all over the heap, and
+/// fetching and freeing them would take longer than writing them.
+public struct RowList: Hashable, Sendable {
+    public struct Place: Hashable, Sendable {
+        public let key: Range<Int>
+        public let value: Range<Int>
+    }
+
+    public private(set) var bytes: [UInt8] = []
+    /// Where in the bytes each row is.
+    public private(set) var places: [Place] = []
+
+    public init() {}
+
+    public var rows: [Row] {
+        places.map { Row(key: Array(bytes[$0.key]), value: Array(bytes[$0.value])) }
+    }
+
+    public mutating func append(_ key: [UInt8], _ value: [UInt8]) {
+        let (start, middle) = (bytes.count, bytes.count + key.count)
+        bytes += key
+        bytes += value
+        places.append(Place(key: start..<middle, value: middle..<bytes.count))
+    }
+
+    /// Puts the rows into the order of a number for each; those with the same one stay in theirs.
+    public mutating func sort(byWords words: [UInt64]) {
+        places = Array(places.indices).sorted(byWord: { words[$0] }).map { places[$0] }
+    }
+}

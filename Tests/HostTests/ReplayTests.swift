@@ -1,0 +1,96 @@
+import Chain
+import Codec
+import Consensus
+import Cryptography
+import Ledger
+import Testing
+
+@testable import Host
+@testable import Simulator
+
+/// A range of final blocks on its way through the executor to the disk.
+@Suite struct ReplayTests {
+    /// Has committed an epoch of 16 blocks, one after the other.
+    private var source: ServedChain
+    /// Has the genesis.
+    private let late: ServedChain
+    private var blocks: [Block] = []
+
+    init() throws {
+        source = try ServedChain(epochLength: 16)
+        late = try ServedChain(epochLength: 16)
+        for number in 1...16 {
+            let recipient = source.cast.clients[number % 4].address
+            let transfer = Action.transfer(to: recipient, asset: .native, amount: Amount(7))
+            try source.makeBlock(
+                of: number % 5 == 0 ? [] : [(number % 3, transfer), (3, transfer)],
+                isSigned: number == 16)
+            let hash = try #require(source.blocks.hash(at: source.head))
+            blocks.append(try #require(source.blocks.block(hash)))
+        }
+    }
+
+    /// - Returns: how many blocks each write has committed, and what the executor could not do.
+    private func replay(
+        _ ranges: [[Block]], after stored: [Block] = []
+    ) throws -> (runs: [Int], divergent: [Height]) {
+        let genesis = late.genesis
+        let instance = try #require(
+            Queries.instance(of: .zero, after: genesis.summary, over: late.state))
+        var keeper = BlockKeeper(
+            epochs: EpochSource(
+                blocks: late.blocks, keys: nil, networkKey: late.cast.members[0].networkKey,
+                silentSince: nil),
+            head: genesis.summary, state: late.state, instance: instance, at: .zero)
+        var executor = BlockExecutor(
+            genesisHash: genesis.hash, instance: instance, committed: genesis.summary,
+            base: late.state, signatures: ToySignature.check, election: .byStake)
+        let head = try #require(source.blocks.finalizedHead(at: Height(16)))
+        var jobs = stored.map { BlockJob.store($0) }
+        var divergent: [Height] = []
+        for range in ranges {
+            executor.perform(
+                .replay(range, head: head), execute: { $0.execute($1) { .restored($0) } },
+                shouldStop: { false },
+                send: { output in
+                    if case .disk(let job) = output { jobs.append(job) }
+                    if case .divergent(let header) = output { divergent.append(header.height) }
+                })
+        }
+        var outputs: [BlockKeeper<NodeDisk>.Output] = []
+        for job in jobs { _ = keeper.perform(job, at: .zero, into: &outputs) }
+        var runs: [Int] = []
+        for case .committed(let run, _) in outputs { runs.append(run.count) }
+        return (runs, divergent)
+    }
+
+    /// A block of the same header, but for its time.
+    private func rival(of block: Block) throws -> Block {
+        var bytes = block.header.encoded()
+        let time = block.header.timestamp.encoded()
+        let place = try #require(bytes.firstRange(of: time))
+        bytes.replaceSubrange(place, with: block.header.timestamp.advanced(by: 1).encoded())
+        return Block(header: try Header(decoding: bytes), body: block.body)
+    }
+
+    @Test func `a range in one write leaves the rows of its blocks one by one`() throws {
+        // Some were stored before they were known to be final, and so were their rivals.
+        let stored = [blocks[0], blocks[1], try rival(of: blocks[1]), try rival(of: blocks[8])]
+        let runs = try replay([Array(blocks[..<6]), Array(blocks[4...])], after: stored).runs
+        #expect(runs == [6, 9, 1])
+        for column in Column.allCases {
+            func rows(_ chain: ServedChain) -> [Row] {
+                chain.disk.rows(column, from: [], to: [255, 255], limit: .max)
+            }
+            #expect(rows(late) == rows(source), "\(column)")
+        }
+    }
+
+    @Test func `the blocks before one that is invalid here are committed`() throws {
+        let wrong = Block(header: blocks[3].header, body: blocks[2].body)
+        let (runs, divergent) = try replay([blocks[..<3] + [wrong] + blocks[4...]])
+        #expect(runs == [3])
+        #expect(divergent == [Height(4)])
+        #expect(late.disk.state()?.height == Height(3))
+    }
+}
