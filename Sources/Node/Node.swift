@@ -17,7 +17,7 @@ import Storage
 /// Started in this order: the data is opened and checked, the log replayed, then the threads of the
 /// loop, the executor and the disks run, then peers connect and the API answers. Stopped in the
 /// reverse order; what was promised is durable before, so that stopping is only tidier than a
-/// crash.
+/// crash, and makes the next start quicker.
 public final class Node: Service {
     public static let version = "0.1.0"
 
@@ -332,6 +332,7 @@ public final class Node: Service {
             // A port that is taken says nothing of what this node does at its height.
             if !(failure is NodeFailure) { starts.end() }
             if let failure { throw failure }
+            if Task.isShuttingDownGracefully { parts.blocks.tables.database.emptyLog() }
         }
     }
 
