@@ -48,6 +48,9 @@ struct Simulate: ParsableCommand {
     @Option(help: "How many transactions clients send in each second of virtual time.")
     var load: UInt64?
 
+    @Option(help: "Let all work of a node share so many cores, in one room, and show figures.")
+    var cores: UInt64?
+
     @Flag(help: "Print the last events of each seed that fails.")
     var trace = false
 
@@ -90,6 +93,9 @@ struct Simulate: ParsableCommand {
         }
         if let load, !(1...100_000).contains(load) {
             throw ValidationError("--load is from 1 to 100000")
+        }
+        if let cores, !(1...256).contains(cores) {
+            throw ValidationError("--cores is from 1 to 256")
         }
         if !["list", "all"].contains(scenario), ScenarioTable.named(scenario) == nil {
             throw ValidationError("there is no scenario \(scenario); `--scenario list` shows them")
@@ -152,7 +158,7 @@ struct Simulate: ParsableCommand {
             count += 1
             let violations = chosen.violations(of: outcome)
             totals.add(outcome)
-            if regions { printFigures(of: outcome) }
+            if regions || cores != nil { printFigures(of: outcome) }
             totals.violations += violations.count
             for violation in violations { print("seed \(seed): \(violation)") }
             // What was found must not be lost with a process that is killed; nil is all streams.
@@ -198,6 +204,16 @@ struct Simulate: ParsableCommand {
             plan.uplink = 1_000
             // As measured: README, "ledger transfers/s".
             plan.machines.transactionMicroseconds = 12
+        }
+        if let cores {
+            plan.latency = 1
+            plan.machines.cores = cores
+            plan.machines.areCoresShared = true
+            // What a transfer costs a real node (<doc:Measurements#Growth>). With its signature
+            // goes all that happens before a block has it.
+            plan.machines.signatureMicroseconds = 50
+            plan.machines.transactionMicroseconds = 12
+            plan.machines.commitMicroseconds = 20
         }
         return plan
     }

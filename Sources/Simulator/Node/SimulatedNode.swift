@@ -22,6 +22,9 @@ final class SimulatedNode {
     let latency: UInt64
     /// Whatever it computes takes so many times longer.
     var slowness: UInt64 = 1
+    /// Where cores are shared: until when each has work, and the disk's thread with commits.
+    var cores: [UInt64] = []
+    var commitsEnd: UInt64 = 0
 
     // The machine.
     let disk: NodeDisk

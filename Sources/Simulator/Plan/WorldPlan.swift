@@ -63,6 +63,11 @@ public struct WorldPlan: Sendable {
         public var signatureMicroseconds: UInt64 = 60
         /// How many signatures are checked at once.
         public var cores: UInt64 = 8
+        /// Whether checks, execution and the disk's work wait for a core that is free. Else each
+        /// has all of them, and a node bears any load.
+        public var areCoresShared = false
+        /// What a commit takes for each transaction, where cores are shared.
+        public var commitMicroseconds: UInt64 = 0
     }
 
     public var seed: UInt64

@@ -22,12 +22,22 @@ extension World {
             let mustSync = node.blockKeeper.perform(
                 job, at: node.moment(now).monotonic, into: &outputs)
             deliver(outputs, of: node)
+            occupyDisk(of: node, with: job)
             if mustSync { node.blocks.current = job }
             guard node.isUp, !dies(node, with: job, .blockWritten, .stateWritten), mustSync else {
                 continue
             }
-            schedule(.blocksDone, to: node, after: syncTime(at: node))
+            let busy = max(now, node.commitsEnd) - now
+            schedule(.blocksDone, to: node, after: busy + syncTime(at: node))
         }
+    }
+
+    /// A commit takes its time from the next sync.
+    private func occupyDisk(of node: SimulatedNode, with job: BlockJob) {
+        guard plan.machines.areCoresShared, case .commit(let blocks, _) = job else { return }
+        let count = blocks.reduce(0) { $0 + UInt64($1.block.body.transactions.count) }
+        let work = count * plan.machines.commitMicroseconds * 1_000
+        node.commitsEnd = max(node.commitsEnd + work, now + wait(for: work, at: node))
     }
 
     /// Whether a node dies at a step of what it does with a block, or of what it does with a state.

@@ -32,7 +32,7 @@ extension World {
         measurements.submitted += 1
         recentTransactions.append(transaction)
         if recentTransactions.count > 64 { recentTransactions.removeFirst(32) }
-        let delay = plan.machines.signatureMicroseconds * 1_000
+        let delay = wait(for: plan.machines.signatureMicroseconds * 1_000, at: node)
         schedule(.admission([transaction], from: nil), to: node, after: delay)
         return transaction
     }

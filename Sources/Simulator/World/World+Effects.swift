@@ -145,6 +145,9 @@ extension World {
     private func signatureTime(_ count: Int, at node: SimulatedNode) -> UInt64 {
         node.facts.signatureChecks += UInt64(count)
         let machines = plan.machines
+        guard !machines.areCoresShared else {
+            return wait(for: UInt64(count) * machines.signatureMicroseconds * 1_000, at: node)
+        }
         let rounds = (UInt64(count) + machines.cores - 1) / max(1, machines.cores)
         let exact = rounds * machines.signatureMicroseconds * 1_000 * node.slowness
         return exact + chances.machines.below(exact / 4 + 10_000)

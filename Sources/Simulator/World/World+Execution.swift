@@ -20,7 +20,11 @@ extension World {
         let transactions: Int
         switch job {
         case .execute(_, let block): transactions = block.body.transactions.count
-        case .build(let job): transactions = job.candidates.count
+        case .build(let job):
+            // A leader executes what it takes twice, and takes no more than a block holds.
+            let size = job.candidates.first?.value.encodedByteCount ?? 1
+            let taken = min(job.candidates.count, Limits.bodyBytesMax / size)
+            transactions = plan.machines.areCoresShared ? 2 * taken : job.candidates.count
         case .replay(let blocks, _):
             transactions = blocks.reduce(0) { $0 + $1.body.transactions.count }
         case .commit, .committed, .begin:
@@ -30,8 +34,8 @@ extension World {
         let machines = plan.machines
         let base = chances.machines.below(machines.executionMilliseconds * 1_000_000 + 1)
         let work = UInt64(transactions) * machines.transactionMicroseconds * 1_000
-        schedule(
-            .executorDone, to: node, after: (base + work) * node.slowness + extraWork(on: job))
+        let time = (base + work) * node.slowness + extraWork(on: job)
+        schedule(.executorDone, to: node, after: wait(for: time, at: node))
     }
 
     func finishExecution(of node: SimulatedNode) {
