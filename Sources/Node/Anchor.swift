@@ -1,6 +1,8 @@
 import Chain
 import Cryptography
 import Host
+import Ledger
+import StateTree
 
 /// The checkpoint that the operator has given a node, and against which the node holds the blocks
 /// that it executes (<doc:Snapshots#Trust>).
@@ -18,11 +20,14 @@ struct Anchor: Sendable {
     }
 
     /// What a node finds that has come to an instance; nil if all fits, or may still.
-    func otherHistory(at instance: Instance, _ blocks: BlockStore<some Tables>) -> OtherHistory? {
+    func otherHistory(
+        at instance: Instance, _ blocks: BlockStore<some Tables>, over state: some StateReader
+    ) -> OtherHistory? {
         guard let checkpoint, checkpoint.epoch < instance.epoch else { return nil }
-        let isLast = instance.checkpoint?.epoch == checkpoint.epoch
+        // A node that began with a snapshot lacks the block, and a home of release 0.1 the proof.
         let end =
-            isLast ? instance.base.hash : blocks.epochProof(checkpoint.epoch)?.end?.header.hash
+            Queries.epochRecord(checkpoint.epoch, over: state).flatMap { blocks.hash(at: $0.last) }
+            ?? blocks.epochProof(checkpoint.epoch)?.end?.header.hash
         guard let end, end != checkpoint.hash else { return nil }
         return OtherHistory(checkpoint: checkpoint, end: end)
     }

@@ -70,7 +70,7 @@ enum DataFolder {
         }
         let chain = try openChain(blocks, in: home, genesis: genesis)
         let anchor = Anchor(settings.checkpoint, on: genesis)
-        if let other = anchor.otherHistory(at: chain.instance, blocks) {
+        if let other = anchor.otherHistory(at: chain.instance, blocks, over: chain.state) {
             throw .otherHistory(other)
         }
         AccountIndex(blocks).begin(at: chain.head.height)

@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Foundation
 import Host
 import Testing
 
@@ -34,7 +35,7 @@ import Testing
         return network
     }
 
-    /// Runs the node until it is in an epoch.
+    /// Runs the node until it is in an epoch; `behind` is why it is not ready then, if so.
     private func run(
         _ network: TestNetwork, to epoch: UInt64
     ) async throws -> (checkpoint: Checkpoint?, behind: String?) {
@@ -48,7 +49,8 @@ import Testing
                 try await Task.sleep(for: .milliseconds(20))
                 status = try await client.get("/v1/status", as: Status.self)
             }
-            let readiness = try await client.get("/readyz?verbose=true", as: Readiness.self)
+            let text = try await client.text("/readyz?verbose=true")
+            let readiness = try JSONDecoder().decode(Readiness.self, from: Data(text.utf8))
             return (status.checkpoint.flatMap { Checkpoint($0) }, readiness.behind)
         }
         try await network.waitUntilClosed()

@@ -123,7 +123,7 @@ actor BlockDisk {
 
     /// Else the node stops.
     private func holdsAnchor(at instance: Instance) -> Bool {
-        let other = anchor.otherHistory(at: instance, epochs.blocks)
+        let other = anchor.otherHistory(at: instance, epochs.blocks, over: view.current.snapshot)
         if let other { loop.send(.fatal(.otherHistory(other))) }
         return other == nil
     }

@@ -249,6 +249,13 @@ struct SnapshotCommand: ParsableCommand {
             try FileSystem.replace(kept, by: home.files.data)
             try FileSystem.replace(home.files.data, by: data)
             try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
+            // The new chain may end the epoch of the old one's checkpoint with another block.
+            if home.settings.checkpoint != nil {
+                let toml = try NodeConfiguration.changing(
+                    toml: GivenText.read(file: home.files.configuration),
+                    DiskSettings.checkpointKey, to: "")
+                try toml.save(as: home.files.configuration)
+            }
             try GenesisFile.write(chain, to: home.files.genesis)
             try FileSystem.syncDirectory(home.files.path)
             options.output.note(["The old chain's data are kept in \(kept)."])
