@@ -353,7 +353,7 @@ extension NodeConfiguration {
     public static func changing(
         toml: String, _ key: String, to text: String
     ) throws(ConfigurationError) -> String {
-        var (wanted, _) = try load(toml: toml, environment: [:])
+        var wanted = try loadToChange(toml, key, to: text)
         if let problem = wanted.set(key, to: text) { throw ConfigurationError(problems: [problem]) }
         let value = wanted.value(of: key) ?? ""
         let changed = SettingsFile.changing(toml, key) { old in
@@ -368,6 +368,21 @@ extension NodeConfiguration {
             ])
         }
         return changed
+    }
+
+    /// The value that is about to go may be the file's one mistake.
+    private static func loadToChange(
+        _ toml: String, _ key: String, to text: String
+    ) throws(ConfigurationError) -> NodeConfiguration {
+        do {
+            return try load(toml: toml, environment: [:]).0
+        } catch {
+            let mended = SettingsFile.changing(toml, key) { _ in
+                lists.contains(key) ? "[]" : SettingsFile.quoted(text)
+            }
+            guard let (loaded, _) = try? load(toml: mended, environment: [:]) else { throw error }
+            return loaded
+        }
     }
 
     /// The file's text, with a comment on each key.

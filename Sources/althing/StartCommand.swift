@@ -87,15 +87,17 @@ enum StartCommandError {
                 hint:
                     "if \(home.genesis) is the right one, put the other chain's data away and "
                     + "start again; the folder signer stays as it is: "
-                    + Shell.move(home.data, to: "\(home.data)-\(found.hex.prefix(8))"),
+                    + putAway(home, of: found),
                 exit: .refused)
         case .otherHistory(let history):
             CommandError(
                 "checkpoint.other", error.description,
-                hint: "compare \(DiskSettings.checkpointKey) in \(home.configuration) again. If it "
-                    + "is right, the peers have lied: name others in p2p.known, put their blocks "
-                    + "away and start again: "
-                    + Shell.move(home.data, to: "\(home.data)-\(history.end.hex.prefix(8))"),
+                hint: "compare the checkpoint again, and correct it: "
+                    + Shell.command([
+                        "node", "config", "set", DiskSettings.checkpointKey, "EPOCH:HASH", "--home",
+                        home.path,
+                    ]) + "\nIf it is right, the peers have lied: name others in p2p.known, and put "
+                    + "their blocks away: " + putAway(home, of: history.end),
                 exit: .refused)
         case .signerRecordMissing:
             CommandError(
@@ -112,6 +114,13 @@ enum StartCommandError {
                 hint: "bring the record back from a copy; without it this key could vote twice",
                 exit: .refused)
         }
+    }
+
+    /// The command that gives the data of another chain a name that nothing has yet.
+    private static func putAway(_ home: NodeHome, of chain: Digest) -> String {
+        var kept = "\(home.data)-\(chain.hex.prefix(8))"
+        while home.exists(kept) { kept += "+" }
+        return Shell.move(home.data, to: kept)
     }
 
     /// A vote that the record does not have: this home is from a backup, or not the only one.

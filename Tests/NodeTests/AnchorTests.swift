@@ -90,8 +90,8 @@ import Testing
     @Test func `a node is not ready before it has come to its checkpoint`() async throws {
         let network = try network(checkpoint: Checkpoint(epoch: Epoch(900), hash: Self.wrong.hash))
         defer { network.remove() }
+        let reason = try #require(try await run(network, to: 1).behind)
         #expect(
-            try await run(network, to: 1).behind
-                == "The node has not come to its checkpoint, the end of epoch 900.")
+            reason.hasSuffix("the end of epoch 900 that its setting snapshots.checkpoint names."))
     }
 }

@@ -208,6 +208,13 @@ import Testing
                 == windows.replacing("\"info\"", with: "\"debug\""))
     }
 
+    @Test func `a value that is wrong can be changed, and no other beside it`() throws {
+        let wrong = Self.toml.replacing("\"info\"", with: "\"loud\"")
+        #expect(try change("log.level", "info", in: wrong) == Self.toml)
+        #expect(throws: ConfigurationError.self) { try change("node.moniker", "bert", in: wrong) }
+        #expect(throws: ConfigurationError.self) { try change("log.level", "louder", in: wrong) }
+    }
+
     @Test func `a missing key joins its section, and a missing section the end`() throws {
         #expect(
             try change("log.format", "json") == Self.toml + "\nformat = \"json\"")

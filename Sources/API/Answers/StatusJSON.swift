@@ -204,7 +204,8 @@ extension ReadinessJSON {
             status.isSyncing || status.lag > ReadinessJSON.lagMax
             ? "The node is \(status.lag) blocks behind the others: it has \(status.progress)."
             : status.awaitedCheckpoint.map {
-                "The node has not come to its checkpoint, the end of epoch \($0.epoch)."
+                "The node is in epoch \(status.epoch), and waits for the end of epoch \($0.epoch) "
+                    + "that its setting snapshots.checkpoint names."
             }
         let isStalled =
             status.standsStill != nil || status.finalityAge > ReadinessJSON.finalityAgeMax

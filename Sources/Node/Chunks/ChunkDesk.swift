@@ -250,7 +250,7 @@ extension SnapshotTrust.Problem {
         case .unproven(.fromFuture): "its block lies ahead of this machine's clock"
         case .unproven: "the chain's validators have not signed it"
         case .otherHistory(let epoch): "it does not fit the end of epoch \(epoch)"
-        case .incomplete: "proofs of epochs are missing"
+        case .incomplete: "proofs of epochs are missing, up to its block or to the checkpoint"
         case .otherCheckpoint(let checkpoint):
             "its history does not have the checkpoint \(checkpoint)"
         case .tooOld(let checkpoint):

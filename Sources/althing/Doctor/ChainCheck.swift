@@ -4,6 +4,7 @@ import Codec
 import Cryptography
 import Foundation
 import GenesisTool
+import Node
 import Terminal
 
 /// What only nodes can tell: whether this one keeps up with the chain, and whether another one uses
@@ -115,10 +116,33 @@ struct ChainCheck {
                     + "\(Version.text) is installed here",
                 cure: "install that release")
         }
+        await checkCheckpoint(client, newest: status.checkpoint, &checkup)
         if process == nil {
             await checkUse(client, hasSeat: status.validator.index != nil, &checkup)
         }
         await checkRecord(client, &checkup)
+    }
+
+    /// - Parameter newest: the checkpoint that the other node is at.
+    private func checkCheckpoint(
+        _ client: Client, newest: Checkpoint?, _ checkup: inout Checkup
+    ) async {
+        guard let own = try? NodeSettings.load(home.configuration).disk.checkpoint else { return }
+        let hasEnded = newest.map { own.epoch <= $0.epoch } ?? false
+        let end = hasEnded ? await client.end(of: own.epoch) : nil
+        guard end?.hash != own.hash else {
+            return checkup.fine("checkpoint", "the other node's history has it")
+        }
+        guard !hasEnded || end != nil else {
+            return checkup.unknown("checkpoint", "the other node has no end of epoch \(own.epoch)")
+        }
+        checkup.wrong(
+            "checkpoint", "the other node's history does not have the checkpoint \(own)",
+            cure: "if that is the node that you trust: "
+                + Shell.command([
+                    "node", "config", "set", DiskSettings.checkpointKey, newest?.description ?? "",
+                    "--home", home.path,
+                ]))
     }
 
     /// The other node has another genesis. One of the two may have been founded anew on the other.
