@@ -70,7 +70,7 @@ public final class Node: Service {
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let data = try DataFolder.open(home, configuration.disk, genesis: genesis, software)
-        let current = data.view
+        let (current, anchor) = (data.view, data.anchor)
         let keys = Node.keys(consensusKey, next: nextKey)
         let missing = data.chain.missingRecord(
             isLost: lostSignerRecord, of: keys?.ownKey, at: clock.now())
@@ -93,8 +93,7 @@ public final class Node: Service {
             software: epochs.software)
         blockDisk = BlockDisk(
             jobs: blockJobs, loop: inputs, executor: executorJobs, votes: voteJobs, epochs: epochs,
-            anchor: data.anchor, view: view, network: network, feed: feed, metrics: metrics,
-            clock: clock)
+            anchor, view: view, network: network, feed: feed, metrics: metrics, clock: clock)
         peerServer = PeerServer(
             questions: questions, disk: PeerAnswers(data.blocks.forOthers()), view: view,
             answers: PeerServer.Answers(over: network))
@@ -115,7 +114,7 @@ public final class Node: Service {
         parts = AccessParts(
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
             machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
-            anchor: data.anchor,
+            anchor: anchor,
             documents: NodeDocuments(configuration.documents, home, view, machinery))
         access = NodeAccess(parts: parts)
         desk = ChunkDesk(parts, configuration.disk, home: home)
@@ -123,8 +122,7 @@ public final class Node: Service {
         server = Server(
             configuration: Node.serverConfiguration(configuration, files, logger),
             node: access, feed: feed, logger: logger, onListening: onListening)
-        Node.start(
-            inputs, current, blocks: data.chain.past + data.chain.undecided, epochs, network)
+        Node.start(inputs, current, blocks: data.chain.past + data.chain.undecided, epochs, network)
         dataLock = data.lock
         voteDisk = VoteDisk(
             jobs: voteJobs, loop: inputs, metrics: metrics,

@@ -32,7 +32,7 @@ actor BlockDisk {
 
     init(
         jobs: Mailbox<BlockJob>, loop: Mailbox<LoopInput>, executor: Mailbox<Executor.Job>,
-        votes: Mailbox<VoteJob>, epochs: EpochSource<NodeTables>, anchor: Anchor, view: StateView,
+        votes: Mailbox<VoteJob>, epochs: EpochSource<NodeTables>, _ anchor: Anchor, view: StateView,
         network: Network, feed: FinalityFeed, metrics: NodeMetrics, clock: WallClock
     ) {
         self.jobs = jobs

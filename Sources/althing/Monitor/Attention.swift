@@ -115,8 +115,9 @@ enum ReadinessAdvice {
         switch check {
         case "started": "Wait a moment."
         case "behind":
-            "It fetches blocks by itself; see whether it gets on. A checkpoint that the others have "
-                + "not come to either is wrong: take what `node status` prints of one that you trust."
+            "It fetches blocks by itself; see whether it gets on. A checkpoint that the others "
+                + "have not come to either is wrong: take what `node status` prints of one that "
+                + "you trust."
         case "peers": "Can others reach the port of p2p.listen? Is it open in the firewall?"
         case "finality": "Talk to the operators of who is missing."
         case "version": "Install a release that knows them, and restart the node."
