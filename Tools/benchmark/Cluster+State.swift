@@ -33,6 +33,8 @@ extension Cluster {
         var rows: [RowWrite] = []
         blocks.putGenesisHash(genesis.hash, in: &rows)
         blocks.tables.commit(StateTree.apply(writes, version: 0, over: MemoryState()), with: rows)
+        // Else the first validator would begin by reading all of it from the log.
+        blocks.tables.database.emptyLog()
         for path in paths.dropFirst() { try blocks.tables.database.checkpoint(at: path) }
     }
 }

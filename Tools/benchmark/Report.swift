@@ -15,12 +15,14 @@ struct Figure {
     var text: String {
         let steps: [Int64] = [1_000, 100, 10, 1]
         let step = steps[digits]
-        let rounded = (thousandths + step / 2) / step
+        // A disk may shrink by a merge while it is measured.
+        let sign = thousandths < 0 ? "-" : ""
+        let rounded = (abs(thousandths) + step / 2) / step
         let scale = 1_000 / step
-        guard digits > 0 else { return String(rounded) }
+        guard digits > 0 else { return sign + String(rounded) }
         let fraction = String(rounded % scale)
         let zeros = String(repeating: "0", count: digits - fraction.count)
-        return "\(rounded / scale).\(zeros)\(fraction)"
+        return "\(sign)\(rounded / scale).\(zeros)\(fraction)"
     }
 }
 
