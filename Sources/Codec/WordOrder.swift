@@ -1,8 +1,8 @@
 extension Array {
     /// The elements in the order of a number of each; those with the same one stay in theirs.
     ///
-    /// - Complexity: O(n) for numbers that are spread as hashes are, whose first bits put nearly all
-    ///   in their places; O(n log n) for any others.
+    /// - Complexity: O(n) for numbers that are spread as hashes are, whose first bits put nearly
+    ///   all in their places; O(n log n) for any others.
     public func sorted(byWord word: (Element) -> UInt64) -> [Element] {
         let bits = Swift.min(Int.bitWidth - count.leadingZeroBitCount, 16)
         let words = map(word)

@@ -67,8 +67,8 @@ public struct BlockStore<Disk: Tables> {
         [UInt8(ascii: "u")] + bigEndian(height.value)
     }
 
-    /// Notes that `hash` is the final block of `height`, and its receipts, and deletes the blocks up
-    /// to `height` that no one decided for.
+    /// Notes that `hash` is the final block of `height`, and its receipts, and deletes the blocks
+    /// up to `height` that no one decided for.
     ///
     /// - Parameter lowest: no undecided block is below this height. Each commit deletes such rows
     ///   up to its own height, and a search from the genesis on would walk over all that were ever

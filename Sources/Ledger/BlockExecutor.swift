@@ -80,7 +80,7 @@ public struct BlockExecutor<Base: StateReader> {
         executed[hash]
     }
 
-    /// A block is in the committed state with those before it; what lies at or below it is forgotten.
+    /// A block and those before it are committed; what lies at or below it is forgotten.
     ///
     /// - Parameter base: the state after `summary`.
     public mutating func committed(_ summary: BlockSummary, base: Base) {

@@ -56,8 +56,8 @@ public struct StateChanges: Sendable {
         self.indexByPath = indexByPath
     }
 
-    /// Keys that begin with the same three bytes have the same bit. Most reads that find nothing in a
-    /// block's changes are of a kind of record that the block has not written at all.
+    /// Keys that begin with the same three bytes have the same bit. Most reads that find nothing in
+    /// a block's changes are of a kind of record that the block has not written at all.
     static func kindBit(of key: [UInt8]) -> UInt128 {
         key.count < 3 ? 1 : 1 << ((19 * Int(key[0]) + Int(key[1]) + Int(key[2])) & 127)
     }

@@ -70,14 +70,14 @@ public final class StateStore: Sendable {
         StateStatus.read(database.get(.meta, MetaKey.state.bytes), path: database)
     }
 
-    /// Makes the state of the last of these versions the newest, in one atomic batch with everything
-    /// that `extra` adds, and prunes what left the retention.
+    /// Makes the state of the last of these versions the newest, in one atomic batch with
+    /// everything that `extra` adds, and prunes what left the retention.
     ///
     /// With `sync` false the last commits can be lost in a crash of the machine, the newest first;
     /// their blocks are executed again then.
     ///
-    /// - Precondition: the changes were made over the newest state; versions follow one another. The
-    ///   first state comes alone.
+    /// - Precondition: the changes were made over the newest state; versions follow one another.
+    ///   The first state comes alone.
     public func commit(
         _ versions: [StateChanges], sync: Bool, extra: (borrowing WriteBatch) -> Void = { _ in }
     ) {

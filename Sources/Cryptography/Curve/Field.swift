@@ -57,8 +57,8 @@ struct Field {
         return sum.adding(top: carry.word)
     }
 
-    /// With all bits flipped a number is 37 less that number. The compiler would branch on a borrow,
-    /// which the processor cannot predict.
+    /// With all bits flipped a number is 37 less that number. The compiler would branch on a
+    /// borrow, which the processor cannot predict.
     @inline(__always)
     static func - (x: Field, y: Field) -> Field { (x.flipped + y).flipped }
 
