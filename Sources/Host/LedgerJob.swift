@@ -87,7 +87,7 @@ extension BlockExecutor {
     }
 
     /// Executes final blocks, and says what the disk has to do so that they are committed. They go
-    /// there together, which halves its work (<doc:LatePeers#Range-sync>).
+    /// there together, which saves it work (<doc:LatePeers#Range-sync>).
     private mutating func replay(
         _ final: [Block], head: FinalizedHead, execute: (inout BlockExecutor, Block) -> Verdict,
         send: (LedgerOutput) -> Void

@@ -1,7 +1,7 @@
 import Codec
 
 /// Many rows in one piece of memory. As arrays of their own they would lie all over the heap, and
-/// fetching and freeing them would take longer than writing them.
+/// the keeper would fetch and free each of them by itself.
 public struct RowList: Hashable, Sendable {
     public struct Place: Hashable, Sendable {
         public let key: Range<Int>

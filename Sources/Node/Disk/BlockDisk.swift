@@ -121,7 +121,7 @@ actor BlockDisk {
         loop.send(.newKeys(epochs.newKeys(in: current.instance, over: current.snapshot)))
     }
 
-    /// Else the node stops.
+    /// Whether the blocks fit the operator's checkpoint so far; the node stops if they do not.
     private func holdsAnchor(at instance: Instance) -> Bool {
         let other = anchor.otherHistory(at: instance, epochs.blocks, over: view.current.snapshot)
         if let other { loop.send(.fatal(.otherHistory(other))) }
