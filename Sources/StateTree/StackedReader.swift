@@ -35,13 +35,16 @@ public struct StackedReader<Base: StateReader>: StateReader {
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
+        let kinds = StateChanges.kindBits(from: lower, to: upper)
         var lower = lower
         var below = base.firstEntry(from: lower, to: upper)
         while true {
             var least: StateWrite?
             // The newest write of the least key wins.
-            for change in changes.reversed() {
-                guard let write = change.firstWrite(from: lower, to: upper) else { continue }
+            for index in changes.indices.reversed() where changes[index].kinds & kinds != 0 {
+                guard let write = changes[index].firstWrite(from: lower, to: upper) else {
+                    continue
+                }
                 if let other = least, !precedes(write.key, other.key) { continue }
                 least = write
             }

@@ -62,6 +62,14 @@ public struct StateChanges: Sendable {
         key.count < 3 ? 1 : 1 << ((19 * Int(key[0]) + Int(key[1]) + Int(key[2])) & 127)
     }
 
+    /// The bits of all keys that can have lower <= key < upper.
+    static func kindBits(from lower: [UInt8], to upper: [UInt8]) -> UInt128 {
+        guard lower.count >= 3, upper.count >= 3, lower[0] == upper[0], lower[1] == upper[1],
+            lower[2] == upper[2] || upper.count == 3 && Int(upper[2]) == Int(lower[2]) + 1
+        else { return .max }
+        return kindBit(of: lower)
+    }
+
     /// The write at `key`, if there is one.
     func write(for key: BytesKey) -> StateWrite? {
         indexByKey[key].map { writes[$0] }

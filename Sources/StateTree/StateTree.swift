@@ -62,8 +62,10 @@ public enum StateTree {
     static func update<Reader: TreeReader>(
         _ changes: [TreeChange], version: UInt64, over reader: Reader
     ) -> TreeUpdate<Reader> {
-        var update = TreeUpdate(
-            reader: reader, version: version, changes: changes.sorted { $0.key < $1.key })
+        // The first words order nearly all, and the second sort then only compares neighbours.
+        var sorted = changes.sorted(byWord: { $0.key.words.w0.bigEndian })
+        sorted.sort { $0.key < $1.key }
+        var update = TreeUpdate(reader: reader, version: version, changes: sorted)
         update.run()
         return update
     }
@@ -153,7 +155,7 @@ struct TreeUpdate<Reader: TreeReader> {
     }
 
     private mutating func store(_ node: TreeNode, at path: TreePath) {
-        var writer = ByteWriter(capacity: 4 + 16 * 64)
+        var writer = ByteWriter(capacity: node.encodedByteCount)
         node.encode(into: &writer)
         nodes.append(
             StoredNode(key: NodeKey(version: version, path: path), bytes: writer.bytes))
@@ -211,6 +213,12 @@ struct TreeUpdate<Reader: TreeReader> {
     private mutating func rebuild(_ old: TreeLeaf?, at path: TreePath, _ range: Range<Int>)
         -> TreeChild
     {
+        // Most writes give a leaf another value, which needs no list.
+        if range.count == 1, let old, old.key == changes[range.lowerBound].key {
+            let change = changes[range.lowerBound]
+            isEffective[change.write] = old.value != change.value
+            return change.value.map { .leaf(TreeLeaf(key: old.key, value: $0)) } ?? .empty
+        }
         var leaves: [TreeLeaf] = []
         leaves.reserveCapacity(range.count + 1)
         var waiting = old

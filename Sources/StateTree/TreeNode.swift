@@ -129,6 +129,22 @@ enum TreeNode: Hashable, Sendable, CanonicalCodable {
         self = .branch(branch)
     }
 
+    /// A node's bytes stay in memory for many blocks, and most branches have two or three children:
+    /// room for sixteen would be several times as much.
+    var encodedByteCount: Int {
+        switch self {
+        case .leaf: 4 + 64
+        case .branch(let branch):
+            branch.children.reduce(4) { count, child in
+                switch child {
+                case .empty: count
+                case .leaf: count + 64
+                case .branch: count + 32 + 8
+                }
+            }
+        }
+    }
+
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .leaf(let leaf): writer.write(UInt16(0), UInt16(0), leaf)
