@@ -5,52 +5,21 @@ import Ledger
 
 /// Where finalized blocks say something of an account, for histories that an API shows.
 ///
-/// A row has no more than an account and a place; what is there stands in the block's receipts. The
-/// rows of a block come in the write that makes it final (`list`), so that no final block is
-/// missing, whatever crashes.
+/// A row has no more than an account and places (`AccountRow`); what is there stands in the blocks'
+/// receipts. The rows of a block come in the write that makes it final (`list`), so that no final
+/// block is missing, whatever crashes.
 ///
 /// A database that a program without the index has written to gets it from its newest block down,
 /// a step at a time, while new blocks come (`begin`, `extend`). Two rows tell how far it reaches:
 /// only commits write the upper end, and only steps the lower one.
 public struct AccountIndex<Disk: Tables> {
-    /// A place in all that final blocks say: 0 is the block, then comes each transaction followed
-    /// by its events, then the events of the block's own steps.
-    public struct Place: Hashable, Sendable {
-        public let height: Height
-        public let position: UInt32
-
-        public init(height: Height, position: UInt32) {
-            self.height = height
-            self.position = position
-        }
-    }
+    public typealias Place = AccountPlace
 
     private let blocks: BlockStore<Disk>
     private var tables: Disk { blocks.tables }
 
     public init(_ blocks: BlockStore<Disk>) {
         self.blocks = blocks
-    }
-
-    // MARK: Rows
-
-    /// Half of an address, which is a hash, tells accounts apart.
-    private static func prefix(_ account: Address) -> [UInt8] {
-        [UInt8(ascii: "a")] + account.bytes.prefix(16)
-    }
-
-    /// Places go down, so that the newest one is the first row.
-    private static func key(_ account: Address, _ place: Place) -> [UInt8] {
-        var key = ByteWriter(capacity: 29)
-        key.write(UInt8(ascii: "a"), account.words.w0, account.words.w1)
-        key.write((~place.height.value).byteSwapped, (~place.position).byteSwapped)
-        return key.bytes
-    }
-
-    private static func place(_ key: [UInt8]) -> Place {
-        Place(
-            height: Height(~bigEndian(key[17..<25])),
-            position: ~key[25...].reduce(0) { $0 << 8 | UInt32($1) })
     }
 
     /// Notes that the index reaches through these consecutive final blocks.
@@ -63,31 +32,22 @@ public struct AccountIndex<Disk: Tables> {
             mentions.add(final.block, final.execution.receipts, final.execution.blockEvents)
         }
         writes.append(.put(.meta, MetaKey.accountsThrough.bytes, bigEndian(last.value)))
-        return Self.rows(of: mentions)
+        return AccountRow.rows(of: mentions.inOrderOfRows)
     }
 
-    private static func rows(
-        of block: Block, _ receipts: [Receipt], _ events: [Event]
-    ) -> [Row] {
+    private static func mentions(
+        in block: Block, _ receipts: [Receipt], _ events: [Event]
+    ) -> [AccountRow.Mention] {
         var mentions = Mentions()
         mentions.add(block, receipts, events)
-        return rows(of: mentions).rows
-    }
-
-    private static func rows(of mentions: Mentions) -> RowList {
-        var rows = RowList()
-        for mention in mentions.inOrderOfRows {
-            let place = Place(height: mention.height, position: mention.position)
-            rows.append(key(mention.account, place), [mention.activity.rawValue])
-        }
-        return rows
+        return mentions.inOrderOfRows
     }
 
     // MARK: Reading
 
-    /// Rows that one question looks through; an account may have many of other kinds.
+    /// Places that one question looks through; an account may have many of other kinds.
     private static var scannedMax: Int { 8_192 }
-    private static var scannedAtOnce: Int { 256 }
+    private static var rowsAtOnce: Int { 256 }
 
     /// Where an account is spoken of, the newest place first.
     ///
@@ -98,24 +58,30 @@ public struct AccountIndex<Disk: Tables> {
     public func places(
         of account: Address, with activity: Activity? = nil, before: Place? = nil, limit: Int
     ) -> (found: [Place], next: Place?) {
-        let end = Self.prefix(account) + [UInt8](repeating: .max, count: 13)
-        var lower = before.map { Self.key(account, $0) + [0] } ?? Self.prefix(account)
-        var found: [Place] = []
-        var last: Place?
-        for _ in 0..<(Self.scannedMax / Self.scannedAtOnce) {
-            let rows = tables.rows(.index, from: lower, to: end, limit: Self.scannedAtOnce)
-            for row in rows {
+        let (start, end) = AccountRow.keys(of: account)
+        // The row before a place may have older ones.
+        var lower = before.map { AccountRow.key(account, $0) + [0] } ?? start
+        if before != nil { lower = tables.lastRow(.index, from: start, to: lower)?.key ?? lower }
+        let lowest = blocks.lowest
+        var (found, last, scanned) = ([Place](), before, 0)
+        while true {
+            let rows = tables.rows(.index, from: lower, to: end, limit: Self.rowsAtOnce)
+            for (place, kinds) in rows.lazy.flatMap(AccountRow.places) {
+                guard scanned < Self.scannedMax else { return (found, last) }
+                scanned += 1
+                // A row stays until the block of its newest place is pruned.
+                guard place.height >= lowest else { return (found, nil) }
+                // While blocks are listed once more, two rows may have one place.
+                guard last.map({ place < $0 }) ?? true else { continue }
                 // There is one more than was asked for.
                 guard found.count < limit else { return (found, last) }
-                last = Self.place(row.key)
-                lower = row.key + [0]
-                guard let last, let kinds = row.value.first else { continue }
-                if activity?.isDisjoint(with: Activity(rawValue: kinds)) ?? false { continue }
-                found.append(last)
+                last = place
+                if activity?.isDisjoint(with: kinds) ?? false { continue }
+                found.append(place)
             }
-            if rows.count < Self.scannedAtOnce { return (found, nil) }
+            guard rows.count == Self.rowsAtOnce, let row = rows.last else { return (found, nil) }
+            lower = row.key + [0]
         }
-        return (found, last)
     }
 
     /// The height from which on no block is missing; nil before `begin`.
@@ -159,18 +125,22 @@ public struct AccountIndex<Disk: Tables> {
             guard let block = blocks.hash(at: from).flatMap({ blocks.block($0) }),
                 let (receipts, events) = blocks.outcome(of: block)
             else { continue }
-            writes += Self.rows(of: block, receipts, events).map { .put(.index, $0.key, $0.value) }
+            writes += AccountRow.rows(of: Self.mentions(in: block, receipts, events)).rows
+                .map { .put(.index, $0.key, $0.value) }
         }
         writes.append(.put(.meta, MetaKey.accountsFrom.bytes, bigEndian(from.value)))
         tables.write(writes)
         return from > lowest
     }
 
-    /// Takes a block out that is deleted.
+    /// Takes a block out that is deleted. Any of its places may be the newest of a row.
+    ///
+    /// - Precondition: no older block stays.
     public func remove(
         _ block: Block, _ receipts: [Receipt], _ events: [Event], in writes: inout [RowWrite]
     ) {
-        writes += Self.rows(of: block, receipts, events).map { .delete(.index, $0.key) }
+        writes += Self.mentions(in: block, receipts, events)
+            .map { .delete(.index, AccountRow.key($0.account, $0.place)) }
     }
 }
 
@@ -178,12 +148,7 @@ extension AccountIndex: Sendable where Disk: Sendable {}
 
 /// The accounts that the transactions and the own steps of blocks concern, and what it was to each.
 private struct Mentions {
-    struct Mention {
-        let account: Address
-        let height: Height
-        let position: UInt32
-        var activity: Activity
-    }
+    typealias Mention = AccountRow.Mention
 
     /// One for each account and place, the oldest place first.
     private var all: [Mention] = []
@@ -218,9 +183,8 @@ private struct Mentions {
             if all.count > first, all[all.count - 1].account == account {
                 all[all.count - 1].activity.formUnion(activity)
             } else {
-                all.append(
-                    Mention(
-                        account: account, height: height, position: position, activity: activity))
+                let place = AccountPlace(height: height, position: position)
+                all.append(Mention(account: account, place: place, activity: activity))
             }
         }
         atHand.removeAll(keepingCapacity: true)

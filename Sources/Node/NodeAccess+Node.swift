@@ -219,6 +219,8 @@ extension NodeAccess {
 
 extension HistoryPlaces {
     fileprivate init(_ index: AccountIndex<NodeTables>, _ question: HistoryQuestion) {
+        // Read afterwards, it could vouch for blocks that were listed while the page was made.
+        let completeFrom = index.completeFrom ?? Height(1)
         let page = index.places(
             of: question.account, with: question.activity,
             before: question.before.map { .init(height: $0.height, position: $0.position) },
@@ -226,6 +228,6 @@ extension HistoryPlaces {
         self.init(
             page.found.map { Cursor(height: $0.height, position: $0.position) },
             next: page.next.map { Cursor(height: $0.height, position: $0.position) },
-            completeFrom: index.completeFrom ?? Height(1))
+            completeFrom: completeFrom)
     }
 }

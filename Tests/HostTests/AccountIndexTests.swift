@@ -95,6 +95,72 @@ import Testing
         }
     }
 
+    /// Three places in each of the blocks, as one write lists them; every fifth is of a vote.
+    private static func listTogether(
+        _ heights: ClosedRange<UInt64>, of account: Address, in chain: ServedChain
+    ) -> [AccountRow.Mention] {
+        let places = heights.reversed().flatMap { height in
+            [70_000, 200, 1].map { Place(height: Height(height), position: $0) }
+        }
+        let mentions = places.enumerated().map { number, place in
+            AccountRow.Mention(
+                account: account, place: place, activity: number % 5 == 0 ? .votes : .transfers)
+        }
+        chain.disk.write([.putAll(.index, AccountRow.rows(of: mentions))])
+        return mentions
+    }
+
+    private static func pages(
+        of account: Address, with activity: Activity? = nil, size: Int, in chain: ServedChain
+    ) -> [Place] {
+        var (places, next) = ([Place](), Place?.none)
+        repeat {
+            let page = chain.index.places(of: account, with: activity, before: next, limit: size)
+            places += page.found
+            next = page.next
+        } while next != nil
+        return places
+    }
+
+    @Test(arguments: [1, 7, 32, 33, 1_000])
+    func `places that came in one write share rows, and a page may end within one`(size: Int)
+        throws
+    {
+        let chain = try ServedChain()
+        let (account, other) = (chain.cast.clients[0].address, chain.cast.clients[1].address)
+        let mentions =
+            Self.listTogether(31...60, of: account, in: chain)
+            + Self.listTogether(1...30, of: account, in: chain)
+        _ = Self.listTogether(1...10, of: other, in: chain)
+        #expect(chain.indexRows.count == 3 + 3 + 1)
+        #expect(Self.pages(of: account, size: size, in: chain) == mentions.map(\.place))
+        #expect(
+            Self.pages(of: account, with: .votes, size: size, in: chain)
+                == mentions.filter { $0.activity == .votes }.map(\.place))
+    }
+
+    @Test func `a question looks through a bounded part, and the next goes on there`() throws {
+        let chain = try ServedChain()
+        let account = chain.cast.clients[0].address
+        let mentions = Self.listTogether(1...6_000, of: account, in: chain)
+        let first = chain.index.places(of: account, with: .stake, limit: 9)
+        #expect(first.found.isEmpty)
+        #expect(first.next == mentions[8_191].place)
+        #expect(Self.pages(of: account, size: 10_000, in: chain) == mentions.map(\.place))
+    }
+
+    @Test func `a shared row tells nothing of pruned blocks, and nothing twice`() throws {
+        let chain = try ServedChain()
+        let account = chain.cast.clients[0].address
+        let places = Self.listTogether(1...10, of: account, in: chain).map(\.place)
+        _ = Self.listTogether(6...6, of: account, in: chain)
+        #expect(Self.pages(of: account, size: 99, in: chain) == places)
+        var writes: [RowWrite] = []
+        chain.blocks.putLowest(Height(4), in: &writes)
+        chain.disk.write(writes)
+        #expect(Self.pages(of: account, size: 99, in: chain) == places.dropLast(9))
+    }
+
     @Test func `a question for one kind passes over the others`() throws {
         var chain = try ServedChain()
         try Self.makeBlocks(3, in: &chain)

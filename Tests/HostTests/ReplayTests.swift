@@ -79,11 +79,39 @@ import Testing
         let runs = try replay([Array(blocks[..<6]), Array(blocks[4...])], after: stored).runs
         #expect(runs == [6, 9, 1])
         for column in Column.allCases {
-            func rows(_ chain: ServedChain) -> [Row] {
-                chain.disk.rows(column, from: [], to: [255, 255], limit: .max)
-            }
-            #expect(rows(late) == rows(source), "\(column)")
+            #expect(Self.rows(column, of: late) == Self.rows(column, of: source), "\(column)")
         }
+        #expect(late.indexRows.count < source.indexRows.count / 2)
+    }
+
+    /// All rows, with one for each place of an account: which of them share a row depends on the
+    /// write that they came in.
+    private static func rows(_ column: Column, of chain: ServedChain) -> [Row] {
+        chain.disk.rows(column, from: [], to: [255, 255], limit: .max).flatMap { row -> [Row] in
+            guard column == .index, row.key.first == UInt8(ascii: "a") else { return [row] }
+            let account = Address(Array(row.key[1...16] + row.key[1...16]))
+            return AccountRow.places(in: row).map {
+                Row(key: AccountRow.key(account, $0.place), value: [$0.activity.rawValue])
+            }
+        }
+    }
+
+    @Test func `a range that is pruned block by block keeps the histories of the rest`() throws {
+        _ = try replay([blocks])
+        for block in blocks {
+            for chain in [late, source] {
+                var writes: [RowWrite] = []
+                chain.blocks.remove(block, in: &writes)
+                chain.blocks.putLowest(block.header.height.advanced(by: 1), in: &writes)
+                chain.disk.write(writes)
+            }
+            for account in source.cast.clients.map(\.address) {
+                #expect(
+                    late.index.places(of: account, limit: 99).found
+                        == source.index.places(of: account, limit: 99).found)
+            }
+        }
+        #expect(late.indexRows.isEmpty)
     }
 
     @Test func `the blocks before one that is invalid here are committed`() throws {
