@@ -192,6 +192,10 @@ extension NodeCommand {
                 }
             }
             try toml.save(as: home.configuration)
+            guard checkpoint == nil, isNew, let taken = status.checkpoint else { return }
+            Console.note(
+                "The node takes no history without the other node's checkpoint, which is now "
+                    + "its \(DiskSettings.checkpointKey): \(taken)")
         }
 
         /// Where peers may be: at the node itself, which may stand behind a proxy, and where it
