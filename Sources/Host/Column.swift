@@ -8,7 +8,7 @@ public enum Column: Int, CaseIterable, Sendable {
     case stale
     /// The latest value of each state key.
     case flat
-    /// What a state key held before a version changed it: key length u16, key, version.
+    /// What a state key held before versions changed it: key length u16, key, the last version.
     case history
     /// Headers and bodies by block hash.
     case blocks
@@ -29,6 +29,8 @@ public enum MetaKey: String, CaseIterable, Sendable {
     case format
     /// The state's height, root and retention floor.
     case state
+    /// No row of `history` above this version has several changes; absent where none has.
+    case sharedThrough
     /// The hash of the genesis that the database belongs to.
     case genesis
     /// The lowest and the highest height of the index by account (`AccountIndex`).

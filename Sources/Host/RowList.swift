@@ -1,5 +1,3 @@
-import Codec
-
 /// Many rows in one piece of memory. As arrays of their own they would lie all over the heap, and
 /// the keeper would fetch and free each of them by itself.
 public struct RowList: Hashable, Sendable {
@@ -23,10 +21,5 @@ public struct RowList: Hashable, Sendable {
         bytes += key
         bytes += value
         places.append(Place(key: start..<middle, value: middle..<bytes.count))
-    }
-
-    /// Puts the rows into the order of a number for each; those with the same one stay in theirs.
-    public mutating func sort(byWords words: [UInt64]) {
-        places = Array(places.indices).sorted(byWord: { words[$0] }).map { places[$0] }
     }
 }

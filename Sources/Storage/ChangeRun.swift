@@ -4,12 +4,22 @@ import StateTree
 /// The changes of consecutive versions, and what remains of them: of a key that many blocks write
 /// only the last value is the newest.
 struct ChangeRun {
+    /// Where a write stands in the versions.
+    struct Step {
+        let layer: Int
+        let index: Int
+        /// The number of the step before it that wrote the same key.
+        let earlier: Int?
+    }
+
     let versions: [StateChanges]
     let last: StateChanges
+    /// All writes, of one version after the other.
+    let steps: [Step]
     /// The last write of each key, in the order of the keys.
     let newest: [StateWrite]
-    /// For each write of one version after the other, the place of its key in `newest`.
-    let places: [Int]
+    /// The numbers of their steps.
+    let newestSteps: [Int]
 
     /// - Precondition: there is at least one version, and each follows the one before it.
     init(_ versions: [StateChanges]) {
@@ -21,31 +31,42 @@ struct ChangeRun {
         }
         self.versions = versions
         self.last = last
-        (newest, places) =
-            versions.count == 1 ? (last.writes, Array(last.writes.indices)) : Self.merge(versions)
+        guard versions.count > 1 else {
+            steps = last.writes.indices.map { Step(layer: 0, index: $0, earlier: nil) }
+            (newest, newestSteps) = (last.writes, Array(last.writes.indices))
+            return
+        }
+        let (steps, ends) = Self.link(versions)
+        let writes = ends.map { versions[steps[$0].layer].writes[steps[$0].index] }
+        let order = writes.indices.sorted { BytesKey.precedes(writes[$0].key, writes[$1].key) }
+        self.steps = steps
+        (newest, newestSteps) = (order.map { writes[$0] }, order.map { ends[$0] })
     }
 
-    private static func merge(_ versions: [StateChanges]) -> ([StateWrite], [Int]) {
+    /// - Returns: all steps, and the number of each key's last one.
+    private static func link(_ versions: [StateChanges]) -> (steps: [Step], ends: [Int]) {
         // Keys are numbered as they first come.
         var numberOfKey: [BytesKey: Int] = [:]
-        var writes: [StateWrite] = []
-        var numbers: [Int] = []
-        for changes in versions {
-            for write in changes.writes {
-                let key = BytesKey(write.key)
+        var (steps, ends) = ([Step](), [Int]())
+        steps.reserveCapacity(versions.reduce(0) { $0 + $1.writes.count })
+        for (layer, changes) in versions.enumerated() {
+            for index in changes.writes.indices {
+                let key = BytesKey(changes.writes[index].key)
+                var earlier: Int?
                 if let number = numberOfKey[key] {
-                    writes[number] = write
-                    numbers.append(number)
+                    earlier = ends[number]
+                    ends[number] = steps.count
                 } else {
-                    numberOfKey[key] = writes.count
-                    numbers.append(writes.count)
-                    writes.append(write)
+                    numberOfKey[key] = ends.count
+                    ends.append(steps.count)
                 }
+                steps.append(Step(layer: layer, index: index, earlier: earlier))
             }
         }
-        let order = writes.indices.sorted { BytesKey.precedes(writes[$0].key, writes[$1].key) }
-        var placeOfNumber = [Int](repeating: 0, count: order.count)
-        for (place, number) in order.enumerated() { placeOfNumber[number] = place }
-        return (order.map { writes[$0] }, numbers.map { placeOfNumber[$0] })
+        return (steps, ends)
     }
+
+    func version(of step: Step) -> UInt64 { last.version - UInt64(versions.count - 1 - step.layer) }
+
+    func value(of step: Step) -> [UInt8]? { versions[step.layer].writes[step.index].value }
 }

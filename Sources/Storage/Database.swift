@@ -13,7 +13,10 @@ import Host
 /// blocks, which are fetched again; votes do not rest on it but on `VoteLog` and `SignedVoteFile`.
 /// That holds for a record of an older log file too, since all columns go into tables together.
 public final class Database: @unchecked Sendable {
-    public static let format: UInt32 = 1
+    /// The highest format that this program reads. A database has it only while it holds rows that
+    /// release 0.1 would misread (`StateStore`), and `firstFormat` otherwise.
+    public static let format: UInt32 = 2
+    static let firstFormat: UInt32 = 1
     /// What is read again and again of a state with some million rows: the parts of its filters and
     /// indexes, and the blocks of busy accounts. Twice as much saved few reads in trials.
     static let cacheBytes = 32 << 20
@@ -136,7 +139,7 @@ public final class Database: @unchecked Sendable {
         let recorded = get(.meta, MetaKey.format.bytes)
         if recorded == nil, isEmpty {
             let batch = WriteBatch(self)
-            batch.put(.meta, MetaKey.format.bytes, bigEndian(UInt64(Self.format)))
+            batch.put(format: Self.firstFormat)
             write(batch, sync: true)
             return
         }

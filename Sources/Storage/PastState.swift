@@ -28,7 +28,8 @@ public struct PastState: CommittedState {
             .history, from: HistoryKey.bytes(key, version: height.value + 1),
             to: HistoryKey.bytes(key, version: .max))
         guard let row = later.next() else { return snapshot.value(for: key) }
-        return HistoryValue.value(row.value)
+        return HistoryRow(Row(key: row.key, value: row.value), path: snapshot.database)
+            .value(after: height.value)
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {

@@ -8,7 +8,7 @@ import StateTree
 public struct Snapshot: CommittedState {
     public let status: StateStatus
     private let rows: DatabaseSnapshot
-    private let database: Database
+    let database: Database
     private let cache: StateCache
     private var use = CacheUse.fill
 

@@ -42,11 +42,11 @@ public struct StateStatus: CanonicalCodable, Hashable, Sendable {
 /// The state of the last finalized block, and the values and proofs of some heights before it.
 ///
 /// `flat` has the latest value of every key. `history` has, for each change of a key, what the key
-/// held before: the row (key, version) answers for all heights below that version down to the next
-/// older row, so the value at a height is in the first row of the key above that height, or in
-/// `flat` if there is none. `stale` has one row for each version with the tree nodes and history
-/// rows that nobody needs once the version is out of the retention; pruning reads that row and
-/// deletes what it lists, at most two versions for each new one.
+/// held before (`HistoryRow`): the row (key, version) answers for all heights below that version
+/// down to the next older row, so the value at a height is in the first row of the key above that
+/// height, or in `flat` if there is none. `stale` has one row for each version with the tree nodes
+/// and history rows that nobody needs once the version is out of the retention; pruning reads that
+/// row and deletes what it lists, at most two versions for each new one.
 public final class StateStore: Sendable {
     /// Versions pruned for each new one, so that a shorter retention is reached over many blocks.
     static let prunedPerVersionMax = 2
@@ -90,6 +90,7 @@ public final class StateStore: Sendable {
                 "version \(versions[0].version) follows \(before.version)")
             writeHistory(of: run, after: before.version, to: batch)
             oldest = prune(for: run, after: before, in: batch)
+            noteFormat(after: run, oldest: oldest, in: batch)
         } else {
             // Nothing can be asked below the first version, so it needs no history.
             precondition(versions.count == 1, "the first state comes alone")
@@ -123,26 +124,23 @@ public final class StateStore: Sendable {
     private func writeHistory(
         of run: ChangeRun, after before: UInt64, to batch: borrowing WriteBatch
     ) {
-        var values = run.newest.map { value(for: $0.key, before) }
-        var rows = RowList()
-        var order: [UInt64] = []
         for changes in run.versions {
-            var keys: [[UInt8]] = []
-            keys.reserveCapacity(changes.writes.count)
-            for write in changes.writes {
-                let place = run.places[order.count]
-                let key = HistoryKey.bytes(write.key, version: changes.version)
-                rows.append(key, HistoryValue.bytes(values[place]))
-                values[place] = write.value
-                keys.append(key)
-                // Rows stand by the length of the key, then by the key, then by the version.
-                order.append(UInt64(write.key.count) << 48 | UInt64(place))
-            }
-            let stale = StaleList(nodes: changes.stale.map(\.bytes), history: keys)
-            batch.put(.stale, bigEndian(changes.version), stale.encoded())
+            batch.put(.stale, bigEndian(changes.version), StaleList.encoding(of: changes))
         }
-        rows.sort(byWords: order)
-        batch.put(.history, rows)
+        batch.put(.history, HistoryRow.rows(of: run) { value(for: $0, before) })
+    }
+
+    /// Release 0.1 would take a row of several changes for an absent value. The format keeps it
+    /// out until the last such row is pruned, so that an operator can go back to it then.
+    private func noteFormat(after run: ChangeRun, oldest: UInt64, in batch: borrowing WriteBatch) {
+        let key = MetaKey.sharedThrough.bytes
+        if run.versions.count > 1 {
+            batch.put(.meta, key, bigEndian(run.last.version))
+            batch.put(format: Database.format)
+        } else if let shared = database.get(.meta, key), bigEndian(shared[...]) <= oldest {
+            batch.delete(.meta, key)
+            batch.put(format: Database.firstFormat)
+        }
     }
 
     /// The newest value, which is that of `version`.
@@ -168,7 +166,7 @@ public final class StateStore: Sendable {
             guard let bytes = database.get(.stale, key, cache: .pass) else {
                 database.failure.fail("read", database.path, "no stale list of version \(oldest)")
             }
-            let list = StaleList.read(bytes, path: database)
+            let list = StaleList(bytes, path: database)
             for node in list.nodes {
                 batch.delete(.nodes, node)
             }
@@ -189,21 +187,27 @@ public final class StateStore: Sendable {
         _ = try newest.past(height)
         for version in (height.value..<newest.status.version).reversed() {
             let undone = bigEndian(version + 1)
-            guard let list = StaleList.read(database.get(.stale, undone), path: database),
+            guard let list = database.get(.stale, undone),
                 let tree = StateStatus.read(
                     database.get(.meta, MetaKey.root(version)), path: database)?.tree
             else { database.failure.fail("read", database.path, "no past of version \(version)") }
             let batch = WriteBatch(database)
-            for row in list.history {
+            for row in StaleList(list, path: database).history {
                 guard let old = database.get(.history, row) else {
                     database.failure.fail("read", database.path, "no past of version \(version)")
                 }
-                if let value = HistoryValue.value(old) {
-                    batch.put(.flat, HistoryKey.stateKey(row), value)
+                let past = HistoryRow(Row(key: row, value: old), path: database)
+                if let value = past.value(after: version) {
+                    batch.put(.flat, past.key, value)
                 } else {
-                    batch.delete(.flat, HistoryKey.stateKey(row))
+                    batch.delete(.flat, past.key)
                 }
                 batch.delete(.history, row)
+                // No list is left that would have a row at the oldest version or below it pruned.
+                if let rest = past.undone, rest.changes[0].version > newest.status.oldest {
+                    let row = rest.row
+                    batch.put(.history, row.key, row.value)
+                }
             }
             batch.delete(.nodes, from: undone, to: bigEndian(version + 2))
             batch.delete(.stale, undone)
@@ -218,71 +222,6 @@ public final class StateStore: Sendable {
     /// The newest state, unchanged by later commits; nil before the first commit.
     public func snapshot() -> Snapshot? {
         Snapshot(database.snapshot(), path: database, cache: cache)
-    }
-}
-
-/// The tree nodes and history rows that become unneeded behind one version.
-struct StaleList: CanonicalCodable {
-    let nodes: [[UInt8]]
-    let history: [[UInt8]]
-
-    init(nodes: [[UInt8]], history: [[UInt8]]) {
-        self.nodes = nodes
-        self.history = history
-    }
-
-    init(from reader: inout ByteReader) throws(DecodeError) {
-        nodes = try Self.keys(from: &reader)
-        history = try Self.keys(from: &reader)
-    }
-
-    private static func keys(from reader: inout ByteReader) throws(DecodeError) -> [[UInt8]] {
-        var keys: [[UInt8]] = []
-        for _ in 0..<(try reader.readLength(limit: Int(UInt32.max))) {
-            keys.append(try reader.readByteVector(limit: 1024))
-        }
-        return keys
-    }
-
-    func encode(into writer: inout ByteWriter) {
-        for keys in [nodes, history] {
-            writer.writeLength(keys.count)
-            for key in keys {
-                writer.writeByteVector(key)
-            }
-        }
-    }
-}
-
-/// Keys of the column `history`. The length comes first, so that no key's rows stand among those of
-/// another that begins with it.
-enum HistoryKey {
-    static func bytes(_ key: [UInt8], version: UInt64) -> [UInt8] {
-        var writer = ByteWriter(capacity: key.count + 10)
-        writer.write(UInt16(key.count).byteSwapped)
-        writer.writeBytes(key)
-        writer.write(version.byteSwapped)
-        return writer.bytes
-    }
-
-    /// What the rows of all keys of a length begin with.
-    static func prefix(_ length: Int) -> [UInt8] { [UInt8(length >> 8), UInt8(length & 0xFF)] }
-
-    /// The key of the state that a row is about.
-    static func stateKey(_ row: [UInt8]) -> [UInt8] { Array(row.dropFirst(2).dropLast(8)) }
-}
-
-/// Values of the column `history`: 1 and the value, or 0 for absence.
-enum HistoryValue {
-    static func bytes(_ value: [UInt8]?) -> [UInt8] {
-        var writer = ByteWriter(capacity: 1 + (value?.count ?? 0))
-        writer.write(value != nil)
-        writer.writeBytes(value ?? [])
-        return writer.bytes
-    }
-
-    static func value(_ bytes: [UInt8]) -> [UInt8]? {
-        bytes.first == 1 ? Array(bytes.dropFirst()) : nil
     }
 }
 

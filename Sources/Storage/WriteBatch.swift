@@ -35,6 +35,10 @@ public struct WriteBatch: ~Copyable {
         }
     }
 
+    func put(format: UInt32) {
+        put(.meta, MetaKey.format.bytes, bigEndian(UInt64(format)))
+    }
+
     public func delete(_ column: Column, _ key: [UInt8]) {
         // Safe because RocksDB copies the key into the batch.
         unsafe withCBytes(key) { key, count in

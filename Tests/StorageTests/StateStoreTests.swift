@@ -173,7 +173,7 @@ import Testing
 
     /// With the shorter retention a run outgrows it, and what it leaves is pruned later.
     @Test(arguments: [2, 12] as [UInt64])
-    func `versions that are committed together leave the rows of one after the other`(
+    func `versions that are committed together leave what one after the other leaves`(
         retention: UInt64
     ) throws {
         var random = XorShift(seed: 8)
@@ -204,10 +204,117 @@ import Testing
             }
             guard retention == 12 || states.count == 45 else { continue }
             #expect(together.status == single.status)
-            for column in [Column.flat, .history, .nodes, .stale] {
+            for column in [Column.flat, .nodes, .stale] {
                 #expect(rows(column, together) == rows(column, single), "\(column)")
             }
+            #expect(unpackedHistory(of: together) == rows(.history, single))
         }
+        // No row has outlived its newest change.
+        #expect(rows(.history, together) == rows(.history, single))
+    }
+
+    /// A row for each change that a kept height needs.
+    private func unpackedHistory(of store: StateStore) -> [Row] {
+        let oldest = store.status?.oldest ?? 0
+        return rows(.history, store).flatMap { stored in
+            let row = HistoryRow(stored, path: store.database)
+            #expect(row.changes[0].version > oldest)
+            return row.changes.reversed().filter { $0.version > oldest }
+                .map { HistoryRow(key: row.key, changes: [$0]).row }
+        }
+    }
+
+    /// Commits these versions in one write, after an empty first state.
+    private func commitTogether(_ versions: [[StateWrite]], to store: StateStore) -> [MemoryState] {
+        var states = [MemoryState()]
+        commit([], version: 0, to: store)
+        let run = versions.map { writes in
+            var state = states[states.count - 1]
+            let changes = StateTree.apply(writes, version: UInt64(states.count), over: state)
+            state.apply(changes)
+            states.append(state)
+            return changes
+        }
+        store.commit(run, sync: false)
+        return states
+    }
+
+    @Test(arguments: [0, 1, 7, 11] as [UInt64])
+    func `a rollback into versions that were committed together leaves what is before it`(
+        height: UInt64
+    ) throws {
+        var random = XorShift(seed: 12)
+        let versions = (0..<12).map { _ in Self.randomWrites(&random) }
+        let (single, together) = (
+            try open("single", retention: 20), try open("together", retention: 20)
+        )
+        let states = commitTogether(versions, to: together)
+        #expect(rowCount(.history, together) < unpackedHistory(of: together).count / 2)
+        try together.rollBack(to: Height(height))
+        for (version, writes) in ([[]] + versions.prefix(Int(height))).enumerated() {
+            commit(writes, version: UInt64(version), to: single)
+        }
+        Self.compare(try #require(together.snapshot()), states[Int(height)], &random)
+        #expect(rows(.flat, together) == rows(.flat, single))
+        #expect(unpackedHistory(of: together) == rows(.history, single))
+        for version in height + 1...height + 20 { commit([], version: version, to: together) }
+        #expect(rowCount(.history, together) == 0)
+    }
+
+    @Test func `a rollback leaves no row whose version is pruned already`() throws {
+        let (store, key) = (try open(retention: 10), [1, 0, 9] as [UInt8])
+        let versions = (UInt8(1)...12).map {
+            [2, 12].contains($0) ? [StateWrite(key: key, value: [$0])] : []
+        }
+        _ = commitTogether(versions, to: store)
+        for version in UInt64(13)...15 { commit([], version: version, to: store) }
+        #expect(store.status?.oldest == 5)
+        try store.rollBack(to: Height(11))
+        #expect(store.snapshot()?.value(for: key) == [2])
+        #expect(rowCount(.history, store) == 0)
+    }
+
+    @Test func `the format is the second as long as a row may have several changes`() throws {
+        var random = XorShift(seed: 13)
+        let store = try open(retention: 5)
+        var format: UInt64? {
+            store.database.get(.meta, MetaKey.format.bytes).map { bigEndian($0[...]) }
+        }
+        #expect(format == 1)
+        _ = commitTogether((0..<4).map { _ in Self.randomWrites(&random) }, to: store)
+        for version in UInt64(5)...9 {
+            #expect(format == 2)
+            commit(Self.randomWrites(&random), version: version, to: store)
+        }
+        #expect(format == 1)
+        #expect(unpackedHistory(of: store) == rows(.history, store))
+    }
+
+    @Test func `long values of one key are spread over rows, and each is found`() throws {
+        let (store, key) = (try open(retention: 20), [1, 0, 9] as [UInt8])
+        let lengths = [700, nil, 0, 700, 700, StateLimits.valueBytesMax, 1, nil, 2_048, 5]
+        let states = commitTogether(
+            lengths.enumerated().map { version, length in
+                let value = length.map { [UInt8](repeating: UInt8(version), count: $0) }
+                return [StateWrite(key: key, value: value)]
+            }, to: store)
+        #expect(rowCount(.history, store) == 4)
+        let snapshot = try #require(store.snapshot())
+        for (version, state) in states.enumerated() {
+            let past = try snapshot.past(Height(UInt64(version)))
+            #expect(past.value(for: key) == state.value(for: key), "\(version)")
+            #expect(past.firstEntry(from: [1], to: [2]) == state.firstEntry(from: [1], to: [2]))
+        }
+    }
+
+    @Test func `one change has the row of the first release, and several have one of their own`() {
+        func row(_ changes: (UInt64, [UInt8]?)...) -> Row {
+            HistoryRow(key: [7], changes: changes.map { .init(version: $0, old: $1) }).row
+        }
+        let key: [UInt8] = [0, 1, 7, 0, 0, 0, 0, 0, 0, 0, 9]
+        #expect(row((9, [2, 3])) == Row(key: key, value: [1, 2, 3]))
+        #expect(row((9, nil)) == Row(key: key, value: [0]))
+        #expect(row((9, [5]), (6, nil)) == Row(key: key, value: [2, 0, 1, 1, 5, 3, 0]))
     }
 
     @Test func `a database whose log was emptied has all of its rows in tables`() throws {

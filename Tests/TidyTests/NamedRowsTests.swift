@@ -79,7 +79,7 @@ import Testing
             "BlockProposal", "BlockRequest", "BlockResponse", "BlockTransactionsRequest",
             "BlockTransactionsResponse", "CertificateRequest", "CertificateResponse",
             "RangeRequest", "RangeResponse",
-            "Change", "Entry", "Place", "Start", "TreeLeaf", "StaleList", "Row", "Mark",
+            "Change", "Entry", "Place", "Start", "TreeLeaf", "Row", "Mark",
             "Status", "End", "EpochBeginning", "FollowedEpoch",
         ]
         let targets = try ["DecoderTargets", "RecordDecoders"].map {
