@@ -193,9 +193,8 @@ extension NodeCommand {
             }
             try toml.save(as: home.configuration)
             guard checkpoint == nil, isNew, let taken = status.checkpoint else { return }
-            Console.note(
-                "The node takes no history without the other node's checkpoint, which is now "
-                    + "its \(DiskSettings.checkpointKey): \(taken)")
+            Console.note("No history is taken without the other node's checkpoint:")
+            Console.note("  \(taken)")
         }
 
         /// Where peers may be: at the node itself, which may stand behind a proxy, and where it
