@@ -219,7 +219,7 @@ extension NodeAccess {
 
 extension HistoryPlaces {
     fileprivate init(_ index: AccountIndex<NodeTables>, _ question: HistoryQuestion) {
-        // Read afterwards, it could vouch for blocks that were listed while the page was made.
+        // The lister may get further while the page is made, and the page lacks what it adds.
         let completeFrom = index.completeFrom ?? Height(1)
         let page = index.places(
             of: question.account, with: question.activity,

@@ -129,8 +129,8 @@ enum TreeNode: Hashable, Sendable, CanonicalCodable {
         self = .branch(branch)
     }
 
-    /// A node's bytes stay in memory for many blocks, and most branches have two or three children:
-    /// room for sixteen would be several times as much.
+    /// The length of the encoding. An update reserves no more, since a node's bytes stay in memory
+    /// for many blocks and most branches have only two or three children.
     var encodedByteCount: Int {
         switch self {
         case .leaf: 4 + 64

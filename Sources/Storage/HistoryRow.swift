@@ -105,7 +105,7 @@ struct HistoryRow: Equatable {
         changes.last { $0.version > version }?.old
     }
 
-    /// The row without its newest change.
+    /// The row without its newest change; nil if that is the only one.
     var undone: HistoryRow? {
         changes.count > 1 ? HistoryRow(key: key, changes: Array(changes[1...])) : nil
     }

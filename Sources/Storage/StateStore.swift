@@ -203,7 +203,7 @@ public final class StateStore: Sendable {
                     batch.delete(.flat, past.key)
                 }
                 batch.delete(.history, row)
-                // No list is left that would have a row at the oldest version or below it pruned.
+                // Pruning is past the oldest version, so it would never delete a row up to there.
                 if let rest = past.undone, rest.changes[0].version > newest.status.oldest {
                     let row = rest.row
                     batch.put(.history, row.key, row.value)
