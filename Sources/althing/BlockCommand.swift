@@ -10,7 +10,8 @@ struct BlockCommand: ParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show one block.", discussion: "Example:\n  althing block show latest")
+            commandName: "show", abstract: "Show one block.",
+            discussion: "Example:\n  althing block show latest")
 
         @Argument(help: "A height, a hash, or latest.")
         var block = "latest"
@@ -41,7 +42,8 @@ struct BlockCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the newest blocks.", discussion: "Example:\n  althing block list")
+            commandName: "list", abstract: "List the newest blocks.",
+            discussion: "Example:\n  althing block list")
 
         @Option(help: "How many.")
         var limit = 20

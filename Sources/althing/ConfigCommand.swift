@@ -9,7 +9,7 @@ extension NodeCommand {
     /// `althing node config`: the settings of a home.
     struct Config: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show, change and check a node's settings.",
+            commandName: "config", abstract: "Show, change and check a node's settings.",
             subcommands: [Show.self, Get.self, SetValue.self, Validate.self])
     }
 }
@@ -24,7 +24,7 @@ extension NodeCommand.Config {
 
     struct Show: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show all settings.",
+            commandName: "show", abstract: "Show all settings.",
             discussion: "Example:\n  althing node config show --home node --origin")
 
         @Flag(help: "Say where each value is from.")
@@ -48,7 +48,7 @@ extension NodeCommand.Config {
 
     struct Get: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Print one setting.",
+            commandName: "get", abstract: "Print one setting.",
             discussion: "Example:\n  althing node config get api.listen --home node")
 
         @Argument(help: "The setting's key.")
@@ -94,7 +94,7 @@ extension NodeCommand.Config {
 
     struct Validate: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Say every mistake in the settings.",
+            commandName: "validate", abstract: "Say every mistake in the settings.",
             discussion: "Example:\n  althing node config validate --home node")
 
         @OptionGroup var options: HomeOptions

@@ -10,6 +10,7 @@ struct EventsCommand: ParsableCommand {
 
     struct Tail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "tail",
             abstract: "Print the events of finalized blocks as they come, until interrupted.",
             discussion: """
                 Each line has its cursor; --since continues behind one without a gap.

@@ -55,6 +55,7 @@ struct GovernanceCommand: ParsableCommand {
 
     struct Vote: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "vote",
             abstract: "Vote on a proposal; the latest vote of an account counts.",
             discussion: """
                 Examples:
@@ -138,7 +139,7 @@ struct GovernanceCommand: ParsableCommand {
 
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Withdraw a proposal of one's own.",
+            commandName: "cancel", abstract: "Withdraw a proposal of one's own.",
             discussion: "Example:\n  althing gov cancel 1 --from alice")
 
         @Argument(help: "The proposal's number.")
@@ -162,7 +163,7 @@ struct GovernanceCommand: ParsableCommand {
 
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Take one's deposit back after a decision.",
+            commandName: "claim", abstract: "Take one's deposit back after a decision.",
             discussion: "Example:\n  althing gov claim 1 --from alice")
 
         @Argument(help: "The proposal's number.")

@@ -15,7 +15,7 @@ struct NodeCommand: ParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show where a node stands; with -q only its height.",
+            commandName: "status", abstract: "Show where a node stands; with -q only its height.",
             discussion: "Example:\n  althing node status --watch")
 
         @Flag(help: "Print a line each second until interrupted.")
@@ -97,7 +97,7 @@ struct NodeCommand: ParsableCommand {
 
     struct Peers: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the peers that a node is connected to.",
+            commandName: "peers", abstract: "List the peers that a node is connected to.",
             discussion: "Example:\n  althing node peers")
 
         @OptionGroup var options: ClientOptions

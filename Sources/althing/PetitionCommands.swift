@@ -6,6 +6,7 @@ import Terminal
 extension GovernanceCommand {
     struct Petition: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "petition",
             abstract: "Ask for a decision to be reopened or dropped while it is queued.",
             discussion: """
                 A tenth of all stake reopens the vote, once; a third drops the decision.
@@ -18,7 +19,7 @@ extension GovernanceCommand {
 
         struct Reopen: AsyncParsableCommand {
             static let configuration = CommandConfiguration(
-                abstract: "Ask for the vote to go on.",
+                commandName: "reopen", abstract: "Ask for the vote to go on.",
                 discussion: "Example:\n  althing gov petition reopen 1 --from alice")
 
             @Argument(help: "The proposal's number.")
@@ -95,6 +96,7 @@ extension GovernanceCommand {
 
     struct Execute: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "execute",
             abstract: "Try a failed execution again; the sender pays for it.",
             discussion: "Example:\n  althing gov execute 1 --from alice")
 

@@ -20,7 +20,7 @@ struct ProfileCommand: ParsableCommand {
 
     struct Show: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show which node is asked and which key signs.",
+            commandName: "show", abstract: "Show which node is asked and which key signs.",
             discussion: "Example:\n  althing profile show")
 
         @OptionGroup var options: ClientOptions

@@ -8,7 +8,7 @@ import Texts
 extension GovernanceCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List proposals, the newest first.",
+            commandName: "list", abstract: "List proposals, the newest first.",
             discussion: "Example:\n  althing gov list --status voting")
 
         @Option(help: "deposit, voting, queued, executed, expired, rejected, vetoed, failed …")
@@ -37,7 +37,7 @@ extension GovernanceCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show a proposal, its tally and what is still needed.",
+            commandName: "show", abstract: "Show a proposal, its tally and what is still needed.",
             discussion: "Example:\n  althing gov show 1 --account alice")
 
         @Argument(help: "The proposal's number.")
@@ -81,6 +81,7 @@ extension GovernanceCommand {
 
     struct Watch: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "watch",
             abstract: "Follow a proposal to its end; exit code 0 if it was executed.",
             discussion: "Example:\n  althing gov watch 1")
 

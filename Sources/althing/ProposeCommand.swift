@@ -94,7 +94,7 @@ struct ProposeCommand: ParsableCommand {
 
     struct Spend: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Pay out of the treasury.",
+            commandName: "spend", abstract: "Pay out of the treasury.",
             discussion: """
                 Examples:
                   althing gov propose spend bob 100alt --from alice
@@ -136,6 +136,7 @@ struct ProposeCommand: ParsableCommand {
 
     struct ReturnStake: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "return-stake",
             abstract: "Give slashed stake back to the holders who held it.",
             discussion: """
                 What a slash cut is held for some days; `althing stake losses NAME` shows the \
@@ -169,7 +170,7 @@ struct ProposeCommand: ParsableCommand {
 
     struct Text: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Ask for an opinion; nothing is executed.",
+            commandName: "text", abstract: "Ask for an opinion; nothing is executed.",
             discussion: """
                 Examples:
                   althing gov propose text "A logo?" --from alice

@@ -9,7 +9,7 @@ import Texts
 extension ProposeCommand {
     struct Pause: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Stop a module for at most 7 days.",
+            commandName: "pause", abstract: "Stop a module for at most 7 days.",
             discussion: """
                 Modules are transfers, staking, assets, streams and contracts.
 
@@ -42,7 +42,7 @@ extension ProposeCommand {
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End a module's pause before its time.",
+            commandName: "resume", abstract: "End a module's pause before its time.",
             discussion: "Example:\n  althing gov propose resume transfers --from alice")
 
         @Argument(help: "The module.")
@@ -74,7 +74,7 @@ extension ProposeCommand {
 
     struct Custom: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Propose any actions, from a file.",
+            commandName: "custom", abstract: "Propose any actions, from a file.",
             discussion: """
                 The file is what `--dry-run -o json` printed of a proposal, here or elsewhere, or \
                 is written by hand. `althing gov kinds` shows the types and their fields; amounts \

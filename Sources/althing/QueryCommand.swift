@@ -12,7 +12,7 @@ struct QueryCommand: ParsableCommand {
 
     struct Supply: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show the supply of every asset.",
+            commandName: "supply", abstract: "Show the supply of every asset.",
             discussion: "Example:\n  althing query supply")
 
         @OptionGroup var options: ClientOptions
@@ -32,7 +32,7 @@ struct QueryCommand: ParsableCommand {
 
     struct Treasury: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show what the treasury has.",
+            commandName: "treasury", abstract: "Show what the treasury has.",
             discussion: "Example:\n  althing query treasury")
 
         @OptionGroup var options: ClientOptions
@@ -98,6 +98,7 @@ struct QueryCommand: ParsableCommand {
 
     struct Upgrade: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "upgrade",
             abstract: "Show the version of the rules, and who is ready for the next.",
             discussion: "Example:\n  althing query upgrade")
 

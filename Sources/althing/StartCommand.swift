@@ -11,7 +11,7 @@ import Terminal
 extension NodeCommand {
     struct Start: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Run a node until it is stopped by SIGTERM or SIGINT.",
+            commandName: "start", abstract: "Run a node until it is stopped by SIGTERM or SIGINT.",
             discussion: """
                 The settings come from the flags, from ALTHING_* variables and from althing.toml, \
                 in this order.

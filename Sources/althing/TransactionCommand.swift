@@ -14,6 +14,7 @@ struct TransactionCommand: ParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show a transaction and what became of it, or a file that waits for keys.",
             discussion: "Example:\n  althing tx show 5f0c…")
 
@@ -49,6 +50,7 @@ struct TransactionCommand: ParsableCommand {
 
     struct Wait: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "wait",
             abstract: "Wait until a transaction is final; the exit code is its result.",
             discussion: "Example:\n  althing tx wait 5f0c… --timeout 30s")
 
@@ -74,6 +76,7 @@ struct TransactionCommand: ParsableCommand {
 
     struct Build: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "build",
             abstract: "Sign what another command would send, and print it for `tx submit`.",
             discussion: """
                 Behind it stands any command that sends something, with its flags. Each sender's \
@@ -128,6 +131,7 @@ struct TransactionCommand: ParsableCommand {
 
     struct Submit: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "submit",
             abstract: "Submit signed transactions from a file; does not wait.",
             discussion: """
                 Examples:

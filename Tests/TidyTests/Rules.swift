@@ -31,7 +31,7 @@ enum Rules {
     static let fileLinesMax = 600
     static let functionLinesMax = 70
 
-    static let all = [imports, words, openWork, columns, fileLength, functionLength]
+    static let all = [imports, words, openWork, commandNames, columns, fileLength, functionLength]
 
     static let imports = Rule(name: "a target imports what the architecture allows") { file in
         guard
@@ -72,6 +72,19 @@ enum Rules {
             let found = SourceText.words(of: line).first { marks.contains($0.word) }
             return found.map { "`\($0.word)`: do it, or open an issue" }
         }
+    }
+
+    /// The parser would ask the runtime for the name of each type, which doubles every start.
+    static let commandNames = Rule(name: "a command states its name") { file in
+        guard
+            ["Sources", "Tools/keys", "Tools/genesis"].contains(where: { isFile(file.path, in: $0) }
+            )
+        else { return [] }
+        return file.code.indices.filter { index in
+            file.code[index].contains("CommandConfiguration(")
+                && !file.code[index...].prefix(2).contains { $0.contains("commandName:") }
+        }
+        .map { Violation(path: file.path, line: $0 + 1, message: "begin with `commandName:`") }
     }
 
     static let columns = Rule(name: "a line has at most 100 columns") { file in

@@ -35,6 +35,11 @@ import Testing
         #expect(lines(Rules.imports, path, "\n" + line) == [2])
     }
 
+    @Test func `a command without a name is found`() {
+        let text = "CommandConfiguration(\ncommandName: a)\nCommandConfiguration(\nabstract: b)"
+        #expect(lines(Rules.commandNames, "Sources/althing/A.swift", text) == [3])
+    }
+
     @Test func `an allowed import passes`() {
         #expect(lines(Rules.imports, "Sources/Ledger/A.swift", "import Chain\nimport Codec") == [])
         #expect(lines(Rules.imports, "Tests/LedgerTests/A.swift", "import Foundation") == [])

@@ -13,7 +13,7 @@ public struct ContactsCommand: ParsableCommand {
 
     struct Add: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Give an address a name in this home.",
+            commandName: "add", abstract: "Give an address a name in this home.",
             discussion: "Example:\n  althing contacts add landlord alth1…")
 
         @Argument(help: "1 to 32 of a-z, 0-9, - and _.") var name: String
@@ -50,7 +50,7 @@ public struct ContactsCommand: ParsableCommand {
 
     struct List: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the names and their addresses.",
+            commandName: "list", abstract: "List the names and their addresses.",
             discussion: "Example:\n  althing contacts list")
 
         private struct Row: JSONConvertible {
@@ -76,7 +76,8 @@ public struct ContactsCommand: ParsableCommand {
 
     struct Remove: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Forget a name.", discussion: "Example:\n  althing contacts remove landlord")
+            commandName: "remove", abstract: "Forget a name.",
+            discussion: "Example:\n  althing contacts remove landlord")
 
         @Argument(help: "The name.") var name: String
         @OptionGroup var options: KeystoreOptions

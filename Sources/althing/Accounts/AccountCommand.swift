@@ -18,7 +18,8 @@ struct AccountCommand: ParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show one account.", discussion: "Example:\n  althing account show alice")
+            commandName: "show", abstract: "Show one account.",
+            discussion: "Example:\n  althing account show alice")
 
         @Argument(help: "An address, or the name of a key or a contact.")
         var account: String
@@ -50,6 +51,7 @@ struct AccountCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "Show the accounts of the keys here, and the contacts that they sign for.",
             discussion: "Example:\n  althing account list")
 

@@ -88,7 +88,7 @@ extension AccountCommand {
 
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Create an account that belongs to a group of keys.",
+            commandName: "create", abstract: "Create an account that belongs to a group of keys.",
             discussion: """
                 So many of the keys sign along as reach the threshold. Where they are in other \
                 homes, --save makes a file for `tx sign`.
@@ -129,7 +129,7 @@ extension AccountCommand {
 
     struct Recover: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Vote as a guardian that an account gets new keys.",
+            commandName: "recover", abstract: "Vote as a guardian that an account gets new keys.",
             discussion: """
                 Hear the keys from the owner in person or by voice: who holds them gets the \
                 account. Enough guardians must name the same keys within one delay. They count \
@@ -161,6 +161,7 @@ extension AccountCommand {
 
     struct Stop: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "stop",
             abstract: "Stop a planned change of keys, and a recovery by the guardians.",
             discussion: "Example:\n  althing account stop --from ivan")
 

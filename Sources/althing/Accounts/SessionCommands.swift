@@ -10,6 +10,7 @@ import Terminal
 extension AccountCommand {
     struct Grant: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "grant",
             abstract: "Let a key do a few things for an account, within sums a day.",
             discussion: """
                 In the home that has the key, commands take the account with --from as always. \
@@ -99,7 +100,7 @@ extension AccountCommand {
 
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End session keys at once.",
+            commandName: "revoke", abstract: "End session keys at once.",
             discussion: """
                 Examples:
                   althing account revoke bot --from alice

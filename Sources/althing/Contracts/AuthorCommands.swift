@@ -9,6 +9,7 @@ import Terminal
 extension ContractCommand {
     struct New: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "new",
             abstract: "Make the folder of a contract, with an example and its scenario.",
             discussion: """
                 Example:
@@ -30,6 +31,7 @@ extension ContractCommand {
 
     struct Build: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "build",
             abstract: "Compile a contract; show its size, digest and methods.",
             discussion: """
                 Example:
@@ -47,6 +49,7 @@ extension ContractCommand {
 
     struct Test: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "test",
             abstract: "Run a contract's scenarios on a ledger in memory; build it if it changed.",
             discussion: """
                 Example:
@@ -110,6 +113,7 @@ extension ContractCommand {
 
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "verify",
             abstract: "Check that a contract on the chain is what a folder compiles to.",
             discussion: """
                 Example:

@@ -18,7 +18,7 @@ struct ContractCommand: ParsableCommand {
 
     struct Deploy: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Create a contract; -q prints its address.",
+            commandName: "deploy", abstract: "Create a contract; -q prints its address.",
             discussion: """
                 The code is stored in the same transaction, unless the chain has it.
 
@@ -39,7 +39,7 @@ struct ContractCommand: ParsableCommand {
 
     struct Call: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Call a method of a contract.",
+            commandName: "call", abstract: "Call a method of a contract.",
             discussion: """
                 Example:
                   althing contract call $pool swap 9gold-1 --pay 10alt --from bob
@@ -57,7 +57,7 @@ struct ContractCommand: ParsableCommand {
 
     struct Migrate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Give other code to a contract that you keep.",
+            commandName: "migrate", abstract: "Give other code to a contract that you keep.",
             discussion: """
                 Example:
                   althing contract migrate $vault vault --from alice
@@ -75,6 +75,7 @@ struct ContractCommand: ParsableCommand {
 
     struct Store: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "store",
             abstract: "Store code, so that a proposal can name it; -q prints its digest.",
             discussion: """
                 Example:
@@ -95,6 +96,7 @@ struct ContractCommand: ParsableCommand {
 
     struct SetKeeper: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "set-keeper",
             abstract: "Hand a contract that you keep to another account, or to none.",
             discussion: """
                 Example:

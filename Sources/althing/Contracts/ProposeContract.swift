@@ -8,7 +8,7 @@ import Texts
 extension ProposeCommand {
     struct Deploy: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let the treasury create a contract of stored code.",
+            commandName: "deploy", abstract: "Let the treasury create a contract of stored code.",
             discussion: """
                 Example:
                   althing gov propose deploy vesting --keeper treasury --from alice
@@ -28,7 +28,7 @@ extension ProposeCommand {
 
     struct Call: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let the treasury call a contract, and pay it.",
+            commandName: "call", abstract: "Let the treasury call a contract, and pay it.",
             discussion: """
                 Example:
                   althing gov propose call $pool swap 1gold-1 --pay 5alt --from alice
@@ -48,6 +48,7 @@ extension ProposeCommand {
 
     struct Migrate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "migrate",
             abstract: "Give stored code to a contract that the treasury keeps.",
             discussion: """
                 Example:
@@ -68,7 +69,7 @@ extension ProposeCommand {
 
     struct SetKeeper: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Give up a contract that the treasury keeps.",
+            commandName: "set-keeper", abstract: "Give up a contract that the treasury keeps.",
             discussion: """
                 Example:
                   althing gov propose set-keeper $vault none --from alice
@@ -89,7 +90,7 @@ extension ProposeCommand {
 
     struct PauseContract: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Stop a contract for at most 7 days.",
+            commandName: "pause-contract", abstract: "Stop a contract for at most 7 days.",
             discussion: """
                 Example:
                   althing gov propose pause-contract $pool 7d --from alice
@@ -111,7 +112,7 @@ extension ProposeCommand {
 
     struct ResumeContract: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End a contract's pause before its time.",
+            commandName: "resume-contract", abstract: "End a contract's pause before its time.",
             discussion: """
                 Example:
                   althing gov propose resume-contract $pool --from alice

@@ -10,6 +10,7 @@ import Terminal
 extension ContractCommand {
     struct Query: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "query",
             abstract: "Run a method on a node and keep nothing; it costs no fee.",
             discussion: """
                 Example:
@@ -51,7 +52,7 @@ extension ContractCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List contracts.",
+            commandName: "list", abstract: "List contracts.",
             discussion: """
                 Example:
                   althing contract list
@@ -84,6 +85,7 @@ extension ContractCommand {
 
     struct Inspect: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "inspect",
             abstract: "Show a contract or its code, or the line of the source where it stopped.",
             discussion: """
                 Examples:
@@ -136,6 +138,7 @@ extension ContractCommand {
 
     struct Table: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "table",
             abstract: "List the keys and values of one of a contract's tables.",
             discussion: """
                 Example:

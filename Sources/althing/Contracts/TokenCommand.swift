@@ -15,6 +15,7 @@ struct TokenCommand: ParsableCommand {
 
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Create a token; -q prints its symbol with its number.",
             discussion: """
                 Example:
@@ -54,7 +55,7 @@ struct TokenCommand: ParsableCommand {
 
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make more of a token whose minter you are.",
+            commandName: "mint", abstract: "Make more of a token whose minter you are.",
             discussion: """
                 Example:
                   althing token mint 50gold-1 --to bob --from alice
@@ -76,7 +77,7 @@ struct TokenCommand: ParsableCommand {
 
     struct Burn: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Destroy tokens that you hold.",
+            commandName: "burn", abstract: "Destroy tokens that you hold.",
             discussion: """
                 Example:
                   althing token burn 5gold-1 --from bob
@@ -94,6 +95,7 @@ struct TokenCommand: ParsableCommand {
 
     struct SetMinter: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "set-minter",
             abstract: "Hand the right to mint to another account, or to none.",
             discussion: """
                 Example:

@@ -64,6 +64,7 @@ struct BackupCommand: ParsableCommand {
 
     struct Create: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Copy settings, keys and database into a new folder; the node runs on.",
             discussion: """
                 On the same disk the database's files are hard links, which take no time and no \
@@ -133,6 +134,7 @@ struct BackupCommand: ParsableCommand {
 
     struct Restore: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "restore",
             abstract: "Bring back from a backup what a home lacks; nothing in it is replaced.",
             discussion: "Example:\n  althing backup restore saved --home node")
 

@@ -16,6 +16,7 @@ struct DatabaseCommand: ParsableCommand {
 
     struct Stats: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "stats",
             abstract: "Show what a home keeps, and what room it takes; its node may run.",
             discussion: "Example:\n  althing db stats --home node")
 
@@ -56,6 +57,7 @@ struct DatabaseCommand: ParsableCommand {
 
     struct Check: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "check",
             abstract: "Hold the state and all blocks against their hashes; the node may run.",
             discussion: "Example:\n  althing db check --home node")
 
@@ -90,6 +92,7 @@ struct DatabaseCommand: ParsableCommand {
 
     struct Prune: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "prune",
             abstract: "Delete old blocks of a stopped node, and free their room at once.",
             discussion: """
                 A node that runs does the same in small steps.
@@ -150,6 +153,7 @@ struct DatabaseCommand: ParsableCommand {
 
     struct Rollback: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "rollback",
             abstract: "Put the state of a stopped node back by some blocks.",
             discussion: """
                 The blocks stay, since they are final. The next start executes them again and \

@@ -18,6 +18,7 @@ struct SnapshotCommand: ParsableCommand {
 
     struct Create: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Write a home's newest state to a file; its node may run meanwhile.",
             discussion: "Example:\n  althing snapshot create state.snapshot --home node")
 
@@ -99,7 +100,7 @@ struct SnapshotCommand: ParsableCommand {
 
     struct List: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the snapshots that a node serves to its peers.",
+            commandName: "list", abstract: "List the snapshots that a node serves to its peers.",
             discussion: "Example:\n  althing snapshot list --home node")
 
         @OptionGroup var options: HomeOptions
@@ -129,6 +130,7 @@ struct SnapshotCommand: ParsableCommand {
 
     struct Verify: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "verify",
             abstract: "Check that a file has a final state of a chain, whole.",
             discussion: "Example:\n  althing snapshot verify state.snapshot --home node")
 
@@ -157,6 +159,7 @@ struct SnapshotCommand: ParsableCommand {
 
     struct Restore: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "restore",
             abstract: "Check a file, and make it the state of a home whose node is stopped.",
             discussion: """
                 Keys, settings and the signer's record stay as they are.

@@ -16,6 +16,7 @@ extension SnapshotCommand {
     /// they meet such a state first in a process that may end.
     struct Rehearse: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "rehearse",
             abstract: "Found a chain in a folder that is thrown away, and say what is wrong.",
             shouldDisplay: false)
 

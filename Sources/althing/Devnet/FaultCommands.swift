@@ -7,7 +7,7 @@ import Texts
 extension DevnetCommand {
     struct Kill: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End validators as a power cut does.",
+            commandName: "kill", abstract: "End validators as a power cut does.",
             discussion: "Example:\n  althing devnet kill 2")
 
         @Argument(help: "Their numbers, or all.") var words: [String]
@@ -16,7 +16,7 @@ extension DevnetCommand {
 
     struct Start: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Start validators again that were killed.",
+            commandName: "start", abstract: "Start validators again that were killed.",
             discussion: "Example:\n  althing devnet start 2")
 
         @Argument(help: "Their numbers, or all.") var words: [String]
@@ -25,6 +25,7 @@ extension DevnetCommand {
 
     struct Pause: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
+            commandName: "pause",
             abstract: "Stop validators in the middle of what they do, as a machine that sleeps.",
             discussion: "Example:\n  althing devnet pause 3")
 
@@ -34,7 +35,7 @@ extension DevnetCommand {
 
     struct Resume: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let paused validators go on.",
+            commandName: "resume", abstract: "Let paused validators go on.",
             discussion: "Example:\n  althing devnet resume 3")
 
         @Argument(help: "Their numbers, or all.") var words: [String]
@@ -43,6 +44,7 @@ extension DevnetCommand {
 
     struct Partition: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
+            commandName: "partition",
             abstract: "Cut the network: validators of different groups do not hear each other.",
             discussion: """
                 Validators that are named in no group are in one more.
@@ -58,7 +60,8 @@ extension DevnetCommand {
 
     struct Heal: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End partitions and delays.", discussion: "Example:\n  althing devnet heal")
+            commandName: "heal", abstract: "End partitions and delays.",
+            discussion: "Example:\n  althing devnet heal")
 
         var words: [String] { [] }
         @OptionGroup var options: DevnetOptions
@@ -66,6 +69,7 @@ extension DevnetCommand {
 
     struct Delay: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
+            commandName: "delay",
             abstract: "Make all messages take longer, or those from and to some validators.",
             discussion: """
                 Examples:
@@ -80,6 +84,7 @@ extension DevnetCommand {
 
     struct Warp: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
+            commandName: "warp",
             abstract: "Move the time of the chain and of all validators forward.",
             discussion: "Example:\n  althing devnet warp 7d")
 

@@ -34,7 +34,8 @@ extension DevnetCommand {
     /// What `Lifeline` starts.
     struct Guard: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End a devnet when the input ends.", shouldDisplay: false)
+            commandName: "guard", abstract: "End a devnet when the input ends.",
+            shouldDisplay: false)
 
         @Option var home: String
         @Flag var erase = false

@@ -118,6 +118,7 @@ extension DevnetCommand {
 
     struct Logs: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "logs",
             abstract: "Show what the validators said last, in the order of time.",
             discussion: """
                 Examples:

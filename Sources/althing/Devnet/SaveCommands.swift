@@ -7,6 +7,7 @@ import Terminal
 extension DevnetCommand {
     struct Save: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "save",
             abstract: "Keep the whole network as it is now, to come back to it.",
             discussion: "Example:\n  althing devnet save before-vote")
 
@@ -25,6 +26,7 @@ extension DevnetCommand {
 
     struct Restore: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "restore",
             abstract: "Bring back a network that was saved, with the time that it had.",
             discussion: "Example:\n  althing devnet restore before-vote")
 

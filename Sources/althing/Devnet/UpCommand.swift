@@ -9,6 +9,7 @@ import Texts
 extension DevnetCommand {
     struct Up: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "up",
             abstract: "Start a network: four validators and ten accounts with funds.",
             discussion: """
                 One that was stopped goes on where it was, at the time that it was.
@@ -121,7 +122,7 @@ extension DevnetCommand {
 
     struct Down: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Stop the network; `up` goes on with it.",
+            commandName: "down", abstract: "Stop the network; `up` goes on with it.",
             discussion: "Example:\n  althing devnet down")
 
         @Flag(help: "Delete it, with its keys.")

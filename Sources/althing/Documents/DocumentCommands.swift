@@ -10,6 +10,7 @@ import Terminal
 extension GovernanceCommand {
     struct Attach: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "attach",
             abstract: "Send a proposal's documents to a node that lacks them.",
             discussion: """
                 `gov propose --attach` does this by itself. Anybody who has the files can do it \
@@ -44,6 +45,7 @@ extension GovernanceCommand {
 
     struct Fetch: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "fetch",
             abstract: "Save a document of a proposal, checked against the chain's root.",
             discussion: """
                 A stranger may have written it: open it as you would the attachment of a mail.
@@ -121,6 +123,7 @@ struct DocumentsCommand: ParsableCommand {
 
     struct Drop: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "drop",
             abstract: "Delete a document; the node never fetches, takes or serves it again.",
             discussion: """
                 The root comes into the home's file of refused documents, which a running node \

@@ -19,6 +19,7 @@ struct RepresentCommand: ParsableCommand {
 
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "add",
             abstract: "Name representatives, besides those that are named already.",
             discussion: """
                 Examples:
@@ -51,7 +52,7 @@ struct RepresentCommand: ParsableCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Take back what representatives were lent.",
+            commandName: "remove", abstract: "Take back what representatives were lent.",
             discussion: """
                 Examples:
                   althing gov represent remove bob --topic treasury --from alice
@@ -83,7 +84,7 @@ struct RepresentCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show what an account lends and what it was lent.",
+            commandName: "list", abstract: "Show what an account lends and what it was lent.",
             discussion: "Example:\n  althing gov represent list alice")
 
         @Argument(help: "An address, or the name of a key.")

@@ -9,6 +9,7 @@ extension GovernanceCommand {
     /// `gov propose` takes.
     struct Simulate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "simulate",
             abstract: "Show what would happen if it passed today; nothing is sent.",
             discussion: """
                 Of a proposal that is there, what its execution would do now, or why it would \
@@ -113,6 +114,7 @@ extension GovernanceCommand {
 
     struct Kinds: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "kinds",
             abstract: "Show what proposals may do: fields, topics and tracks.",
             discussion: """
                 What it shows is also what a file for `gov propose custom --file` has.

@@ -14,7 +14,7 @@ import Texts
 extension NodeCommand {
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make a home for the chain of another node, and run it.",
+            commandName: "join", abstract: "Make a home for the chain of another node, and run it.",
             discussion: """
                 The node fetches a snapshot and the blocks behind it, shows how far it is, and \
                 runs on as with `node start`. After a stop the same command goes on.

@@ -17,6 +17,7 @@ struct MetricNames: ParsableArguments {
 extension NodeCommand {
     struct Alerts: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "alerts",
             abstract: "Print rules for Prometheus that say when a node needs a person.",
             discussion: "Example:\n  althing node alerts > /etc/prometheus/althing.rules.yml")
 
@@ -38,6 +39,7 @@ extension NodeCommand {
 
     struct Dashboard: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "dashboard",
             abstract: "Print a dashboard for Grafana, which shows nodes by their metrics.",
             discussion: "Example:\n  althing node dashboard > althing.json")
 

@@ -7,6 +7,7 @@ import Terminal
 extension TransactionCommand {
     struct Sign: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "sign",
             abstract: "Read what a file of several signers would do, and add a signature.",
             discussion: """
                 Examples:
@@ -42,6 +43,7 @@ extension TransactionCommand {
 
     struct Combine: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "combine",
             abstract: "Make one file of copies that different keys have signed.",
             discussion: "Example:\n  althing tx combine by-bob.json by-carol.json --save both.json")
 

@@ -10,6 +10,7 @@ import Terminal
 extension ValidatorCommand {
     struct Export: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "export",
             abstract: "Take a validator's key out of a home, to move it to another machine.",
             discussion: """
                 The file has the consensus key with the record of what it signed, and the network \
@@ -53,6 +54,7 @@ extension ValidatorCommand {
 
     struct Import: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "import",
             abstract: "Put a validator's key, which was exported elsewhere, into a home.",
             discussion: """
                 Make the home first (`althing init`), and let its node follow the chain, so that \

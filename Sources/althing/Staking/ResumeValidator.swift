@@ -11,6 +11,7 @@ import Terminal
 extension ValidatorCommand {
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "resume",
             abstract:
                 "Let a validator vote again whose home comes from a backup, or lost its record.",
             discussion: """

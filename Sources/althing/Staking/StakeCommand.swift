@@ -19,7 +19,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Delegate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Put tokens behind a validator.",
+            commandName: "delegate", abstract: "Put tokens behind a validator.",
             discussion: """
                 Examples:
                   althing stake delegate validator2 100alt --from alice
@@ -73,6 +73,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Undelegate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "undelegate",
             abstract: "Take stake back; it is paid when nothing can be proven against it any more.",
             discussion: """
                 Examples:
@@ -103,6 +104,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "cancel",
             abstract: "Put back what is leaving a validator and is not paid yet.",
             discussion: """
                 Examples:
@@ -134,6 +136,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Redelegate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "redelegate",
             abstract: "Move stake from one validator to another without a pause.",
             discussion: """
                 Example:
@@ -169,7 +172,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Mode: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Say whether rewards stay and earn, or can be claimed.",
+            commandName: "mode", abstract: "Say whether rewards stay and earn, or can be claimed.",
             discussion: "Example:\n  althing stake mode validator2 paying --from alice")
 
         @Argument(help: "The validator.")
@@ -205,6 +208,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "claim",
             abstract: "Fetch the rewards of paying positions, and all that has become free.",
             discussion: "Example:\n  althing stake claim --from alice")
 

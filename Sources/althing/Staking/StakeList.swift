@@ -7,6 +7,7 @@ import Terminal
 extension StakeCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "Show stake, what of it is leaving, and what can be claimed.",
             discussion: """
                 Examples:

@@ -6,6 +6,7 @@ import Terminal
 extension StakeCommand {
     struct Losses: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "losses",
             abstract: "Show what slashes cut of an account's stake and holders may return.",
             discussion: """
                 What is held can be returned by a proposal: `gov propose return-stake`.
@@ -51,6 +52,7 @@ extension StakeCommand {
 
     struct ClaimReturn: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "claim-return",
             abstract: "Fetch stake that was slashed and that holders decided to return.",
             discussion: """
                 Examples:

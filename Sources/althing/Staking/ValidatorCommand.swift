@@ -14,6 +14,7 @@ struct ValidatorCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List all validators: this epoch's power, the next one's, and a forecast.",
             discussion: """
                 Sets are known two epochs ahead: `next` is certain, `then` is what an election now \
@@ -107,6 +108,7 @@ struct ValidatorCommand: ParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "status",
             abstract: "Show a validator: its seats, its stake, and what is proven against it.",
             discussion: """
                 Examples:

@@ -93,6 +93,7 @@ extension ValidatorProof {
 extension ValidatorCommand {
     struct Prove: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "prove",
             abstract: "Write what an operator needs whose key is on another machine.",
             discussion: """
                 Run it where the node is; take the file to where the account's key is, and give it \

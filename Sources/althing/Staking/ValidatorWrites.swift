@@ -12,6 +12,7 @@ import Texts
 extension ValidatorCommand {
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Make the account a validator, with the keys of a node's home.",
             discussion: """
                 The home is that of a node that follows the chain already (`althing init`, \
@@ -101,6 +102,7 @@ extension ValidatorCommand {
 
     struct Edit: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "edit",
             abstract: "Change what a validator says of itself, or its commission.",
             discussion: """
                 A lower commission holds at once; a higher one is announced a week ahead, and by \
@@ -171,7 +173,7 @@ extension ValidatorCommand {
 
     struct Unjail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "End a validator's jail when its time is over.",
+            commandName: "unjail", abstract: "End a validator's jail when its time is over.",
             discussion: "Example:\n  althing validator unjail --from olga")
 
         @OptionGroup var options: WriteOptions
@@ -189,7 +191,7 @@ extension ValidatorCommand {
 
     struct Leave: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Give a validator up for good; its self-bond unbonds.",
+            commandName: "leave", abstract: "Give a validator up for good; its self-bond unbonds.",
             discussion: "Example:\n  althing validator leave --from olga")
 
         @OptionGroup var options: WriteOptions

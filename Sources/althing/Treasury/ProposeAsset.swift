@@ -68,6 +68,7 @@ extension ProposeCommand {
 
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "mint",
             abstract: "Add to the supply of an asset that governance may mint.",
             discussion: "Example:\n  althing gov propose mint 500gold --to bob --from alice")
 
@@ -98,7 +99,7 @@ extension ProposeCommand {
 
     struct Upgrade: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Switch to new rules when the validators are ready.",
+            commandName: "upgrade", abstract: "Switch to new rules when the validators are ready.",
             discussion: """
                 Examples:
                   althing gov propose upgrade --from alice

@@ -7,7 +7,7 @@ import Terminal
 extension ProposeCommand {
     struct Stream: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Pay out of the treasury over time.",
+            commandName: "stream", abstract: "Pay out of the treasury over time.",
             discussion: """
                 The whole sum leaves the treasury at once; the recipient claims what is due, \
                 and a later proposal may recall the rest.

@@ -11,7 +11,7 @@ struct StreamCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the streams that are not empty.",
+            commandName: "list", abstract: "List the streams that are not empty.",
             discussion: "Example:\n  althing stream list --recipient bob")
 
         @Option(help: "Only those of an account.")
@@ -46,7 +46,8 @@ struct StreamCommand: ParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show one stream.", discussion: "Example:\n  althing stream show 1")
+            commandName: "show", abstract: "Show one stream.",
+            discussion: "Example:\n  althing stream show 1")
 
         @Argument(help: "The stream's number.")
         var id: UInt64
@@ -75,7 +76,7 @@ struct StreamCommand: ParsableCommand {
 
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Take what is due of a stream of one's own.",
+            commandName: "claim", abstract: "Take what is due of a stream of one's own.",
             discussion: "Example:\n  althing stream claim 1 --from bob")
 
         @Argument(help: "The stream's number.")
@@ -119,6 +120,7 @@ struct AssetCommand: ParsableCommand {
 
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Propose an asset with a first supply: holders decide.",
             discussion: """
                 The same as `gov propose create-asset`.
@@ -134,6 +136,7 @@ struct AssetCommand: ParsableCommand {
 
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "mint",
             abstract: "Propose more of an asset that may be minted: holders decide.",
             discussion: """
                 The same as `gov propose mint`.
@@ -149,7 +152,8 @@ struct AssetCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List all assets.", discussion: "Example:\n  althing asset list")
+            commandName: "list", abstract: "List all assets.",
+            discussion: "Example:\n  althing asset list")
 
         @Option(help: "How many.")
         var limit = 50
@@ -175,7 +179,8 @@ struct AssetCommand: ParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show one asset.", discussion: "Example:\n  althing asset show gold")
+            commandName: "show", abstract: "Show one asset.",
+            discussion: "Example:\n  althing asset show gold")
 
         @Argument(help: "Its symbol or its number.")
         var asset: String

@@ -7,7 +7,7 @@ import Texts
 extension DevnetCommand {
     struct Run: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Take a network of its own through a scenario.",
+            commandName: "run", abstract: "Take a network of its own through a scenario.",
             discussion: """
                 A scenario is a text like this one, where each fault is a command of `devnet`:
 
