@@ -67,9 +67,10 @@ enum DatabaseOptions {
         // An eighth of that for each column, as by default, would fill the memory with nothing.
         unsafe rocksdb_options_set_arena_block_size(options, 256 << 10)
         unsafe rocksdb_options_set_max_write_buffer_number(options, 2)
-        // New rows of these two lie between all old ones, so that each merge writes the next level
-        // anew. With three times as many tables in a merge there are a third as many.
-        if column == .history || column == .index {
+        // New rows of history and index, and deletions of nodes, lie between all old ones, so that
+        // each merge writes the next level anew. With three times as many tables in a merge there
+        // are a third as many.
+        if [.history, .index, .nodes].contains(column) {
             unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 12)
         }
         unsafe rocksdb_options_set_compression(
