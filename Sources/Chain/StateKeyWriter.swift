@@ -8,7 +8,7 @@ public protocol StateKeyField {
 
 /// Appends the fields of a state key.
 public struct StateKeyWriter {
-    private var writer = ByteWriter(capacity: 56)
+    private var writer = ByteWriter()
 
     public init(_ module: StateModule) {
         writer.write(module.rawValue)

@@ -134,10 +134,14 @@ public struct ByteReader: ~Copyable, ~Escapable {
 
     /// UTF-8 behind its length in bytes, at most `limit` bytes.
     public mutating func readString(limit: Int) throws(DecodeError) -> String {
-        let utf8 = try readByteVector(limit: limit)
-        guard let string = String(validating: utf8, as: UTF8.self) else {
-            throw .invalidValue(type: "String")
+        let start = try advance(by: try readLength(limit: limit))
+        // Safe because the string copies the bytes.
+        let string = unsafe bytes.extracting(start..<offset).withUnsafeBytes { utf8 in
+            // Every transaction has a chain's name, and ASCII needs no slower look.
+            unsafe utf8.allSatisfy { $0 < 0x80 }
+                ? String(decoding: utf8, as: UTF8.self) : String(validating: utf8, as: UTF8.self)
         }
+        guard let string else { throw .invalidValue(type: "String") }
         return string
     }
 

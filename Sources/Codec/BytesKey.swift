@@ -30,25 +30,37 @@ public struct BytesKey: QuicklyHashable, Sendable {
     /// Below 0 if `a` is first. Spans would retain both arrays, which takes a quarter of a look-up
     /// (measured).
     @inline(__always)
-    private static func order(_ a: [UInt8], _ b: [UInt8]) -> Int {
+    public static func order(_ a: [UInt8], _ b: [UInt8]) -> Int {
+        // Safe because the pointers are used within the call only.
+        unsafe a.withUnsafeBytes { a in unsafe b.withUnsafeBytes { unsafe order(a, $0) } }
+    }
+
+    @inline(__always)
+    static func order(_ left: UnsafeRawBufferPointer, _ right: UnsafeRawBufferPointer) -> Int {
+        let common = min(left.count, right.count)
+        var offset = 0
         // Safe because only bytes below both counts are read, and any pattern is a number.
-        unsafe a.withUnsafeBytes { left in
-            unsafe b.withUnsafeBytes { right in
-                let common = min(left.count, right.count)
-                var offset = 0
-                while offset + 8 <= common {
-                    let word = unsafe left.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
-                    let other = unsafe right.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
-                    if word != other { return word.bigEndian < other.bigEndian ? -1 : 1 }
-                    offset += 8
-                }
-                while offset < common {
-                    let difference = unsafe Int(left[offset]) - Int(right[offset])
-                    if difference != 0 { return difference }
-                    offset += 1
-                }
-                return left.count - right.count
-            }
+        while offset + 8 <= common {
+            let word = unsafe left.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+            let other = unsafe right.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+            if word != other { return word.bigEndian < other.bigEndian ? -1 : 1 }
+            offset += 8
         }
+        while offset < common {
+            let difference = unsafe Int(left[offset]) - Int(right[offset])
+            if difference != 0 { return difference }
+            offset += 1
+        }
+        return left.count - right.count
+    }
+
+    /// The first eight bytes as a number, with zeros for those that are missing. Where two keys
+    /// have different ones, these order the keys.
+    public static func firstWord(of key: [UInt8]) -> UInt64 {
+        guard key.count >= 8 else {
+            return key.reduce(0) { $0 << 8 | UInt64($1) } << (64 - 8 * key.count)
+        }
+        // Safe because the key has the eight bytes, and any pattern is a number.
+        return unsafe key.withUnsafeBytes { unsafe $0.loadUnaligned(as: UInt64.self) }.bigEndian
     }
 }

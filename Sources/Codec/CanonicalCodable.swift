@@ -27,6 +27,6 @@ extension CanonicalCodable {
     public func encoded() -> [UInt8] {
         var writer = ByteWriter()
         encode(into: &writer)
-        return writer.bytes
+        return writer.take()
     }
 }

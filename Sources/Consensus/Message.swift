@@ -275,6 +275,8 @@ public struct RangeResponse: CanonicalCodable, Hashable, Sendable {
     }
 
     public func encode(into writer: inout ByteWriter) {
+        // A range has megabytes, which a growing array would copy twice.
+        writer.reserve(more: blocks.reduce(0) { $0 + $1.count + $1.count / 16 })
         writer.write(first)
         writer.writeLength(blocks.count)
         for block in blocks {

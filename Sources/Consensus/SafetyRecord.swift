@@ -38,7 +38,7 @@ public enum SafetyRecord: Hashable, Sendable {
 
     /// The frame's payload.
     public var payload: [UInt8] {
-        var writer = ByteWriter(capacity: 128)
+        var writer = ByteWriter()
         switch self {
         case .ownVote(let view, let statement):
             writer.write(statement.kind.rawValue, view)

@@ -13,29 +13,36 @@ public struct Digest: Bytes32 {
 
     /// `H(tag, x)`: SHA-256 of the tag's 16 bytes and `bytes`.
     public init(_ domain: Domain, _ bytes: [UInt8]) {
-        var hasher = TaggedHasher(domain)
-        hasher.update(bytes)
-        self = hasher.finalize()
+        self.init(domain, bytes, in: bytes.indices)
+    }
+
+    /// The same for some of the bytes.
+    public init(_ domain: Domain, _ bytes: [UInt8], in range: Range<Int>) {
+        // Safe because the pointer is used within the call only.
+        self = unsafe bytes.withBytes(in: range) { unsafe TaggedHasher.hash(domain, $0) }
     }
 
     /// `H(tag, digest)`, a leaf that stands for a digest.
     public init(_ domain: Domain, _ digest: Digest) {
-        var hasher = TaggedHasher(domain)
-        hasher.update(digest)
-        self = hasher.finalize()
+        // Safe because the pointer is used within the call only.
+        self = unsafe digest.withBytes { unsafe TaggedHasher.hash(domain, $0) }
     }
 
     /// `H(tag, a ‖ b)`, the step of every Merkle tree.
     public init(_ domain: Domain, _ a: Digest, _ b: Digest) {
-        self = TaggedHasher.hash(domain, a.words, b.words)
+        // Safe because eight words without padding are the 64 bytes in order.
+        self = unsafe withUnsafeBytes(of: (a.words, b.words)) {
+            unsafe TaggedHasher.hash(domain, $0)
+        }
     }
 
     /// `H(tag, value)` of the value's encoding.
     public init(_ domain: Domain, encoding value: some CanonicalCodable) {
-        // A receipt fits, so that a block's many grow no array.
-        var writer = ByteWriter(capacity: 256)
+        var writer = ByteWriter()
         writer.write(value)
-        self.init(domain, writer.bytes)
+        var hasher = TaggedHasher(domain)
+        hasher.update(writer)
+        self = hasher.finalize()
     }
 }
 
@@ -61,6 +68,11 @@ public struct TaggedHasher {
         unsafe bytes.withUnsafeBytes { unsafe update(raw: $0) }
     }
 
+    public mutating func update(_ writer: borrowing ByteWriter) {
+        // Safe because the pointer is used within the call only.
+        unsafe writer.forEachPiece { unsafe update(raw: $0) }
+    }
+
     public mutating func update(_ value: some Bytes32) {
         unsafe value.withBytes { unsafe update(raw: $0) }
     }
@@ -76,12 +88,32 @@ public struct TaggedHasher {
         unsafe SHA256_Update(&state, bytes.baseAddress, bytes.count)
     }
 
-    /// `H(tag, a ‖ b)` in one piece, which is faster than in three.
-    static func hash(_ domain: Domain, _ a: Words32, _ b: Words32) -> Digest {
+    /// `H(tag, x)` in one piece. The trees hash twenty short inputs for each transfer, and OpenSSL
+    /// takes a quarter longer where it pads them itself (measured; FIPS 180-4, 5.1.1).
+    @inline(__always)
+    static func hash(_ domain: Domain, _ bytes: UnsafeRawBufferPointer) -> Digest {
+        let count = 16 + bytes.count
+        guard count + 9 <= 128 else {
+            var hasher = TaggedHasher(domain)
+            unsafe hasher.update(raw: bytes)
+            return hasher.finalize()
+        }
+        var blocks = InlineArray<16, UInt64>(repeating: 0)
+        let paddedCount = count + 9 <= 64 ? 64 : 128
+        (blocks[0], blocks[1]) = domain.words
+        blocks[paddedCount / 8 - 1] = UInt64(8 * count).bigEndian
         var hasher = TaggedHasher()
-        // Safe because ten words without padding are the 80 bytes in order.
-        unsafe withUnsafeBytes(of: (domain.words, a, b)) { unsafe hasher.update(raw: $0) }
-        return hasher.finalize()
+        // Safe because the two blocks have room for the tag, the bytes, one more and the length.
+        unsafe withUnsafeMutableBytes(of: &blocks) { blocks in
+            unsafe UnsafeMutableRawBufferPointer(rebasing: blocks[16...]).copyMemory(from: bytes)
+            unsafe blocks[count] = 0x80
+            unsafe hasher.update(raw: UnsafeRawBufferPointer(rebasing: blocks[..<paddedCount]))
+        }
+        // After whole blocks that end with the padding, the state is the digest.
+        let h = hasher.state.h
+        func word(_ a: UInt32, _ b: UInt32) -> UInt64 { (UInt64(a) << 32 | UInt64(b)).byteSwapped }
+        return Digest(
+            words: Words32(word(h.0, h.1), word(h.2, h.3), word(h.4, h.5), word(h.6, h.7)))
     }
 
     public consuming func finalize() -> Digest {

@@ -75,6 +75,8 @@ public enum Domain: String, CaseIterable, Sendable {
     private static let ofStateValues = stateValue.computedWords
     private static let ofTreeLeaves = treeLeaf.computedWords
     private static let ofTreeNodes = treeNode.computedWords
+    private static let ofTransactions = transaction.computedWords
+    private static let ofTransactionIDs = transactionID.computedWords
     private static let ofTransactionLeaves = transactionLeaf.computedWords
     private static let ofTransactionNodes = transactionNode.computedWords
     private static let ofReceiptLeaves = receiptLeaf.computedWords
@@ -86,6 +88,8 @@ public enum Domain: String, CaseIterable, Sendable {
         if case .treeLeaf = self { return Self.ofTreeLeaves }
         if case .stateKey = self { return Self.ofStateKeys }
         if case .stateValue = self { return Self.ofStateValues }
+        if case .transaction = self { return Self.ofTransactions }
+        if case .transactionID = self { return Self.ofTransactionIDs }
         if case .transactionLeaf = self { return Self.ofTransactionLeaves }
         if case .transactionNode = self { return Self.ofTransactionNodes }
         if case .receiptLeaf = self { return Self.ofReceiptLeaves }

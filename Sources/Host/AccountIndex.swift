@@ -192,6 +192,7 @@ private struct Mentions {
 
     /// A database finds the place of a row soonest from that of the row before it.
     var inOrderOfRows: [Mention] {
-        Array(all.reversed()).sorted(byWord: { $0.account.words.w0.bigEndian })
+        all.reversed().map { $0.account.words.w0.bigEndian }.sortedIndices()
+            .map { all[all.count - 1 - $0] }
     }
 }

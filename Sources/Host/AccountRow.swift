@@ -36,10 +36,16 @@ enum AccountRow {
     /// Half of an address, which is a hash, tells accounts apart. Places go down, so that the
     /// newest one is in the first row.
     static func key(_ account: Address, _ place: AccountPlace) -> [UInt8] {
-        var key = ByteWriter(capacity: 29)
+        var key = ByteWriter()
+        writeKey(account, place, into: &key)
+        return key.bytes
+    }
+
+    private static func writeKey(
+        _ account: Address, _ place: AccountPlace, into key: inout ByteWriter
+    ) {
         key.write(UInt8(ascii: "a"), account.words.w0, account.words.w1)
         key.write((~place.height.value).byteSwapped, (~place.position).byteSwapped)
-        return key.bytes
     }
 
     /// All rows of the account have start <= key < end.
@@ -52,18 +58,22 @@ enum AccountRow {
     ///   together unless another address begins with the same eight bytes.
     static func rows(of mentions: [Mention]) -> RowList {
         var rows = RowList()
-        var rest = mentions[...]
-        while let newest = rest.popFirst() {
-            var value = ByteWriter()
-            value.write(newest.activity.rawValue)
-            for _ in 1..<placesMax {
-                guard let older = rest.first, older.account == newest.account else { break }
-                rest.removeFirst()
-                value.writeLength(Int(newest.place.height.value - older.place.height.value))
-                value.writeULEB128(older.place.position)
-                value.write(older.activity.rawValue)
+        var next = 0
+        while next < mentions.count {
+            let (newest, end) = (mentions[next], min(next + placesMax, mentions.count))
+            next += 1
+            rows.append { key in
+                writeKey(newest.account, newest.place, into: &key)
+            } value: { value in
+                value.write(newest.activity.rawValue)
+                while next < end, mentions[next].account == newest.account {
+                    let older = mentions[next]
+                    value.writeLength(Int(newest.place.height.value - older.place.height.value))
+                    value.writeULEB128(older.place.position)
+                    value.write(older.activity.rawValue)
+                    next += 1
+                }
             }
-            rows.append(key(newest.account, newest.place), value.bytes)
         }
         return rows
     }

@@ -231,9 +231,9 @@ extension BlockExecution {
     /// The receipts of the transactions, and one for what the block itself did.
     fileprivate var encodedReceipts: [UInt8] {
         let all = blockEvents.isEmpty ? receipts : receipts + [.ofBlock(events: blockEvents)]
-        var writer = ByteWriter(capacity: 256 * all.count)
+        var writer = ByteWriter(capacity: 160 * all.count)
         writer.writeList(all)
-        return writer.bytes
+        return writer.take()
     }
 }
 

@@ -54,9 +54,13 @@ public struct BlockStore<Disk: Tables> {
     }
 
     private static func transactionKey(_ id: Digest) -> [UInt8] {
-        var key = ByteWriter(capacity: 33)
-        key.write(UInt8(ascii: "t"), id)
+        var key = ByteWriter()
+        writeTransactionKey(id, into: &key)
         return key.bytes
+    }
+
+    private static func writeTransactionKey(_ id: Digest, into writer: inout ByteWriter) {
+        writer.write(UInt8(ascii: "t"), id)
     }
 
     private static func countKey(_ height: Height) -> [UInt8] {
@@ -107,10 +111,11 @@ public struct BlockStore<Disk: Tables> {
             writes.append(.put(.index, Self.countKey(height), bigEndian(UInt64(ids.count))))
             for (index, id) in ids.enumerated() { places.append((id, height, index)) }
         }
-        for (id, height, index) in places.sorted(byWord: { $0.id.words.w0.bigEndian }) {
-            var place = ByteWriter(capacity: 16)
-            place.write(height.value.byteSwapped, UInt64(index).byteSwapped)
-            rows.append(Self.transactionKey(id), place.bytes)
+        for next in places.map({ $0.id.words.w0.bigEndian }).sortedIndices() {
+            let (id, height, index) = places[next]
+            rows.append(
+                key: { Self.writeTransactionKey(id, into: &$0) },
+                value: { $0.write(height.value.byteSwapped, UInt64(index).byteSwapped) })
         }
     }
 

@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import StateTree
 
 /// The database of a node: rows in columns, and the committed state.
@@ -59,6 +60,10 @@ public struct Row: Hashable, Sendable {
         self.key = key
         self.value = value
     }
+}
+
+extension RowList {
+    public var rows: [Row] { (0..<count).map { Row(key: key(at: $0), value: value(at: $0)) } }
 }
 
 public enum RowWrite: Hashable, Sendable {

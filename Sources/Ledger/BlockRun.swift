@@ -280,7 +280,7 @@ struct BlockRun {
         }
         let base = state.base
         let changes = StateTree.apply(
-            state.takeWrites(), version: context.height.value, over: base)
+            list: state.takeWriteList(), version: context.height.value, over: base)
         return BlockExecution(
             outcome: ExecutionOutcome(
                 stateRoot: changes.root,

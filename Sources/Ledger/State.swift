@@ -30,6 +30,10 @@ public struct State {
     /// The account whose outflow is counted, and what has left it, whatever came in.
     private var outflow: (account: Address, sums: [AssetBalance])?
 
+    /// The balance that was debited last, with the overlay's number of its key. A transaction asks
+    /// for its payer's seven times more, and its key would be made and looked for each time.
+    private var debited: (account: Address, asset: AssetID, number: Int)?
+
     public init(over base: some StateReader) {
         overlay = Overlay(base: base)
     }
@@ -63,10 +67,18 @@ public struct State {
     }
 
     mutating func write(_ key: StateKey, bytes: [UInt8]) {
-        let keyBytes = key.bytes
-        writtenByteCount &+= UInt64(keyBytes.count + bytes.count)
-        record(keyBytes)
-        charge(change: overlay.set(keyBytes, to: bytes))
+        change(key.bytes, to: bytes)
+    }
+
+    /// - Parameter value: nil removes the entry.
+    /// - Returns: the overlay's number of the key.
+    @discardableResult
+    private mutating func change(_ key: [UInt8], to value: [UInt8]?) -> Int {
+        writtenByteCount &+= UInt64(key.count + (value?.count ?? 0))
+        record(key)
+        let number = if let value { overlay.set(key, to: value) } else { overlay.remove(key) }
+        charge(change: number)
+        return number
     }
 
     public mutating func remove(_ key: StateKey) {
@@ -75,9 +87,7 @@ public struct State {
 
     /// Removes an entry that a scan found.
     public mutating func remove(key: [UInt8]) {
-        writtenByteCount &+= UInt64(key.count)
-        record(key)
-        charge(change: overlay.remove(key))
+        change(key, to: nil)
     }
 
     public func contains(_ key: StateKey) -> Bool {
@@ -222,7 +232,15 @@ public struct State {
     // MARK: Balances
 
     public func balance(of account: Address, asset: AssetID = .native) -> Amount {
-        read(.balance(account, asset), as: Amount.self) ?? .zero
+        guard let number = number(ofBalance: account, asset) else {
+            return read(.balance(account, asset), as: Amount.self) ?? .zero
+        }
+        return overlay.value(number: number).map { State.decode($0) } ?? .zero
+    }
+
+    private func number(ofBalance account: Address, _ asset: AssetID) -> Int? {
+        guard let debited, debited.account == account, debited.asset == asset else { return nil }
+        return debited.number
     }
 
     func supply(of asset: AssetID = .native) -> Amount { read(.supply(asset)) ?? .zero }
@@ -256,7 +274,7 @@ public struct State {
             throw .insufficientFunds(
                 account: account, asset: asset, balance: balance, needed: amount)
         }
-        setBalance(of: account, asset: asset, to: rest)
+        debited = (account, asset, setBalance(of: account, asset: asset, to: rest))
         count(amount, of: asset, leaving: account)
     }
 
@@ -297,12 +315,15 @@ public struct State {
     }
 
     /// A balance of zero has no entry, so that empty accounts leave nothing behind.
-    private mutating func setBalance(of account: Address, asset: AssetID, to amount: Amount) {
-        if amount == .zero {
-            remove(.balance(account, asset))
-        } else {
-            write(.balance(account, asset), amount)
-        }
+    ///
+    /// - Returns: the overlay's number of its key.
+    @discardableResult
+    private mutating func setBalance(of account: Address, asset: AssetID, to amount: Amount) -> Int
+    {
+        let key =
+            number(ofBalance: account, asset).map { overlay.key(number: $0) }
+            ?? StateKey.balance(account, asset).bytes
+        return change(key, to: amount == .zero ? nil : amount.encoded())
     }
 
     // MARK: Events and checkpoints
@@ -367,8 +388,11 @@ public struct State {
     }
 
     /// All writes, sorted; none are left.
-    public mutating func takeWrites() -> [StateWrite] {
-        overlay.takeWrites()
+    public mutating func takeWrites() -> [StateWrite] { takeWriteList().all }
+
+    mutating func takeWriteList() -> WriteList {
+        debited = nil
+        return overlay.takeWriteList()
     }
 }
 

@@ -113,6 +113,6 @@ public enum PeerMessage: Hashable, Sendable {
         case .rangeRequest(let request): writer.write(UInt8(0), request)
         case .rangeResponse(let response): writer.write(UInt8(1), response)
         }
-        return writer.bytes
+        return writer.take()
     }
 }

@@ -1,47 +1,40 @@
-/// A set of keys in byte order: sorted runs of bounded length, so that adding a key moves little.
-struct KeyOrder: Sendable {
-    private var runs: [[[UInt8]]] = []
-    private static let runKeysMax = 128
+import Codec
+
+/// Items in the byte order of their keys: sorted runs of bounded length, so that adding one moves
+/// little. The owner knows the keys: `order` is below 0 for an item whose key comes before the one
+/// at hand, and 0 for the item that has it.
+struct KeyOrder<Item: Sendable>: Sendable {
+    private struct Entry {
+        /// Of its key. It decides most comparisons, so that the key's bytes need not be fetched.
+        let word: UInt64
+        let item: Item
+    }
+
+    private var runs: [[Entry]] = []
+    private static var runKeysMax: Int { 128 }
 
     /// A place in the order.
     struct Position {
-        fileprivate var run: Int
-        fileprivate var index: Int
+        fileprivate var run = 0
+        fileprivate var index = 0
     }
+
+    var start: Position { Position() }
 
     /// The place of the first key >= `lower`.
-    func position(from lower: [UInt8]) -> Position {
-        // The first run whose last key is not below `lower`.
-        var low = 0
-        var high = runs.count
-        while low < high {
-            let middle = low + (high - low) / 2
-            if precedes(runs[middle][runs[middle].count - 1], lower) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
+    func position(from lower: [UInt8], order: (Item) -> Int) -> Position {
+        let word = BytesKey.firstWord(of: lower)
+        func isReached(_ run: Int, _ index: Int) -> Bool {
+            let own = runs[run][index].word
+            return own == word ? order(runs[run][index].item) >= 0 : own > word
         }
-        guard low < runs.count else { return Position(run: low, index: 0) }
-        return Position(run: low, index: Self.lowerBound(of: lower, in: runs[low]))
+        let run = firstIndex(of: runs.count) { isReached($0, runs[$0].count - 1) }
+        guard run < runs.count else { return Position(run: run, index: 0) }
+        return Position(run: run, index: firstIndex(of: runs[run].count) { isReached(run, $0) })
     }
 
-    private static func lowerBound(of key: [UInt8], in run: [[UInt8]]) -> Int {
-        var low = 0
-        var high = run.count
-        while low < high {
-            let middle = low + (high - low) / 2
-            if precedes(run[middle], key) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low
-    }
-
-    func key(at position: Position) -> [UInt8]? {
-        position.run < runs.count ? runs[position.run][position.index] : nil
+    func item(at position: Position) -> Item? {
+        position.run < runs.count ? runs[position.run][position.index].item : nil
     }
 
     func advance(_ position: inout Position) {
@@ -51,36 +44,46 @@ struct KeyOrder: Sendable {
         }
     }
 
-    /// - Precondition: the key is not there yet.
-    mutating func insert(_ key: [UInt8]) {
-        var position = position(from: key)
-        precondition(self.key(at: position) != key, "a key is added once")
+    /// - Precondition: the position is that of the key, which is not there yet.
+    mutating func insert(_ item: Item, with key: [UInt8], at position: Position) {
+        let entry = Entry(word: BytesKey.firstWord(of: key), item: item)
         guard !runs.isEmpty else {
-            runs.append([key])
+            runs.append([entry])
             return
         }
+        var position = position
         if position.run == runs.count {
             position = Position(run: runs.count - 1, index: runs[runs.count - 1].count)
         }
-        runs[position.run].insert(key, at: position.index)
+        runs[position.run].insert(entry, at: position.index)
         let count = runs[position.run].count
         guard count > Self.runKeysMax else { return }
         let tail = Array(runs[position.run][(count / 2)...])
         runs[position.run].removeSubrange((count / 2)...)
         runs.insert(tail, at: position.run + 1)
     }
+}
+
+/// Keys that are their own items.
+extension KeyOrder<[UInt8]> {
+    func position(from lower: [UInt8]) -> Position {
+        position(from: lower) { BytesKey.order($0, lower) }
+    }
+
+    /// - Precondition: the key is not there yet.
+    mutating func insert(_ key: [UInt8]) {
+        let position = position(from: key)
+        precondition(item(at: position) != key, "a key is added once")
+        insert(key, with: key, at: position)
+    }
 
     /// - Precondition: the key is there.
     mutating func remove(_ key: [UInt8]) {
         let position = position(from: key)
-        precondition(self.key(at: position) == key, "a key that is removed is there")
+        precondition(item(at: position) == key, "a key that is removed is there")
         runs[position.run].remove(at: position.index)
         if runs[position.run].isEmpty {
             runs.remove(at: position.run)
         }
-    }
-
-    mutating func removeAll() {
-        runs.removeAll()
     }
 }

@@ -3,7 +3,7 @@ import Codec
 /// A state in memory, for tests, the simulator and the making of a genesis.
 public struct MemoryState: StateReader, Sendable {
     private var values: [BytesKey: [UInt8]] = [:]
-    private var order = KeyOrder()
+    private var order = KeyOrder<[UInt8]>()
     private var nodes: [NodeKey: [UInt8]] = [:]
     public private(set) var root = TreeRoot.empty
     /// The version of the last changes that were applied.
@@ -16,7 +16,7 @@ public struct MemoryState: StateReader, Sendable {
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
-        guard let key = order.key(at: order.position(from: lower)), precedes(key, upper) else {
+        guard let key = order.item(at: order.position(from: lower)), precedes(key, upper) else {
             return nil
         }
         guard let value = values[BytesKey(key)] else {
@@ -63,7 +63,7 @@ public struct MemoryState: StateReader, Sendable {
         var entries: [StateEntry] = []
         entries.reserveCapacity(values.count)
         var position = order.position(from: [])
-        while let key = order.key(at: position), let value = values[BytesKey(key)] {
+        while let key = order.item(at: position), let value = values[BytesKey(key)] {
             entries.append(StateEntry(key: key, value: value))
             order.advance(&position)
         }

@@ -12,8 +12,13 @@ public struct Overlay {
     private enum Content: Sendable {
         /// The write was undone: the base has the word.
         case base
-        case value([UInt8])
+        case value(Range<Int>)
         case removed
+    }
+
+    private struct Slot: Sendable {
+        let key: Range<Int>
+        var content = Content.base
     }
 
     private struct Undo: Sendable {
@@ -21,9 +26,13 @@ public struct Overlay {
         let content: Content
     }
 
-    private var slots: [Content] = []
-    private var slotByKey: [BytesKey: Int] = [:]
-    private var order = KeyOrder()
+    /// All keys and values, also those that were overwritten: gas pays for each byte. Thousands of
+    /// small arrays that end together would leave the allocator slow for the next block.
+    private var bytes: [UInt8] = []
+    /// By the keys' numbers.
+    private var slots: [Slot] = []
+    private var index = HashIndex()
+    private var order = KeyOrder<Int>()
     private var undo: [Undo] = []
     /// The length of `undo` at each open checkpoint.
     private var checkpoints: [Int] = []
@@ -33,29 +42,43 @@ public struct Overlay {
     }
 
     public func value(for key: [UInt8]) -> [UInt8]? {
-        guard let slot = slotByKey[BytesKey(key)] else { return base.value(for: key) }
-        switch slots[slot] {
-        case .base: return base.value(for: key)
-        case .value(let value): return value
-        case .removed: return nil
+        guard let slot = slot(of: BytesKey(key)) else { return base.value(for: key) }
+        return value(number: slot)
+    }
+
+    /// The same for a key that was written here, by the number that it got then.
+    public func value(number slot: Int) -> [UInt8]? {
+        switch slots[slot].content {
+        case .base: base.value(for: key(number: slot))
+        case .value(let value): bytes.copy(value)
+        case .removed: nil
         }
+    }
+
+    public func key(number slot: Int) -> [UInt8] { bytes.copy(slots[slot].key) }
+
+    private func slot(of key: BytesKey) -> Int? {
+        index.number(of: key.quickHash) { bytes.order(slots[$0].key, to: key.bytes) == 0 }
+    }
+
+    private func position(from key: [UInt8]) -> KeyOrder<Int>.Position {
+        order.position(from: key) { bytes.order(slots[$0].key, to: key) }
     }
 
     /// The first entry with lower <= key < upper in byte order.
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
         var below = base.firstEntry(from: lower, to: upper)
-        var position = order.position(from: lower)
-        while let key = order.key(at: position), precedes(key, upper) {
-            if let entry = below, precedes(entry.key, key) { return entry }
-            guard let slot = slotByKey[BytesKey(key)] else {
-                preconditionFailure("an ordered key has a slot")
-            }
-            switch slots[slot] {
+        var position = position(from: lower)
+        while let slot = order.item(at: position), bytes.order(slots[slot].key, to: upper) < 0 {
+            let place = below.map { bytes.order(slots[slot].key, to: $0.key) }
+            if let place, place > 0 { return below }
+            switch slots[slot].content {
             case .base: break
-            case .value(let value): return StateEntry(key: key, value: value)
+            case .value(let value):
+                return StateEntry(key: key(number: slot), value: bytes.copy(value))
             case .removed:
-                if below?.key == key {
-                    below = base.firstEntry(from: successor(of: key), to: upper)
+                if place == 0 {
+                    below = base.firstEntry(from: successor(of: key(number: slot)), to: upper)
                 }
             }
             order.advance(&position)
@@ -70,7 +93,9 @@ public struct Overlay {
         precondition(key.count <= StateLimits.keyBytesMax, "a state key has at most 258 bytes")
         precondition(
             value.count <= StateLimits.valueBytesMax, "a state value has at most 64 KiB")
-        return write(.value(value), at: key)
+        let start = bytes.count
+        bytes += value
+        return write(.value(start..<bytes.count), at: key)
     }
 
     /// - Returns: as `set` does.
@@ -82,18 +107,19 @@ public struct Overlay {
     private mutating func write(_ content: Content, at key: [UInt8]) -> Int {
         let slot: Int
         let indexed = BytesKey(key)
-        if let known = slotByKey[indexed] {
+        if let known = self.slot(of: indexed) {
             slot = known
         } else {
             slot = slots.count
-            slots.append(.base)
-            slotByKey[indexed] = slot
-            order.insert(key)
+            slots.append(Slot(key: bytes.count..<bytes.count + key.count))
+            bytes += key
+            index.append(indexed.quickHash)
+            order.insert(slot, with: key, at: position(from: key))
         }
         if !checkpoints.isEmpty {
-            undo.append(Undo(slot: slot, content: slots[slot]))
+            undo.append(Undo(slot: slot, content: slots[slot].content))
         }
-        slots[slot] = content
+        slots[slot].content = content
         return slot
     }
 
@@ -109,7 +135,7 @@ public struct Overlay {
         }
         while undo.count > start {
             let last = undo.removeLast()
-            slots[last.slot] = last.content
+            slots[last.slot].content = last.content
         }
     }
 
@@ -125,25 +151,24 @@ public struct Overlay {
     /// All writes sorted by key; the overlay is empty then.
     ///
     /// - Precondition: no checkpoint is open.
-    public mutating func takeWrites() -> [StateWrite] {
+    public mutating func takeWriteList() -> WriteList {
         precondition(checkpoints.isEmpty, "no checkpoint is open when the writes are taken")
-        var writes: [StateWrite] = []
+        var writes: [WriteList.Write] = []
         writes.reserveCapacity(slots.count)
-        var position = order.position(from: [])
-        while let key = order.key(at: position) {
-            guard let slot = slotByKey[BytesKey(key)] else {
-                preconditionFailure("an ordered key has a slot")
-            }
-            switch slots[slot] {
+        var position = order.start
+        while let slot = order.item(at: position) {
+            let (key, hash) = (slots[slot].key, index.hashes[slot])
+            switch slots[slot].content {
             case .base: break
-            case .value(let value): writes.append(StateWrite(key: key, value: value))
-            case .removed: writes.append(StateWrite(key: key, value: nil))
+            case .value(let value): writes.append(.init(key: key, value: value, hash: hash))
+            case .removed: writes.append(.init(key: key, value: nil, hash: hash))
             }
             order.advance(&position)
         }
-        slots.removeAll()
-        slotByKey.removeAll()
-        order.removeAll()
-        return writes
+        defer { (bytes, slots, index, order) = ([], [], HashIndex(), KeyOrder()) }
+        return WriteList(writes, in: bytes)
     }
+
+    /// The same, each in arrays of its own.
+    public mutating func takeWrites() -> [StateWrite] { takeWriteList().all }
 }

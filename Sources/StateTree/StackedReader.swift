@@ -18,10 +18,11 @@ public struct StackedReader<Base: StateReader>: StateReader {
     public var root: TreeRoot { changes.last?.tree ?? base.root }
 
     public func value(for key: [UInt8]) -> [UInt8]? {
-        let (hashed, kind) = (BytesKey(key), StateChanges.kindBit(of: key))
+        let (hashed, kind) = (BytesKey(key), WriteList.kindBit(of: key))
         // By index: a copy of each layer would cost more than the look into it.
-        for index in changes.indices.reversed() where changes[index].kinds & kind != 0 {
-            if let write = changes[index].write(for: hashed) { return write.value }
+        for index in changes.indices.reversed() where changes[index].writeList.kinds & kind != 0 {
+            guard let place = changes[index].writeList.place(of: hashed) else { continue }
+            return changes[index].writeList.value(at: place)
         }
         return base.value(for: key)
     }
@@ -29,20 +30,21 @@ public struct StackedReader<Base: StateReader>: StateReader {
     public func node(_ key: NodeKey) -> [UInt8]? {
         for index in changes.indices.reversed() where changes[index].version <= key.version {
             guard changes[index].version == key.version else { break }
-            return changes[index].node(at: key.path)
+            return changes[index].nodeList.node(at: key.path)
         }
         return base.node(key)
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
-        let kinds = StateChanges.kindBits(from: lower, to: upper)
+        let kinds = WriteList.kindBits(from: lower, to: upper)
         var lower = lower
         var below = base.firstEntry(from: lower, to: upper)
         while true {
             var least: StateWrite?
             // The newest write of the least key wins.
-            for index in changes.indices.reversed() where changes[index].kinds & kinds != 0 {
-                guard let write = changes[index].firstWrite(from: lower, to: upper) else {
+            for index in changes.indices.reversed()
+            where changes[index].writeList.kinds & kinds != 0 {
+                guard let write = changes[index].writeList.first(from: lower, to: upper) else {
                     continue
                 }
                 if let other = least, !precedes(write.key, other.key) { continue }

@@ -29,33 +29,39 @@ public enum StateTree {
     public static func apply(
         _ writes: [StateWrite], version: UInt64, over reader: some TreeReader
     ) -> StateChanges {
-        var changes: [TreeChange] = []
-        changes.reserveCapacity(writes.count)
-        for (index, write) in writes.enumerated() {
-            precondition(
-                index == 0 || precedes(writes[index - 1].key, write.key),
-                "writes are sorted by key, each key once")
-            changes.append(
-                TreeChange(
-                    key: keyHash(write.key), value: write.value.map(valueHash), write: index))
+        apply(list: WriteList(writes), version: version, over: reader)
+    }
+
+    /// The same for the writes of an `Overlay`.
+    public static func apply(
+        list writes: WriteList, version: UInt64, over reader: some TreeReader
+    ) -> StateChanges {
+        let bytes = writes.rows.bytes
+        let changes = (0..<writes.count).map { place in
+            let write = writes.write(at: place)
+            return TreeChange(
+                key: keyHash(in: bytes, write.key),
+                value: write.value.map { valueHash(in: bytes, $0) }, write: place)
         }
         let update = update(changes, version: version, over: reader)
         return StateChanges(
-            version: version,
-            writes: writes.indices.filter { update.isEffective[$0] }
-                .map { writes[$0] },
-            nodes: update.nodesInKeyOrder, stale: update.stale, tree: update.root)
+            version: version, writeList: writes.filtered(update.isEffective),
+            nodeList: update.nodes, stale: update.stale, tree: update.root)
     }
 
-    public static func keyHash(_ key: [UInt8]) -> Digest {
+    public static func keyHash(_ key: [UInt8]) -> Digest { keyHash(in: key, key.indices) }
+
+    public static func valueHash(_ value: [UInt8]) -> Digest { valueHash(in: value, value.indices) }
+
+    private static func keyHash(in bytes: [UInt8], _ key: Range<Int>) -> Digest {
         precondition(key.count <= StateLimits.keyBytesMax, "a state key has at most 258 bytes")
-        return Digest(.stateKey, key)
+        return Digest(.stateKey, bytes, in: key)
     }
 
-    public static func valueHash(_ value: [UInt8]) -> Digest {
+    private static func valueHash(in bytes: [UInt8], _ value: Range<Int>) -> Digest {
         precondition(
             value.count <= StateLimits.valueBytesMax, "a state value has at most 64 KiB")
-        return Digest(.stateValue, value)
+        return Digest(.stateValue, bytes, in: value)
     }
 
     /// The same on hashes; `changes` may come in any order.
@@ -63,10 +69,11 @@ public enum StateTree {
         _ changes: [TreeChange], version: UInt64, over reader: Reader
     ) -> TreeUpdate<Reader> {
         // The first words order nearly all, and the second sort then only compares neighbours.
-        var sorted = changes.sorted(byWord: { $0.key.words.w0.bigEndian })
+        var sorted = changes.map { $0.key.words.w0.bigEndian }.sortedIndices().map { changes[$0] }
         sorted.sort { $0.key < $1.key }
         var update = TreeUpdate(reader: reader, version: version, changes: sorted)
         update.run()
+        update.nodes.close()
         return update
     }
 
@@ -97,26 +104,19 @@ struct TreeUpdate<Reader: TreeReader> {
     private let version: UInt64
     private let changes: [TreeChange]
     private(set) var isEffective: [Bool]
-    private(set) var nodes: [StoredNode] = []
+    var nodes: NodeList
     private(set) var stale: [NodeKey] = []
     private(set) var root: TreeRoot
+    /// Branches that are done with. A new one is too large for the allocator's fast way.
+    private var spare: [TreeBranch] = []
 
     init(reader: Reader, version: UInt64, changes: [TreeChange]) {
         self.reader = reader
         self.version = version
         self.changes = changes
         isEffective = [Bool](repeating: false, count: changes.count)
+        nodes = NodeList(version: version, changeCount: changes.count)
         root = reader.root
-    }
-
-    /// The nodes as their keys order, so that a database adds each behind the last one: the
-    /// recursion meets those of one level in the order of their paths.
-    var nodesInKeyOrder: [StoredNode] {
-        var levels = [[StoredNode]](repeating: [], count: TreePath.nibblesMax + 1)
-        for node in nodes {
-            levels[node.key.path.count].append(node)
-        }
-        return levels.flatMap { $0 }
     }
 
     mutating func run() {
@@ -138,7 +138,7 @@ struct TreeUpdate<Reader: TreeReader> {
         case .empty:
             root = .empty
         case .leaf(let leaf):
-            store(.leaf(leaf), at: .empty)
+            nodes.append(.leaf(leaf), at: .empty)
             root = TreeRoot(hash: leaf.hash, nodeVersion: version)
         case .branch(let hash, let version):
             root = TreeRoot(hash: hash, nodeVersion: version)
@@ -154,13 +154,6 @@ struct TreeUpdate<Reader: TreeReader> {
         }
     }
 
-    private mutating func store(_ node: TreeNode, at path: TreePath) {
-        var writer = ByteWriter(capacity: node.encodedByteCount)
-        node.encode(into: &writer)
-        nodes.append(
-            StoredNode(key: NodeKey(version: version, path: path), bytes: writer.bytes))
-    }
-
     /// What `child` at `path` becomes by the changes of `range`, all of which lie below `path`.
     private mutating func update(_ child: TreeChild, at path: TreePath, _ range: Range<Int>)
         -> TreeChild
@@ -172,12 +165,20 @@ struct TreeUpdate<Reader: TreeReader> {
             return rebuild(leaf, at: path, range)
         case .branch(_, let version):
             let key = NodeKey(version: version, path: path)
-            guard case .branch(var branch) = StateTree.load(key, from: reader) else {
-                preconditionFailure("a branch is stored where the tree names one: \(key)")
-            }
+            var branch = spare.popLast() ?? TreeBranch()
+            defer { spare.append(branch) }
+            load(key, into: &branch)
             guard update(&branch, at: path, range) else { return child }
             stale.append(key)
             return branch.collapsed ?? finish(branch, at: path)
+        }
+    }
+
+    private func load(_ key: NodeKey, into branch: inout TreeBranch) {
+        let bytes = reader.node(key) ?? []
+        var encoding = ByteReader(bytes.span.bytes)
+        guard (try? branch.read(from: &encoding)) == true, encoding.remaining == 0 else {
+            preconditionFailure("a branch is stored where the tree names one: \(key)")
         }
     }
 
@@ -205,7 +206,7 @@ struct TreeUpdate<Reader: TreeReader> {
     }
 
     private mutating func finish(_ branch: TreeBranch, at path: TreePath) -> TreeChild {
-        store(.branch(branch), at: path)
+        nodes.append(.branch(branch), at: path)
         return .branch(hash: branch.hash, version: version)
     }
 

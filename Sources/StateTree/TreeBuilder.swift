@@ -9,11 +9,12 @@ public struct TreeBuilder: Sendable {
     private var last: TreeLeaf?
     /// The branches above it, the root first.
     private var open: [TreeBranch] = []
-    private var nodes: [StoredNode] = []
+    private var nodes: NodeList
 
     /// - Parameter version: of all nodes.
     public init(version: UInt64) {
         self.version = version
+        nodes = NodeList(version: version)
     }
 
     /// - Returns: the nodes that no later chunk can change.
@@ -26,8 +27,8 @@ public struct TreeBuilder: Sendable {
             }
             last = leaf
         }
-        defer { nodes = [] }
-        return nodes
+        defer { nodes = NodeList(version: version) }
+        return (0..<nodes.count).map { nodes[$0] }
     }
 
     /// The last nodes and the root, as the changes of a first commit that has no values.
@@ -38,7 +39,10 @@ public struct TreeBuilder: Sendable {
             store(open.first.map { .branch($0) } ?? .leaf(last), above: last, at: 0)
             tree = TreeRoot(hash: open.first?.hash ?? last.hash, nodeVersion: version)
         }
-        return StateChanges(version: version, writes: [], nodes: nodes, stale: [], tree: tree)
+        nodes.close()
+        return StateChanges(
+            version: version, writeList: WriteList([]), nodeList: nodes, stale: [],
+            tree: tree)
     }
 
     /// Puts a leaf into the deepest branch that it shares with a neighbour, and closes all branches
@@ -58,6 +62,6 @@ public struct TreeBuilder: Sendable {
 
     private mutating func store(_ node: TreeNode, above leaf: TreeLeaf, at depth: Int) {
         let path = (0..<depth).reduce(TreePath.empty) { $0.appending(leaf.key.nibble(at: $1)) }
-        nodes.append(StoredNode(key: NodeKey(version: version, path: path), bytes: node.encoded()))
+        nodes.append(node, at: path)
     }
 }

@@ -74,6 +74,28 @@ struct TreeBranch: Hashable, Sendable {
         children = [TreeChild](repeating: .empty, count: 16)
     }
 
+    /// Becomes the branch that a `TreeNode` encodes, in the memory that it has.
+    ///
+    /// - Returns: false if the node is a lone leaf, which the reader has next.
+    mutating func read(from reader: inout ByteReader) throws(DecodeError) -> Bool {
+        let taken = try reader.readUInt16()
+        let leaves = try reader.readUInt16()
+        guard leaves & ~taken == 0 else { throw .invalidValue(type: "TreeNode") }
+        guard taken != 0 else { return false }
+        for place in 0..<16 {
+            if leaves >> UInt16(place) & 1 == 1 {
+                children[place] = .leaf(try TreeLeaf(from: &reader))
+            } else if taken >> UInt16(place) & 1 == 1 {
+                let hash = try Digest(from: &reader)
+                children[place] = .branch(hash: hash, version: try reader.readUInt64())
+            } else {
+                children[place] = .empty
+            }
+        }
+        guard collapsed == nil else { throw .invalidValue(type: "TreeNode") }
+        return true
+    }
+
     var hash: Digest { subtree(from: 0, width: 16).hash }
 
     /// The subtree over `width` places (1, 2, 4, 8 or 16) from `first`.
@@ -109,40 +131,8 @@ enum TreeNode: Hashable, Sendable, CanonicalCodable {
     case branch(TreeBranch)
 
     init(from reader: inout ByteReader) throws(DecodeError) {
-        let taken = try reader.readUInt16()
-        let leaves = try reader.readUInt16()
-        guard leaves & ~taken == 0 else { throw .invalidValue(type: "TreeNode") }
-        guard taken != 0 else {
-            self = .leaf(try TreeLeaf(from: &reader))
-            return
-        }
         var branch = TreeBranch()
-        for place in 0..<16 where taken >> UInt16(place) & 1 == 1 {
-            if leaves >> UInt16(place) & 1 == 1 {
-                branch.children[place] = .leaf(try TreeLeaf(from: &reader))
-            } else {
-                let hash = try Digest(from: &reader)
-                branch.children[place] = .branch(hash: hash, version: try reader.readUInt64())
-            }
-        }
-        guard branch.collapsed == nil else { throw .invalidValue(type: "TreeNode") }
-        self = .branch(branch)
-    }
-
-    /// The length of the encoding. An update reserves no more, since a node's bytes stay in memory
-    /// for many blocks and most branches have only two or three children.
-    var encodedByteCount: Int {
-        switch self {
-        case .leaf: 4 + 64
-        case .branch(let branch):
-            branch.children.reduce(4) { count, child in
-                switch child {
-                case .empty: count
-                case .leaf: count + 64
-                case .branch: count + 32 + 8
-                }
-            }
-        }
+        self = try branch.read(from: &reader) ? .branch(branch) : .leaf(TreeLeaf(from: &reader))
     }
 
     func encode(into writer: inout ByteWriter) {

@@ -53,11 +53,19 @@ public struct NodeKey: QuicklyHashable, Sendable {
 
     /// version u64 big-endian ‖ nibble count u8 ‖ packed nibbles.
     public var bytes: [UInt8] {
-        var writer = ByteWriter(capacity: 8 + 1 + 32)
-        writer.write(version.byteSwapped)
-        path.encode(into: &writer)
+        var writer = ByteWriter()
+        encode(into: &writer)
         return writer.bytes
     }
+
+    /// Writes `bytes`.
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(version.byteSwapped)
+        path.encode(into: &writer)
+    }
+
+    /// Of `bytes`.
+    public var byteCount: Int { 8 + 1 + (path.count + 1) / 2 }
 }
 
 extension Words32 {

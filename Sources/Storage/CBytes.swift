@@ -1,5 +1,5 @@
 import CRocksDB
-import Host
+import Codec
 
 #if canImport(Glibc)
     import Glibc

@@ -32,41 +32,52 @@ struct ChangeRun {
         self.versions = versions
         self.last = last
         guard versions.count > 1 else {
-            steps = last.writes.indices.map { Step(layer: 0, index: $0, earlier: nil) }
-            (newest, newestSteps) = (last.writes, Array(last.writes.indices))
+            newest = last.writes
+            steps = newest.indices.map { Step(layer: 0, index: $0, earlier: nil) }
+            newestSteps = Array(newest.indices)
             return
         }
-        let (steps, ends) = Self.link(versions)
-        let writes = ends.map { versions[steps[$0].layer].writes[steps[$0].index] }
-        let order = writes.indices.sorted { BytesKey.precedes(writes[$0].key, writes[$1].key) }
+        let (steps, keys, ends) = Self.link(versions)
+        let order = keys.indices.sorted { BytesKey.precedes(keys[$0], keys[$1]) }
         self.steps = steps
-        (newest, newestSteps) = (order.map { writes[$0] }, order.map { ends[$0] })
+        newestSteps = order.map { ends[$0] }
+        newest = order.map { number in
+            let step = steps[ends[number]]
+            return StateWrite(
+                key: keys[number], value: versions[step.layer].writeList.value(at: step.index))
+        }
     }
 
-    /// - Returns: all steps, and the number of each key's last one.
-    private static func link(_ versions: [StateChanges]) -> (steps: [Step], ends: [Int]) {
-        // Keys are numbered as they first come.
-        var numberOfKey: [BytesKey: Int] = [:]
-        var (steps, ends) = ([Step](), [Int]())
-        steps.reserveCapacity(versions.reduce(0) { $0 + $1.writes.count })
-        for (layer, changes) in versions.enumerated() {
-            for index in changes.writes.indices {
-                let key = BytesKey(changes.writes[index].key)
-                var earlier: Int?
-                if let number = numberOfKey[key] {
-                    earlier = ends[number]
-                    ends[number] = steps.count
-                } else {
-                    numberOfKey[key] = ends.count
-                    ends.append(steps.count)
+    /// - Returns: all steps, the keys as they first come, and the number of each key's last step.
+    private static func link(
+        _ versions: [StateChanges]
+    ) -> (steps: [Step], keys: [[UInt8]], ends: [Int]) {
+        var numbers = HashIndex()
+        var (steps, keys, ends) = ([Step](), [[UInt8]](), [Int]())
+        steps.reserveCapacity(versions.reduce(0) { $0 + $1.writeList.count })
+        for layer in versions.indices {
+            let writes = versions[layer].writeList
+            for index in 0..<writes.count {
+                let hash = writes.quickHash(at: index)
+                let known = numbers.number(of: hash) {
+                    writes.rows.order(ofKeyAt: index, to: keys[$0]) == 0
                 }
-                steps.append(Step(layer: layer, index: index, earlier: earlier))
+                steps.append(Step(layer: layer, index: index, earlier: known.map { ends[$0] }))
+                if let known {
+                    ends[known] = steps.count - 1
+                } else {
+                    numbers.append(hash)
+                    keys.append(writes.rows.key(at: index))
+                    ends.append(steps.count - 1)
+                }
             }
         }
-        return (steps, ends)
+        return (steps, keys, ends)
     }
 
     func version(of step: Step) -> UInt64 { last.version - UInt64(versions.count - 1 - step.layer) }
 
-    func value(of step: Step) -> [UInt8]? { versions[step.layer].writes[step.index].value }
+    func value(of step: Step) -> [UInt8]? {
+        versions[step.layer].writeList.value(at: step.index)
+    }
 }

@@ -6,16 +6,20 @@ import StateTree
 /// another that begins with it.
 enum HistoryKey {
     static func bytes(_ key: [UInt8], version: UInt64) -> [UInt8] {
-        var writer = ByteWriter(capacity: byteCount(of: key))
-        write(key, version: version, into: &writer)
+        var writer = ByteWriter()
+        write(version: version, keyCount: key.count, into: &writer) { $0.writeBytes(key) }
         return writer.bytes
     }
 
-    static func byteCount(of key: [UInt8]) -> Int { 2 + key.count + 8 }
+    static func byteCount(keyCount: Int) -> Int { 2 + keyCount + 8 }
 
-    static func write(_ key: [UInt8], version: UInt64, into writer: inout ByteWriter) {
-        writer.write(UInt16(key.count).byteSwapped)
-        writer.writeBytes(key)
+    /// - Parameter key: writes the key of the state, which has `keyCount` bytes.
+    static func write(
+        version: UInt64, keyCount: Int, into writer: inout ByteWriter,
+        key: (inout ByteWriter) -> Void
+    ) {
+        writer.write(UInt16(keyCount).byteSwapped)
+        key(&writer)
         writer.write(version.byteSwapped)
     }
 
@@ -84,12 +88,22 @@ struct HistoryRow: Equatable {
     }
 
     var row: Row {
+        var rows = RowList()
+        append(to: &rows)
+        return rows.rows[0]
+    }
+
+    private func append(to rows: inout RowList) {
         let newest = changes[0]
-        var value = ByteWriter()
-        if changes.count == 1 {
-            value.write(newest.old != nil)
-            value.writeBytes(newest.old ?? [])
-        } else {
+        rows.append { writer in
+            HistoryKey.write(version: newest.version, keyCount: key.count, into: &writer) {
+                $0.writeBytes(key)
+            }
+        } value: { value in
+            guard changes.count > 1 else {
+                value.write(newest.old != nil)
+                return value.writeBytes(newest.old ?? [])
+            }
             value.write(Self.several)
             for change in changes {
                 value.writeLength(Int(newest.version - change.version))
@@ -97,7 +111,6 @@ struct HistoryRow: Equatable {
                 if let old = change.old { value.writeByteVector(old) }
             }
         }
-        return Row(key: HistoryKey.bytes(key, version: newest.version), value: value.bytes)
     }
 
     /// What the key held after a version that is below the row's, and not below the row before it.
@@ -115,8 +128,8 @@ struct HistoryRow: Equatable {
     /// - Parameter before: what a key held before the run.
     static func rows(of run: ChangeRun, before: ([UInt8]) -> [UInt8]?) -> RowList {
         var rows = RowList()
-        let lengths = run.newest.map(\.key.count)
-        for place in lengths.indices.sorted(by: { lengths[$0] < lengths[$1] }) {
+        // A length has nine bits, which stand first in the numbers that are sorted.
+        for place in run.newest.map({ UInt64($0.key.count) << 55 }).sortedIndices() {
             let key = run.newest[place].key
             var next: ChangeRun.Step? = run.steps[run.newestSteps[place]]
             while next != nil {
@@ -127,8 +140,7 @@ struct HistoryRow: Equatable {
                     changes.append(Change(version: run.version(of: step), old: old))
                     byteCount += old?.count ?? 0
                 }
-                let row = HistoryRow(key: key, changes: changes).row
-                rows.append(row.key, row.value)
+                HistoryRow(key: key, changes: changes).append(to: &rows)
             }
         }
         return rows

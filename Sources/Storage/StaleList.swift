@@ -32,15 +32,20 @@ struct StaleList {
 
     /// Of a version's list, without an array for each row.
     static func encoding(of changes: StateChanges) -> [UInt8] {
-        var writer = ByteWriter(capacity: 16 * changes.stale.count + 56 * changes.writes.count)
+        let rows = changes.writeList.rows
+        var writer = ByteWriter(capacity: 16 * changes.stale.count + 56 * rows.count)
         writer.writeLength(changes.stale.count)
-        for node in changes.stale { writer.writeByteVector(node.bytes) }
-        writer.writeLength(changes.writes.count)
-        for index in changes.writes.indices {
-            let key = changes.writes[index].key
-            writer.writeLength(HistoryKey.byteCount(of: key))
-            HistoryKey.write(key, version: changes.version, into: &writer)
+        for node in changes.stale {
+            writer.writeLength(node.byteCount)
+            node.encode(into: &writer)
         }
-        return writer.bytes
+        writer.writeLength(rows.count)
+        for place in rows.places {
+            writer.writeLength(HistoryKey.byteCount(keyCount: place.key.count))
+            HistoryKey.write(version: changes.version, keyCount: place.key.count, into: &writer) {
+                $0.writeBytes(rows.bytes, in: place.key)
+            }
+        }
+        return writer.take()
     }
 }

@@ -38,6 +38,12 @@ final class StateCache: Sendable {
     /// Larger values are not worth the memory.
     private static let valueBytesMax = 512
 
+    /// A key without fields is one of the few records of the whole chain, like its parameters,
+    /// which every block and every question reads.
+    private static func isKept(_ value: [UInt8]?, for key: [UInt8]) -> Bool {
+        (value?.count ?? 0) <= valueBytesMax || key.count == 3
+    }
+
     private let shards = (0..<shardCount).map { _ in Shard() }
     private let nodes = Mutex(Generations<NodeKey, [UInt8]>(countMax: 8_192))
     private let gaps = Mutex<(version: UInt64?, known: KnownGaps)>((nil, KnownGaps()))
@@ -58,7 +64,7 @@ final class StateCache: Sendable {
 
     /// Remembers what a reader of `version` found.
     func found(_ value: [UInt8]?, for key: [UInt8], at version: UInt64) {
-        guard (value?.count ?? 0) <= Self.valueBytesMax else { return }
+        guard Self.isKept(value, for: key) else { return }
         let key = BytesKey(key)
         shards[Self.shard(of: key)].content.withLock { content in
             // A reader that is late takes no value away from those of the newest version.
@@ -109,10 +115,25 @@ final class StateCache: Sendable {
             }
             gaps.version = run.last.version
         }
-        for changes in run.versions {
+        commit(nodesOf: run)
+    }
+
+    /// Only the last node at each path is read again, and only older ones than the run are here.
+    private func commit(nodesOf run: ChangeRun) {
+        let first = run.versions[0].version
+        var paths: Set<TreePath> = []
+        let newestFirst = run.versions.reversed().map { changes in
+            (0..<changes.nodeList.count).compactMap { place in
+                run.versions.count == 1
+                    || paths.insert(changes.nodeList.key(at: place).path).inserted
+                    ? changes.nodeList[place] : nil
+            }
+        }
+        // The newest go in last, so that older ones do not push them out.
+        for (changes, new) in zip(run.versions, newestFirst.reversed()) {
             nodes.withLock { nodes in
-                for key in changes.stale { nodes.remove(key) }
-                for node in changes.nodes { nodes.insert(node.bytes, for: node.key) }
+                for key in changes.stale where key.version < first { nodes.remove(key) }
+                for node in new { nodes.insert(node.bytes, for: node.key) }
             }
         }
     }
@@ -126,7 +147,7 @@ final class StateCache: Sendable {
         for (shard, writes) in zip(shards, parts) {
             shard.content.withLock { content in
                 for (key, value) in writes {
-                    guard (value?.count ?? 0) <= Self.valueBytesMax else {
+                    guard Self.isKept(value, for: key.bytes) else {
                         content.entries.remove(key)
                         continue
                     }

@@ -3,6 +3,7 @@ import Codec
 import Cryptography
 import Host
 import StateTree
+import Synchronization
 
 /// Why a question about the state of a height has no answer.
 public enum StateStoreError: Error, Equatable, Sendable {
@@ -55,6 +56,8 @@ public final class StateStore: Sendable {
     /// How many heights below the newest one can be asked for.
     public let retention: UInt64
     private let cache = StateCache()
+    /// That of the last commit: a new one would grow to its size again, by copies and fresh pages.
+    private let spareBatch = Mutex<WriteBatch?>(nil)
 
     /// - Precondition: at least one height is kept.
     public init(database: Database, retention: UInt64) {
@@ -82,7 +85,7 @@ public final class StateStore: Sendable {
         _ versions: [StateChanges], sync: Bool, extra: (borrowing WriteBatch) -> Void = { _ in }
     ) {
         let (run, before) = (ChangeRun(versions), status)
-        let batch = WriteBatch(database)
+        var batch = spareBatch.withLock { $0.take() } ?? WriteBatch(database)
         var oldest = run.last.version
         if let before {
             precondition(
@@ -103,7 +106,7 @@ public final class StateStore: Sendable {
             }
         }
         for changes in versions {
-            for node in changes.nodes { batch.put(.nodes, node.key.bytes, node.bytes) }
+            batch.put(.nodes, changes.nodeList.rows)
             let status = StateStatus(version: changes.version, oldest: oldest, tree: changes.tree)
             batch.put(.meta, MetaKey.root(changes.version), status.encoded())
         }
@@ -112,6 +115,9 @@ public final class StateStore: Sendable {
         extra(batch)
         database.write(batch, sync: sync)
         cache.commit(run)
+        guard batch.clear() else { return }
+        var spare: WriteBatch? = consume batch
+        spareBatch.withLock { $0 = spare.take() }
     }
 
     /// The same for one version.

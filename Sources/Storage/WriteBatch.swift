@@ -1,10 +1,13 @@
 import CRocksDB
+import Codec
 import Host
 
 /// Rows that are written all at once or not at all.
-public struct WriteBatch: ~Copyable {
+public struct WriteBatch: ~Copyable, @unchecked Sendable {
     private let database: Database
     let handle: OpaquePointer
+    /// The most that it has held, and so the memory that it keeps.
+    private var byteCountMax = 0
 
     public init(_ database: Database) {
         self.database = database
@@ -59,6 +62,18 @@ public struct WriteBatch: ~Copyable {
                     handle, database.columnHandle(column), lower, lowerCount, upper, upperCount)
             }
         }
+    }
+
+    /// Empties it for another use.
+    ///
+    /// - Returns: whether it is worth keeping, which it is not once the writes are far smaller.
+    mutating func clear() -> Bool {
+        var byteCount = 0
+        // Safe because the handle is open, and the bytes are not looked at.
+        _ = unsafe rocksdb_writebatch_data(handle, &byteCount)
+        unsafe rocksdb_writebatch_clear(handle)
+        byteCountMax = max(byteCountMax, byteCount)
+        return byteCount >= byteCountMax / 32
     }
 
     /// How many operations the batch has.

@@ -64,4 +64,11 @@ import Testing
         try reader.finish()
         return words
     }
+
+    @Test func `the first word of a short key ends with zeros`() {
+        #expect(BytesKey.firstWord(of: []) == 0)
+        #expect(BytesKey.firstWord(of: [1, 2]) == 0x0102 << 48)
+        #expect(BytesKey.firstWord(of: Array(1...7)) == 0x0102_0304_0506_0700)
+        #expect(BytesKey.firstWord(of: Array(1...9)) == 0x0102_0304_0506_0708)
+    }
 }

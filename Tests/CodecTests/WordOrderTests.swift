@@ -7,6 +7,6 @@ import Testing
     func `the order by a word is that of a stable sort`(count: Int, mask: UInt64) {
         func word(_ index: Int) -> UInt64 { (UInt64(index) &* 0x9E37_79B9_7F4A_7C15) & mask }
         let numbers = Array(0..<count)
-        #expect(numbers.sorted(byWord: word) == numbers.sorted { word($0) < word($1) })
+        #expect(numbers.map(word).sortedIndices() == numbers.sorted { word($0) < word($1) })
     }
 }

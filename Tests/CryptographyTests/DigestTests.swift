@@ -38,6 +38,19 @@ import Testing
         #expect(Digest(.treeNode, a, b) == Digest(.treeNode, a.bytes + b.bytes))
     }
 
+    /// Inputs of up to two blocks are padded by this project, and all others by OpenSSL.
+    @Test func `a tagged hash is right for every length around the ends of blocks`() {
+        for count in 0...300 {
+            let bytes = (0..<count).map { UInt8(truncatingIfNeeded: 31 * $0 + count) }
+            let expected = sha256(Domain.stateKey.bytes + bytes)
+            #expect(Digest(.stateKey, bytes).bytes == expected, "\(count)")
+            var (writer, hasher) = (ByteWriter(), TaggedHasher(.stateKey))
+            for byte in bytes { writer.write(byte) }
+            hasher.update(writer)
+            #expect(hasher.finalize().bytes == expected, "\(count)")
+        }
+    }
+
     @Test func `pieces hash as their whole does`() {
         var hasher = TaggedHasher(.block)
         hasher.update([1, 2])

@@ -75,4 +75,26 @@ import Testing
         state.revert()
         #expect(state.writtenByteCount == 3 + 8)
     }
+
+    @Test func `a balance that was debited is right after a revert, a write and a new block`()
+        throws
+    {
+        var base = MemoryState()
+        var first = State(over: base)
+        try first.credit(alice, Amount(9))
+        base.apply(StateTree.apply(first.takeWrites(), version: 0, over: base))
+        var state = State(over: base)
+        state.checkpoint()
+        try state.debit(alice, Amount(9))
+        #expect(state.balance(of: alice) == .zero)
+        #expect(state.balance(of: alice, asset: AssetID(1)) == .zero)
+        state.revert()
+        #expect(state.balance(of: alice) == Amount(9))
+        #expect(state.balance(of: alice, asset: AssetID(1)) == .zero)
+        state.write(.balance(alice, .native), Amount(4))
+        #expect(state.balance(of: alice) == Amount(4))
+        _ = state.takeWrites()
+        try state.credit(bob, Amount(1))
+        #expect(state.balance(of: alice) == Amount(9))
+    }
 }

@@ -90,7 +90,7 @@ struct HashTree: TreeReader {
         for key in update.stale {
             #expect(nodes.removeValue(forKey: key) != nil)
         }
-        for node in update.nodes {
+        for node in (0..<update.nodes.count).map({ update.nodes[$0] }) {
             #expect(nodes.updateValue(node.bytes, forKey: node.key) == nil)
         }
         root = update.root

@@ -103,7 +103,7 @@ import Testing
 
     @Test(arguments: [127, 128, 129, 1_000]) func `the order of many keys is kept`(count: Int) {
         var random = XorShift(seed: 12)
-        var order = KeyOrder()
+        var order = KeyOrder<[UInt8]>()
         var keys = (0..<count).map { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
         random.shuffle(&keys)
         for key in keys {
@@ -115,7 +115,7 @@ import Testing
         let expected = keys.dropFirst(count / 2).sorted { $0.lexicographicallyPrecedes($1) }
         var found: [[UInt8]] = []
         var position = order.position(from: [])
-        while let key = order.key(at: position) {
+        while let key = order.item(at: position) {
             found.append(key)
             order.advance(&position)
         }

@@ -207,7 +207,6 @@ import Testing
             .leaf(TreeLeaf(key: Self.key("c"), value: Self.value(2))),
         ] {
             #expect(try TreeNode(decoding: node.encoded()) == node)
-            #expect(node.encodedByteCount == node.encoded().count)
         }
     }
 

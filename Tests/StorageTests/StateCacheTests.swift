@@ -26,6 +26,16 @@ import Testing
         }
     }
 
+    @Test func `a large value is kept only if it is a record of the whole chain`() {
+        let cache = StateCache()
+        cache.begin(at: 1)
+        let value = [UInt8](repeating: 1, count: 513)
+        for key in [[3, 0, 0], [3, 0, 0, 0]] as [[UInt8]] {
+            cache.found(value, for: key, at: 1)
+            #expect(Self.isKnown(cache, key, 1) == (key.count == 3))
+        }
+    }
+
     @Test func `a value answers only for the versions that it is known for`() throws {
         let cache = StateCache()
         cache.begin(at: 4)
@@ -60,6 +70,23 @@ import Testing
         guard case .known([9]) = cache.value(for: [1], at: 5) else {
             Issue.record("the written value stays")
             return
+        }
+    }
+
+    @Test func `after many versions at once the nodes of the last one are known`() throws {
+        var state = MemoryState()
+        let versions = (0..<4 as Range<UInt8>).map { version in
+            let writes = (0..<60 as Range<UInt8>).filter { $0 % (version + 1) == 0 }
+                .map { StateWrite(key: [$0], value: [version]) }
+            let changes = StateTree.apply(writes, version: UInt64(version), over: state)
+            state.apply(changes)
+            return changes
+        }
+        let cache = StateCache()
+        cache.commit(ChangeRun([versions[0]]))
+        cache.commit(ChangeRun(Array(versions[1...])))
+        for node in versions.flatMap(\.nodes) {
+            #expect(cache.node(node.key) == state.node(node.key))
         }
     }
 }

@@ -76,7 +76,7 @@ struct LedgerChain {
         state.apply(execution.changes)
         height += 1
         self.time = self.time.advanced(by: milliseconds)
-        return (time, execution.changes.writes.count)
+        return (time, execution.changes.writeList.count)
     }
 
     /// How long a transaction takes in a block of its own without the tree, in nanoseconds: the

@@ -48,7 +48,7 @@ struct Accounts: Sendable {
 
     /// Keys that follow from their number: worth nothing, and the same in every run.
     static func seed(_ index: Int) -> [UInt8] {
-        var writer = ByteWriter(capacity: 40)
+        var writer = ByteWriter()
         writer.write(UInt64(index))
         return writer.bytes + [UInt8](repeating: 0xBE, count: 24)
     }

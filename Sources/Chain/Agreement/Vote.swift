@@ -70,7 +70,7 @@ public enum Statement: Hashable, Sendable {
     /// The bytes under a signature: 96 for notarize and finalize, 56 for nullify
     /// (<doc:VotesAndCertificates#Sign-bytes>).
     public func signBytes(instance: Digest, view: View) -> [UInt8] {
-        var writer = ByteWriter(capacity: 96)
+        var writer = ByteWriter()
         switch self {
         case .notarize: writer.writeBytes(Domain.notarize.bytes)
         case .nullify: writer.writeBytes(Domain.nullify.bytes)

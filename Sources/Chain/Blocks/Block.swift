@@ -26,6 +26,7 @@ public struct BlockBody: CanonicalCodable, Hashable, Sendable {
     }
 
     public func encode(into writer: inout ByteWriter) {
+        writer.reserve(more: encodedByteCount)
         writer.writeList(transactions)
         writer.writeList(evidence)
         writer.writeList(participation)
@@ -37,7 +38,7 @@ public struct BlockBody: CanonicalCodable, Hashable, Sendable {
         lists.writeULEB128(UInt32(clamping: transactions.count))
         lists.writeList(evidence)
         lists.writeList(participation)
-        return transactions.reduce(lists.bytes.count) { $0 + $1.encodedByteCount }
+        return transactions.reduce(lists.count) { $0 + $1.encodedByteCount }
     }
 
     public var transactionsRoot: Digest {

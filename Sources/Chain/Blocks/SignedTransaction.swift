@@ -75,11 +75,11 @@ public struct SignedTransaction: CanonicalCodable, Hashable, Sendable {
 
     public init(transaction: Transaction, signatures: [TransactionSignature]) {
         content = .boxed(transaction, signatures)
-        var writer = ByteWriter(capacity: 256)
+        var writer = ByteWriter()
         writer.write(transaction)
         Self.write(signatures, into: &writer)
         id = Digest(.transactionID, writer.bytes)
-        encodedByteCount = writer.bytes.count
+        encodedByteCount = writer.count
     }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {

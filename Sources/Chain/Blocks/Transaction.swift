@@ -58,9 +58,9 @@ public struct Transaction: CanonicalCodable, Hashable, Sendable {
     public func signBytes(genesisHash: Digest) -> [UInt8] {
         var hasher = TaggedHasher(.transaction)
         hasher.update(genesisHash)
-        var writer = ByteWriter(capacity: 256)
+        var writer = ByteWriter()
         writer.write(self)
-        hasher.update(writer.bytes)
+        hasher.update(writer)
         return hasher.finalize().bytes
     }
 }

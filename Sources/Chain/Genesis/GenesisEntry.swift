@@ -115,7 +115,7 @@ public struct GenesisEntry: CanonicalCodable, Hashable, Sendable {
     public static func proofBytes(
         chainID: ChainID, operatorAddress: Address, key: PublicKey
     ) -> [UInt8] {
-        var writer = ByteWriter(capacity: 97)
+        var writer = ByteWriter()
         writer.write(chainID, operatorAddress, key)
         return Digest(.proofOfPossession, writer.bytes).bytes
     }

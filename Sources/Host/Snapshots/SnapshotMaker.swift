@@ -85,15 +85,14 @@ public struct SnapshotMaker<State: CommittedState, Disk: Files> {
         let entries = state.entries(from: key, to: end, limit: Self.entriesPerStep)
         for entry in entries {
             let pile = Int(StateTree.keyHash(entry.key).words.w0 & 0xFF) >> (8 - Self.pileBits)
-            let before = piles[pile].bytes.count
+            let before = piles[pile].count
             entry.append(to: &piles[pile])
-            sizes[pile] += piles[pile].bytes.count - before
+            sizes[pile] += piles[pile].count - before
         }
         phase = entries.last.map { .dealing(from: $0.key + [0]) } ?? .cutting([.whole])
-        guard piles.reduce(0, { $0 + $1.bytes.count }) > 32 * chunkBytesMax else { return }
+        guard piles.reduce(0, { $0 + $1.count }) > 32 * chunkBytesMax else { return }
         for pile in piles.indices {
-            try folder.disk.store(piles[pile].bytes, at: path(of: pile, spills))
-            piles[pile] = ByteWriter()
+            try folder.disk.store(piles[pile].take(), at: path(of: pile, spills))
         }
         spills += 1
     }
@@ -115,8 +114,7 @@ public struct SnapshotMaker<State: CommittedState, Disk: Files> {
                 bytes += try folder.disk.read(path(of: pile, spill)) ?? []
                 try folder.disk.remove(path(of: pile, spill))
             }
-            bytes += piles[pile].bytes
-            piles[pile] = ByteWriter()
+            bytes += piles[pile].take()
         }
         guard bytes.count == sizes[range].reduce(0, +), let entries = try? StateEntry.all(in: bytes)
         else { throw .io(path: folder.path, detail: "what was written there has changed") }
@@ -128,16 +126,16 @@ public struct SnapshotMaker<State: CommittedState, Disk: Files> {
         _ entries: ArraySlice<Hashed>, at part: KeyPrefix
     ) throws(StorageError) {
         var writer = ByteWriter()
-        for (_, entry) in entries where writer.bytes.count <= chunkBytesMax {
+        for (_, entry) in entries where writer.count <= chunkBytesMax {
             entry.append(to: &writer)
         }
-        if writer.bytes.count > chunkBytesMax, entries.count > 1, let two = part.halves {
+        if writer.count > chunkBytesMax, entries.count > 1, let two = part.halves {
             let middle = entries.firstIndex { two.right.contains($0.hash) } ?? entries.endIndex
             try cut(entries[..<middle], at: two.left)
             return try cut(entries[middle...], at: two.right)
         }
         let chunk = Chunk(
-            index: prefixes.count, bytes: writer.bytes, proof: StateTree.prove(part, in: state))
+            index: prefixes.count, bytes: writer.take(), proof: StateTree.prove(part, in: state))
         guard prefixes.count < ChunkBitmap.countMax else {
             throw .io(path: folder.path, detail: "the state is too large for a snapshot")
         }

@@ -86,7 +86,7 @@ extension Calls {
     }
 
     private func facts(of frame: Frame) -> [UInt8] {
-        var writer = ByteWriter(capacity: 152)
+        var writer = ByteWriter()
         let block = origin.block
         writer.write(frame.call.contract, frame.caller, block.height, block.headerTime, block.now)
         for payment in frame.call.payments { writer.write(payment) }

@@ -75,7 +75,8 @@ final class Verifier: Sendable {
         case .range(let blocks, _):
             // A key's table is fetched from memory once for all of its signatures.
             let transactions = blocks.flatMap(\.body.transactions)
-            verifySignatures(of: transactions.sorted(byWord: { $0.transaction.sender.words.w0 }))
+            let order = transactions.map { $0.transaction.sender.words.w0 }.sortedIndices()
+            verifySignatures(of: order.map { transactions[$0] })
         case .blockTransactions(let response):
             verifySignatures(of: response.transactions)
         // What it names was verified on its way into the pool.

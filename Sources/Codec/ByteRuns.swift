@@ -1,0 +1,26 @@
+// Runs of bytes within an array that holds many. A slice would count a reference for each look.
+extension [UInt8] {
+    /// A copy of some of the bytes.
+    public func copy(_ range: Range<Int>) -> [UInt8] {
+        // Safe because the array copies them.
+        unsafe withBytes(in: range) { unsafe [UInt8]($0) }
+    }
+
+    /// Below 0 if the bytes of the range come before `key` in byte order, and 0 if they are it.
+    public func order(_ range: Range<Int>, to key: [UInt8]) -> Int {
+        // Safe because the pointers are used within the call only.
+        unsafe withBytes(in: range) { own in
+            unsafe key.withUnsafeBytes { unsafe BytesKey.order(own, $0) }
+        }
+    }
+
+    /// - Precondition: the range is within the array.
+    @inline(__always)
+    public func withBytes<Result>(
+        in range: Range<Int>, _ body: (UnsafeRawBufferPointer) -> Result
+    ) -> Result {
+        precondition(range.lowerBound >= 0 && range.upperBound <= count, "a run is in its array")
+        // Safe because the range was checked.
+        return unsafe withUnsafeBytes { unsafe body(UnsafeRawBufferPointer(rebasing: $0[range])) }
+    }
+}
