@@ -7,6 +7,7 @@ import Ledger
 import Replica
 import StateTree
 import Storage
+import Synchronization
 
 /// Runs the ledger beside the loop, on a thread of its own, and keeps what blocks do to the state
 /// until they are final.
@@ -51,6 +52,8 @@ actor Executor {
 
     private func perform(_ job: Job) {
         let deadline = MonotonicClock.now().advanced(byMilliseconds: Executor.buildMilliseconds)
+        if case .replay = job { verifier.isLedgerReplaying.store(true, ordering: .relaxed) }
+        defer { verifier.isLedgerReplaying.store(false, ordering: .relaxed) }
         blocks.perform(
             job, execute: { $0.execute($1, verified: verifier.verifiedTransaction) },
             shouldStop: { MonotonicClock.now() > deadline }, send: send)

@@ -309,4 +309,29 @@ import Testing
             try Verified(signed, genesisHash: other.hash)
         }
     }
+
+    @Test
+    func `among many transactions each is verified as alone, up to its first wrong signature`() {
+        let (transaction, genesisHash) = (chain.transfer(), chain.genesis.hash)
+        let message = transaction.signBytes(genesisHash: genesisHash)
+        let patterns = [
+            [], [true], [false], [true, true, true], [true, false, true], [false, true],
+        ]
+        let transactions = patterns.map { pattern in
+            let signatures = pattern.enumerated().map { index, isRight in
+                let secret = SigningKey(seed: [UInt8](repeating: UInt8(index), count: 32))
+                return TransactionSignature(
+                    key: secret.publicKey, signature: secret.sign(isRight ? message : []))
+            }
+            return SignedTransaction(transaction: transaction, signatures: signatures)
+        }
+        var checkCount = 0
+        let results = Verified.each(of: transactions, genesisHash: genesisHash) { signed in
+            checkCount += signed.count
+            return signed.map(\.isValid)
+        }
+        #expect(results.map { $0 != nil } == [false, true, false, true, false, false])
+        #expect(results == transactions.map { try? Verified($0, genesisHash: genesisHash) })
+        #expect(checkCount == 1 + 1 + 3 + 2 + 1)
+    }
 }

@@ -63,4 +63,18 @@ import Testing
         }
         #expect(keys.count == 0)
     }
+
+    @Test func `signatures of known and of new keys have their answers in order`() {
+        let keys = KnownKeys()
+        for index in [1, 1, 4, 4] { #expect(Vote(index).isValid(by: keys)) }
+        let cases = [
+            (0, true), (1, false), (2, false), (4, true), (0, true), (1, true), (0, false),
+        ]
+        let signed = cases.map { index, isValid in
+            SignedMessage(
+                Vote(index).signature, of: isValid ? Vote.message : [], by: Vote(index).key)
+        }
+        #expect(keys.areValid(signed) == cases.map(\.1))
+        #expect(keys.areValid([]) == [])
+    }
 }

@@ -146,6 +146,35 @@ extension Verified where Value == SignedTransaction {
         }
         self.init(transaction)
     }
+
+    /// The same for many, with nil for each that would throw.
+    ///
+    /// - Parameter areValid: has an answer for each Ed25519 signature, in order.
+    public static func each(
+        of transactions: [SignedTransaction], genesisHash: Digest,
+        areValid: ([SignedMessage]) -> [Bool]
+    ) -> [Verified?] {
+        var isValid = transactions.map { !$0.signatures.isEmpty }
+        let messages = transactions.map { $0.transaction.signBytes(genesisHash: genesisHash) }
+        // The first signatures of all, then the second ones: none is checked behind a wrong one.
+        for turn in 0..<transactions.reduce(0, { max($0, $1.signatures.count) }) {
+            var (signed, owners) = ([SignedMessage](), [Int]())
+            for owner in transactions.indices where isValid[owner] {
+                let entries = transactions[owner].signatures
+                guard turn < entries.count else { continue }
+                guard let key = entries[turn].key.ed25519 else {
+                    isValid[owner] = entries[turn].isValid(for: messages[owner])
+                    continue
+                }
+                signed.append(SignedMessage(entries[turn].signature, of: messages[owner], by: key))
+                owners.append(owner)
+            }
+            let answers = areValid(signed)
+            precondition(answers.count == signed.count, "each signature has an answer")
+            for (owner, answer) in zip(owners, answers) { isValid[owner] = answer }
+        }
+        return zip(transactions, isValid).map { $1 ? Verified($0) : nil }
+    }
 }
 
 extension Verified where Value == Evidence {

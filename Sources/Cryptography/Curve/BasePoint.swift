@@ -4,7 +4,7 @@ enum BasePoint {
         0x6666_6666_6666_6658, 0x6666_6666_6666_6666, 0x6666_6666_6666_6666,
         0x6666_6666_6666_6666)
 
-    /// One block of 2,048 sums: 197 KB, made once for the process.
+    /// Two blocks of 2,048 sums: 393 KB, made once for the process.
     static let comb: Comb = {
         guard let point = Point(encoding: encoding) else {
             preconditionFailure("the base point is a point of the curve")

@@ -1,12 +1,12 @@
-/// Multiples of a point P, with which any multiple of it takes 21 doublings instead of 253 (Lim and
+/// Multiples of a point P, with which any multiple of it takes 10 doublings instead of 253 (Lim and
 /// Lee, "More flexible exponentiation with precomputation", 1994).
 ///
-/// k·P is a sum of ±2^i·P for every i below 264. With P_j = 2^(22j)·P the signs make twelve rows of
-/// 22 (`Scalar.signs`). A comb takes the rows in blocks, and has for each block all sums ±P_j of
+/// k·P is a sum of ±2^i·P for every i below 264. With P_j = 2^(11j)·P the signs make 24 rows of
+/// 11 (`Scalar.signs`). A comb takes the rows in blocks, and has for each block all sums ±P_j of
 /// its rows in which the last is added. So a column of signs costs one addition for each block.
 struct Comb: Sendable {
-    static let rowCount = 12
-    static let columnCount = 22
+    static let rowCount = 24
+    static let columnCount = 11
 
     /// The rows of a block.
     private let teeth: Int
@@ -42,7 +42,7 @@ struct Comb: Sendable {
         multiples = Point.plainAddends(sums + [point])
     }
 
-    /// Adds ±P_0 ± P_1 … ± P_11, where bit j of `pluses` is set for a plus.
+    /// Adds ±P_0 ± P_1 … ± P_23, where bit j of `pluses` is set for a plus.
     func add(_ pluses: Int, to result: inout Point) {
         forEachSum(of: pluses) { result.add(multiples[$0], negated: $1) }
     }

@@ -1,6 +1,6 @@
 /// Multiples of a key's point A, with which its signatures are verified faster than by libsodium.
 public struct KeyTable: Sendable {
-    /// Two blocks of 32 sums: 6 KB.
+    /// Four blocks of 32 sums: 12 KB.
     let comb: Comb
     private let key: Words32
 
@@ -15,9 +15,35 @@ public struct KeyTable: Sendable {
 
     /// Whether the signature is valid by the rule (`SignatureRule`).
     public func isValid(_ signature: Signature, for message: [UInt8]) -> Bool {
-        guard let s = Scalar(signature.s), !Point.isSmallOrder(signature.r) else { return false }
-        let k = Scalar(r: signature.r, key: key, message: message)
-        return difference(s, k).encoding == signature.r
+        Self.areValid(
+            [SignedMessage(signature, of: message, by: PublicKey(words: key))], by: [self])[0]
+    }
+
+    /// The same for several signatures, each by its key's table. Each has its own equation and its
+    /// own answer; they share only the inversion, which is a tenth of the work.
+    public static func areValid(_ signed: [SignedMessage], by tables: [KeyTable]) -> [Bool] {
+        precondition(signed.count == tables.count, "each signature has a table")
+        var (points, places) = ([Point](), [Int]())
+        points.reserveCapacity(signed.count)
+        for (place, table) in tables.enumerated() {
+            precondition(table.key == signed[place].key.words, "a table is that of the key")
+            guard
+                let point = table.expectedR(of: signed[place].signature, for: signed[place].message)
+            else { continue }
+            points.append(point)
+            places.append(place)
+        }
+        var answers = [Bool](repeating: false, count: signed.count)
+        for (place, encoding) in zip(places, Point.encodings(points)) {
+            answers[place] = encoding == signed[place].signature.r
+        }
+        return answers
+    }
+
+    /// The point that R must encode; nil if the rule refuses the signature before that.
+    private func expectedR(of signature: Signature, for message: [UInt8]) -> Point? {
+        guard let s = Scalar(signature.s), !Point.isSmallOrder(signature.r) else { return nil }
+        return difference(s, Scalar(r: signature.r, key: key, message: message))
     }
 
     /// S·B − k·A, in one run of doublings.

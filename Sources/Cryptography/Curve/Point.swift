@@ -52,11 +52,34 @@ struct Point {
     }
 
     /// The one encoding.
-    var encoding: Words32 {
-        let inverse = z.inverse
-        var words = (y * inverse).words
-        if (x * inverse).isOdd { words.w3 |= 1 << 63 }
+    var encoding: Words32 { encoding(inverseZ: z.inverse) }
+
+    private func encoding(inverseZ: Field) -> Words32 {
+        var words = (y * inverseZ).words
+        if (x * inverseZ).isOdd { words.w3 |= 1 << 63 }
         return words
+    }
+
+    static func encodings(_ points: [Point]) -> [Words32] {
+        zip(points, inverseZ(of: points)).map { $0.encoding(inverseZ: $1) }
+    }
+
+    /// An inversion costs as much as 70 products, so one is made of all Z together and each gets
+    /// its own out of it (Montgomery, 1987). No point of the curve has a Z of 0 that would spoil
+    /// those of the others.
+    private static func inverseZ(of points: [Point]) -> [Field] {
+        guard !points.isEmpty else { return [] }
+        var product = Field.one
+        var inverses = points.map { point in
+            defer { product = product * point.z }
+            return product
+        }
+        var inverse = product.inverse
+        for index in points.indices.reversed() {
+            inverses[index] = inverse * inverses[index]
+            inverse = inverse * points[index].z
+        }
+        return inverses
     }
 
     /// A square root of u/v, or nil if there is none (RFC 8032, 5.1.3).
@@ -151,22 +174,11 @@ struct Point {
         }
     }
 
-    /// The points as plain addends: an inversion costs as much as 250 products, so one is made of
-    /// all Z together and each gets its own out of it (Montgomery, 1987).
     static func plainAddends(_ points: [Point]) -> [PlainAddend] {
-        var product = Field.one
-        let before = points.map { point in
-            defer { product = product * point.z }
-            return product
-        }
-        var inverse = product.inverse
-        let addends = zip(points, before).reversed().map { point, before in
-            let own = inverse * before
-            inverse = inverse * point.z
-            let (x, y) = (point.x * own, point.y * own)
+        zip(points, inverseZ(of: points)).map { point, inverse in
+            let (x, y) = (point.x * inverse, point.y * inverse)
             return PlainAddend(x: x, y: y, t: x * y)
         }
-        return addends.reversed()
     }
 
     /// y of the points of order 1, 2, 4 and 8.

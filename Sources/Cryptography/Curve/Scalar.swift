@@ -1,3 +1,4 @@
+import COpenSSL
 import CSodium
 
 /// A number below L, the order of Ed25519's main subgroup (RFC 8032, 5.1), by which a point is
@@ -21,25 +22,23 @@ struct Scalar {
         self.words = [words.w0, words.w1, words.w2, words.w3, 0]
     }
 
-    /// k = SHA-512(R ‖ A ‖ M) mod L, computed by libsodium as for its own answers.
+    /// k = SHA-512(R ‖ A ‖ M) mod L. OpenSSL hashes twice as fast as libsodium.
     init(r: Words32, key: Words32, message: [UInt8]) {
-        var state = crypto_hash_sha512_state()
+        var state = SHA512_CTX()
         var hash = InlineArray<8, UInt64>(repeating: 0)
         var number = Words32(0, 0, 0, 0)
-        // Safe because the buffers have the sizes that libsodium documents, eight words are 64
+        // Safe because the buffers have the sizes that the libraries document, eight words are 64
         // bytes, and the pointers are used within the calls only.
-        unsafe withUnsafeBytes(of: (r, key)) { points in
-            unsafe message.withUnsafeBufferPointer { message in
-                let points = unsafe points.assumingMemoryBound(to: UInt8.self)
-                unsafe crypto_hash_sha512_init(&state)
-                unsafe crypto_hash_sha512_update(&state, points.baseAddress!, 64)
-                unsafe crypto_hash_sha512_update(
-                    &state, message.baseAddress, UInt64(message.count))
-            }
+        unsafe SHA512_Init(&state)
+        _ = unsafe withUnsafeBytes(of: (r, key)) {
+            unsafe SHA512_Update(&state, $0.baseAddress, 64)
+        }
+        _ = unsafe message.withUnsafeBytes {
+            unsafe SHA512_Update(&state, $0.baseAddress, $0.count)
         }
         unsafe withUnsafeMutableBytes(of: &hash) { hash in
             let hash = unsafe hash.assumingMemoryBound(to: UInt8.self).baseAddress!
-            unsafe crypto_hash_sha512_final(&state, hash)
+            unsafe SHA512_Final(hash, &state)
             unsafe withUnsafeMutableBytes(of: &number) { number in
                 unsafe crypto_core_ed25519_scalar_reduce(
                     number.assumingMemoryBound(to: UInt8.self).baseAddress!, hash)
@@ -56,19 +55,21 @@ struct Scalar {
         return words[index] >> (position % 64) | words[index + 1] << (64 - position % 64)
     }
 
-    typealias Signs = InlineArray<22, UInt16>
+    typealias Signs = InlineArray<11, UInt32>
 
-    /// Twelve rows of signs by their 22 columns, a set bit for plus: the sum of ±2^i, where sign i
-    /// is bit i / 22 of column i % 22, is this number if it is odd, and one more if it is even.
+    /// The 24 rows of signs by their 11 columns, a set bit for plus: the sum of ±2^i, where sign i
+    /// is bit i / 11 of column i % 11, is this number if it is odd, and one more if it is even.
     ///
     /// All bits b that are not the lowest count twice as 2b − 1 = ±1; together these are 2^263 too
     /// little, which is the last sign.
     var signs: Signs {
         var columns = Signs(repeating: 0)
-        for row in 0..<Comb.rowCount {
-            let signs = bits(from: Comb.columnCount * row + 1)
+        for group in 0..<Comb.rowCount / 4 {
+            let signs = bits(from: 4 * Comb.columnCount * group + 1)
             for column in columns.indices {
-                columns[column] |= UInt16(signs &>> column & 1) &<< row
+                // The product brings bits 0, 11, 22 and 33 to the places 33 to 36.
+                let four = ((signs &>> column & 0x2_0040_0801) &* 0x2_0080_2008) >> 33 & 15
+                columns[column] |= UInt32(truncatingIfNeeded: four) &<< (4 * group)
             }
         }
         columns[Comb.columnCount - 1] |= 1 << (Comb.rowCount - 1)

@@ -21,7 +21,7 @@ final class KnownKeys: Sendable {
     /// comes too seldom to keep its table would get one in vain each time.
     private let seen: SignatureCache
 
-    /// Keeps the tables of at least the last `capacity` keys and of at most twice as many, of 6 KB
+    /// Keeps the tables of at least the last `capacity` keys and of at most twice as many, of 12 KB
     /// each.
     init(capacity: Int = 4_096) {
         self.capacity = capacity
@@ -40,16 +40,28 @@ final class KnownKeys: Sendable {
     }
 
     func isValid(_ signature: Signature, _ message: [UInt8], _ key: PublicKey) -> Bool {
-        guard let table = table(of: key) ?? newTable(for: key) else {
-            let isValid = key.isValid(signature, for: message)
-            if isValid { seen.insert(Digest(words: key.words)) }
-            return isValid
+        areValid([SignedMessage(signature, of: message, by: key)])[0]
+    }
+
+    /// An answer for each, in order.
+    func areValid(_ all: [SignedMessage]) -> [Bool] {
+        var answers = [Bool](repeating: false, count: all.count)
+        var (places, tables) = ([Int](), [KeyTable]())
+        for (place, signed) in all.enumerated() {
+            if let table = table(of: signed.key) ?? newTable(for: signed.key) {
+                places.append(place)
+                tables.append(table)
+            } else if signed.isValid {
+                answers[place] = true
+                seen.insert(Digest(words: signed.key.words))
+            }
         }
-        let isValid = table.isValid(signature, for: message)
-        assert(
-            isValid == key.isValid(signature, for: message),
-            "a table follows the rule: \(key), \(signature.hex), \(message.hex)")
-        return isValid || key.isValid(signature, for: message)
+        let known = places.count == all.count ? all : places.map { all[$0] }
+        for (place, isValid) in zip(places, KeyTable.areValid(known, by: tables)) {
+            assert(isValid == all[place].isValid, "a table follows the rule: \(all[place])")
+            answers[place] = isValid || all[place].isValid
+        }
+        return answers
     }
 
     func table(of key: PublicKey) -> KeyTable? {

@@ -3,6 +3,7 @@ import Codec
 import Consensus
 import Cryptography
 import Dispatch
+import Foundation
 import Ledger
 import Networking
 import Replica
@@ -13,6 +14,9 @@ import Synchronization
 final class Verifier: Sendable {
     /// How many transactions one job checks; the jobs of a batch run side by side.
     private static let chunk = 64
+    /// How many such jobs of a block each core does before the cores are dealt anew.
+    private static let chunksOfRound = 16
+    private static let coreCount = ProcessInfo.processInfo.activeProcessorCount
 
     private let genesisHash: Digest
     private let view: StateView
@@ -22,6 +26,8 @@ final class Verifier: Sendable {
     let signatures: SignatureCheck
     private let loop: Mailbox<LoopInput>
     private let budget = Mutex(RefusalBudget())
+    /// Whether the ledger is executing the blocks of a range.
+    let isLedgerReplaying = Atomic(false)
     private let isRechecking = Atomic(false)
     private let urgent = DispatchQueue(
         label: "althing.verify.urgent", qos: .userInitiated, attributes: .concurrent)
@@ -73,10 +79,7 @@ final class Verifier: Sendable {
         case .block(let block):
             verifySignatures(of: block.body.transactions)
         case .range(let blocks, _):
-            // A key's table is fetched from memory once for all of its signatures.
-            let transactions = blocks.flatMap(\.body.transactions)
-            let order = transactions.map { $0.transaction.sender.words.w0 }.sortedIndices()
-            verifySignatures(of: order.map { transactions[$0] })
+            verifySignatures(of: blocks.flatMap { $0.body.transactions })
         case .blockTransactions(let response):
             verifySignatures(of: response.transactions)
         // What it names was verified on its way into the pool.
@@ -89,24 +92,46 @@ final class Verifier: Sendable {
     /// Puts the signatures of a block's transactions that are not known yet into the cache; one
     /// that is wrong stays out, and the executor finds it.
     private func verifySignatures(of transactions: [SignedTransaction]) {
-        let unknown = transactions.filter { !cache.contains($0.id) }
+        let unknown = transactions.indices.filter { !cache.contains(transactions[$0].id) }
         guard !unknown.isEmpty else { return }
-        let chunks = unknown.chunks(of: Verifier.chunk)
-        DispatchQueue.concurrentPerform(iterations: chunks.count) { index in
-            for transaction in chunks[index] {
-                _ = verifiedTransaction(transaction)
+        // A key's table is fetched from memory once for all of its signatures.
+        let chunks = unknown.map { transactions[$0].transaction.sender.words.w0 }.sortedIndices()
+            .chunks(of: Verifier.chunk)
+        for round in chunks.chunks(of: Verifier.chunksOfRound * Verifier.coreCount) {
+            // The ledger has one thread. If it shared its core now, it would work alone in the end.
+            let spared = isLedgerReplaying.load(ordering: .relaxed) ? 1 : 0
+            let workerCount = min(max(1, Verifier.coreCount - spared), round.count)
+            let next = Atomic(0)
+            DispatchQueue.concurrentPerform(iterations: workerCount) { _ in
+                while case let index = next.add(1, ordering: .relaxed).oldValue, index < round.count
+                {
+                    _ = verified(round[index].map { transactions[unknown[$0]] })
+                }
             }
         }
     }
 
     /// The transaction with its signatures checked, from the cache if they were before.
     func verifiedTransaction(_ transaction: SignedTransaction) -> Verified<SignedTransaction>? {
-        if cache.contains(transaction.id) { return .restored(transaction) }
-        let verified = try? Verified(
-            transaction, genesisHash: genesisHash, signatures: keys.check)
-        guard let verified else { return nil }
-        cache.insert(transaction.id)
-        return verified
+        cache.contains(transaction.id) ? .restored(transaction) : verified([transaction])[0]
+    }
+
+    /// The same for many, which is faster. One that is among them several times is checked once.
+    private func verified(_ transactions: [SignedTransaction]) -> [Verified<SignedTransaction>?] {
+        var places = [Digest: Int](minimumCapacity: transactions.count)
+        let unknown = transactions.filter { transaction in
+            guard places[transaction.id] == nil, !cache.contains(transaction.id) else {
+                return false
+            }
+            places[transaction.id] = places.count
+            return true
+        }
+        let results = Verified.each(of: unknown, genesisHash: genesisHash, areValid: keys.areValid)
+        for case let verified? in results { cache.insert(verified.value.id) }
+        guard unknown.count < transactions.count else { return results }
+        return transactions.map { transaction in
+            if let place = places[transaction.id] { results[place] } else { .restored(transaction) }
+        }
     }
 
     /// Checks transactions on their way into the mempool: against the state first, the signatures
@@ -137,34 +162,40 @@ final class Verifier: Sendable {
             let now = MonotonicClock.now()
             guard budget.withLock({ $0.admits(chunk.count, of: source, at: now) }) else { return }
         }
-        var refusedCount = 0
         let current = view.current
         let height = current.head.height.advanced(by: 1)
-        var inputs: [LoopInput] = []
-        inputs.reserveCapacity(chunk.count)
-        var isForgeryReported = false
+        var admitted: [(index: Int, transaction: SignedTransaction, next: UInt64)] = []
         for (index, transaction) in chunk {
             do throws(Rejection) {
                 let next = try Ledger.admit(
                     transaction, at: height, time: current.head.timestamp, over: current.snapshot,
                     rules: current.rules)
-                guard let verified = verifiedTransaction(transaction) else {
-                    // An honest node passes on only what it has verified itself.
-                    if let source, !isForgeryReported {
-                        isForgeryReported = true
-                        inputs.append(.replica(.forgedTransaction(from: Peer(key: source))))
-                    }
-                    throw .badSignature
-                }
-                let facts = AdmissionFacts(nextSequence: next, source: source)
-                inputs.append(
-                    .replica(
-                        .transaction(verified, facts, ticket: tickets?.ticket(at: index)),
-                        credit: credit))
+                admitted.append((index, transaction, next))
             } catch {
-                refusedCount += 1
                 tickets?.resolve(at: index, Refusal(error))
             }
+        }
+        var refusedCount = chunk.count - admitted.count
+        var inputs: [LoopInput] = []
+        inputs.reserveCapacity(admitted.count)
+        var isForgeryReported = false
+        for ((index, _, next), verified) in zip(admitted, verified(admitted.map { $0.transaction }))
+        {
+            guard let verified else {
+                // An honest node passes on only what it has verified itself.
+                if let source, !isForgeryReported {
+                    isForgeryReported = true
+                    inputs.append(.replica(.forgedTransaction(from: Peer(key: source))))
+                }
+                refusedCount += 1
+                tickets?.resolve(at: index, Refusal(Rejection.badSignature))
+                continue
+            }
+            let facts = AdmissionFacts(nextSequence: next, source: source)
+            inputs.append(
+                .replica(
+                    .transaction(verified, facts, ticket: tickets?.ticket(at: index)),
+                    credit: credit))
         }
         if let source, refusedCount > 0 { note(refused: refusedCount, of: source) }
         loop.send(contentsOf: inputs)

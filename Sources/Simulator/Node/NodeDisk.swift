@@ -150,7 +150,8 @@ final class NodeDisk: Files, Tables {
     func commit(_ versions: [StateChanges], with writes: [RowWrite]) {
         var batch = writes.filter { !isUnread($0) }
         for changes in versions {
-            batch.reserveCapacity(batch.count + changes.writes.count + changes.nodes.count + 8)
+            batch.reserveCapacity(
+                batch.count + changes.writeList.count + changes.nodeList.count + 8)
             for write in changes.writes {
                 batch.append(
                     write.value.map { .put(.flat, write.key, $0) } ?? .delete(.flat, write.key))

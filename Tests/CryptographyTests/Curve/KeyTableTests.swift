@@ -40,11 +40,11 @@ import Testing
     /// Holds every sum of a comb against plain additions of the point's powers.
     private static func check(_ comb: Comb, of point: Point, teeth: Int) {
         var powers = [point]
-        while powers.count < 12 {
-            powers.append((0..<22).reduce(powers[powers.count - 1]) { half, _ in sum(half, half) })
+        while powers.count < 24 {
+            powers.append((0..<11).reduce(powers[powers.count - 1]) { half, _ in sum(half, half) })
         }
         let half = 1 << (teeth - 1)
-        #expect(comb.multiples.count == 12 / teeth * half + 1)
+        #expect(comb.multiples.count == 24 / teeth * half + 1)
         for (index, entry) in comb.multiples.enumerated() {
             var plain = Point.neutral
             for row in 0..<teeth where index < comb.multiples.count - 1 {
@@ -145,5 +145,22 @@ import Testing
                 #expect(!table.isValid(Signature(bytes), for: message), "\(count) \(bit)")
             }
         }
+    }
+
+    /// One is refused before its equation, one by it, and one is another message's.
+    @Test(arguments: [0, 1, 2, 7, 64])
+    func `among many signatures each has its own answer`(count: Int) throws {
+        let signed = (0..<count).map { index in
+            let key = SigningKey(seed: sha256([UInt8(index % 3)]))
+            var bytes = key.sign([UInt8(index)]).bytes
+            if index % 7 == 1 { bytes[63] = 0xFF }
+            if index % 7 == 3 { bytes[32] ^= 1 }
+            let message = [UInt8(index % 7 == 6 ? index - 3 : index)]
+            return SignedMessage(Signature(bytes), of: message, by: key.publicKey)
+        }
+        let tables = try signed.map { try #require(KeyTable($0.key)) }
+        let expected = (0..<count).map { ![1, 3, 6].contains($0 % 7) }
+        #expect(KeyTable.areValid(signed, by: tables) == expected)
+        #expect(signed.map(\.isValid) == expected)
     }
 }

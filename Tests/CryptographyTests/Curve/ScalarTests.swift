@@ -60,7 +60,7 @@ import Testing
         #expect(scalar.isEven == (words.w0 % 2 == 0))
         #expect(
             Self.areDigits(of: words, adding: scalar.isEven ? 1 : 0) { index in
-                signs[index % 22] >> (index / 22) & 1 == 1 ? 1 : -1
+                signs[index % 11] >> (index / 11) & 1 == 1 ? 1 : -1
             })
     }
 }
