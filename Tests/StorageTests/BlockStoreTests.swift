@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import Host
 import Testing
