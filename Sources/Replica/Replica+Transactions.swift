@@ -5,12 +5,14 @@ import OrderedCollections
 
 /// Transactions that peers have not been told of.
 struct Outbox: Sendable {
-    /// How long a transaction waits for company before it is told.
-    static let delayMilliseconds: UInt64 = 2
+    /// The least time between two messages, in which transactions gather for the next one.
+    static let pauseMilliseconds: UInt64 = 2
 
     var transactions: [SignedTransaction] = []
     var byteCount = 0
     var isTimerSet = false
+    /// When the pause after the last message ends.
+    var pauseEnd: Instant?
 }
 
 extension Replica {
@@ -76,9 +78,8 @@ extension Replica {
         outbox.byteCount += transaction.encodedByteCount
         guard !outbox.isTimerSet else { return }
         outbox.isTimerSet = true
-        effects.append(
-            .setTimer(
-                .gossip, now.monotonic.advanced(byMilliseconds: Outbox.delayMilliseconds)))
+        // A timer that is due fires after the inputs that have come together with this one.
+        effects.append(.setTimer(.gossip, max(now.monotonic, outbox.pauseEnd ?? now.monotonic)))
     }
 
     private var connectedSeatCount: Int {
@@ -86,9 +87,9 @@ extension Replica {
     }
 
     mutating func flushGossip(at now: Moment, into effects: inout [ReplicaEffect]) {
-        let waiting = outbox
-        outbox = Outbox()
-        guard !waiting.transactions.isEmpty else { return }
-        effects.append(.send(.transactions(waiting.transactions), to: .everyone(except: nil)))
+        outbox.isTimerSet = false
+        guard !outbox.transactions.isEmpty else { return }
+        effects.append(.send(.transactions(outbox.transactions), to: .everyone(except: nil)))
+        outbox = Outbox(pauseEnd: now.monotonic.advanced(byMilliseconds: Outbox.pauseMilliseconds))
     }
 }

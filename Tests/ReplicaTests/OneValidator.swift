@@ -17,6 +17,8 @@ struct OneValidator: ~Copyable {
     var inbox: [ReplicaInput] = []
     var committed: [Header] = []
     var log: [String] = []
+    /// How many transactions each message to the peers had.
+    var told: [Int] = []
     var builds: [BlockDraft] = []
     /// Whether final blocks are written only by `finishCommits`.
     var isDiskSlow = false
@@ -108,6 +110,7 @@ struct OneValidator: ~Copyable {
             }
         case .admitted(_, let ticket): log.append("admitted \(ticket)")
         case .refused(_, let refusal, let ticket): log.append("refused \(ticket) \(refusal.code)")
+        case .send(.transactions(let transactions), _): told.append(transactions.count)
         case .send, .verify, .replay, .serve, .recheck, .penalize, .report, .keyInUse: break
         }
     }
