@@ -55,7 +55,7 @@ extension Sentences {
             - Send the same transaction again; it happens once, however often it is sent.
         tx.dropped cause=notExecutable
             The node has let go of the transaction: it could not be executed when it was tried.
-            - Send the same transaction again; it happens once, however often it is sent.
+            - Send the same transaction again: it happens once, or the answer says what is wrong.
         node.stopping
             The node stops.
             - Send it to another node.
