@@ -20,6 +20,9 @@ struct ChainCheck {
     func run(_ checkup: inout Checkup) async {
         if let own { await checkOwn(at: own, &checkup) }
         guard let other else {
+            if let checkpoint {
+                checkup.unknown("checkpoint", "\(checkpoint) was compared with no other node")
+            }
             return checkup.unknown(
                 "others", "name another node of the chain to compare with: --node URL")
         }
@@ -29,6 +32,10 @@ struct ChainCheck {
     private func client(_ base: String) throws -> Client { try Client(base: base, patience: 10) }
 
     private var networkKey: String? { try? home.readKey(.network).publicKey.hex }
+
+    private var checkpoint: Checkpoint? {
+        try? NodeSettings.load(home.configuration).disk.checkpoint
+    }
 
     // MARK: The own node
 
@@ -127,7 +134,7 @@ struct ChainCheck {
     private func checkCheckpoint(
         _ client: Client, newest: Checkpoint?, _ checkup: inout Checkup
     ) async {
-        guard let own = try? NodeSettings.load(home.configuration).disk.checkpoint else { return }
+        guard let own = checkpoint else { return }
         let hasEnded = newest.map { own.epoch <= $0.epoch } ?? false
         let end = hasEnded ? await client.end(of: own.epoch) : nil
         guard end?.hash != own.hash else {
