@@ -26,8 +26,8 @@ public struct Overlay {
         let content: Content
     }
 
-    /// All keys and values, also those that were overwritten: gas pays for each byte. Thousands of
-    /// small arrays that end together would leave the allocator slow for the next block.
+    /// All keys and values, also those that were overwritten: gas and the limits of a block's steps
+    /// bound them. Thousands of small arrays that end together would leave the allocator slow.
     private var bytes: [UInt8] = []
     /// By the keys' numbers.
     private var slots: [Slot] = []

@@ -20,9 +20,11 @@ public struct WriteList: Sendable {
 
     /// - Precondition: the writes are sorted by key, each key once.
     init(_ writes: [Write], in bytes: [UInt8]) {
-        rows = RowList(
-            bytes: bytes,
-            places: writes.map { RowList.Place(key: $0.key, value: $0.value ?? 0..<0) })
+        let places = writes.map { RowList.Place(key: $0.key, value: $0.value ?? 0..<0) }
+        let all = RowList(bytes: bytes, places: places)
+        // A block may have overwritten or undone megabytes, and a hundred blocks wait for the disk.
+        let usedCount = places.reduce(0) { $0 + $1.key.count + $1.value.count }
+        rows = 2 * usedCount >= bytes.count ? all : Self.packed(all)
         removals = writes.map { $0.value == nil }
         index = HashIndex(capacity: writes.count)
         for write in writes {
@@ -46,6 +48,12 @@ public struct WriteList: Sendable {
                 hash: BytesKey(write.key).quickHash)
         }
         self.init(placed, in: rows.bytes)
+    }
+
+    private static func packed(_ rows: RowList) -> RowList {
+        var packed = RowList()
+        for row in 0..<rows.count { packed.append(rows.key(at: row), rows.value(at: row)) }
+        return packed
     }
 
     /// Those of the writes that `isKept` says so of.

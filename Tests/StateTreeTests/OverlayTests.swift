@@ -1,3 +1,4 @@
+import Codec
 import Testing
 
 @testable import StateTree
@@ -120,6 +121,21 @@ import Testing
             order.advance(&position)
         }
         #expect(found == expected)
+    }
+
+    @Test func `the changes of a block keep nothing that was overwritten, undone or the same`() {
+        let long = [UInt8](repeating: 7, count: 4_096)
+        var state = MemoryState()
+        state.apply(StateTree.apply([StateWrite(key: [3], value: long)], version: 0, over: state))
+        var overlay = Overlay(base: state)
+        for value in [long, long, [1]] { overlay.set([1], to: value) }
+        overlay.checkpoint()
+        overlay.set([2], to: long)
+        overlay.revert()
+        overlay.set([3], to: long)
+        let changes = StateTree.apply(list: overlay.takeWriteList(), version: 1, over: state)
+        #expect(changes.writes == [StateWrite(key: [1], value: [1])])
+        #expect(changes.writeList.rows.bytes == [1, 1])
     }
 
     @Test func `a revert without a checkpoint is a broken invariant`() async {
