@@ -88,8 +88,8 @@ public struct TaggedHasher {
         unsafe SHA256_Update(&state, bytes.baseAddress, bytes.count)
     }
 
-    /// `H(tag, x)` in one piece. The trees hash twenty short inputs for each transfer, and OpenSSL
-    /// takes a quarter longer where it pads them itself (measured; FIPS 180-4, 5.1.1).
+    /// `H(tag, x)` in one piece. The trees hash twenty short inputs for each transfer, so this
+    /// pads them in place (FIPS 180-4, 5.1.1), and OpenSSL takes whole blocks in one call.
     @inline(__always)
     static func hash(_ domain: Domain, _ bytes: UnsafeRawBufferPointer) -> Digest {
         let count = 16 + bytes.count

@@ -5,7 +5,7 @@ import OrderedCollections
 
 /// Transactions that peers have not been told of.
 struct Outbox: Sendable {
-    /// The least time between two messages, in which transactions gather for the next one.
+    /// How long transactions gather after a message. A full message or a proposal ends it early.
     static let pauseMilliseconds: UInt64 = 2
 
     var transactions: [SignedTransaction] = []

@@ -17,7 +17,7 @@ public struct NodeList: Sendable {
     /// - Parameter changeCount: how many changes of keys the nodes come from.
     init(version: UInt64, changeCount: Int = 0) {
         self.version = version
-        // A change makes half a node to two, and a node has 150 to 700 bytes.
+        // This is a guess that spares the list its first doublings; it grows where it must.
         rows = RowList(rowCapacity: changeCount, byteCapacity: 160 * changeCount)
     }
 

@@ -22,7 +22,7 @@ struct Scalar {
         self.words = [words.w0, words.w1, words.w2, words.w3, 0]
     }
 
-    /// k = SHA-512(R ‖ A ‖ M) mod L. OpenSSL hashes twice as fast as libsodium.
+    /// k = SHA-512(R ‖ A ‖ M) mod L. OpenSSL hashes, and libsodium reduces.
     init(r: Words32, key: Words32, message: [UInt8]) {
         var state = SHA512_CTX()
         var hash = InlineArray<8, UInt64>(repeating: 0)

@@ -9,7 +9,7 @@ import Networking
 import Replica
 import Synchronization
 
-/// The door: decodes, checks and verifies what comes from outside, on every core, before the core
+/// The door: decodes, checks and verifies what comes from outside, on many cores, before the core
 /// sees it. What is urgent (votes, certificates, proposals) goes before transactions.
 final class Verifier: Sendable {
     /// How many transactions one job checks; the jobs of a batch run side by side.
