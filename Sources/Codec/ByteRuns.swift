@@ -6,11 +6,37 @@ extension [UInt8] {
         unsafe withBytes(in: range) { unsafe [UInt8]($0) }
     }
 
+    /// The eight bytes from an offset on, little-endian.
+    public subscript(word offset: Int) -> UInt64 {
+        @inline(__always) get {
+            // Safe because the run has eight bytes, and any pattern is a number.
+            unsafe withBytes(in: offset..<offset + 8) {
+                UInt64(littleEndian: unsafe $0.loadUnaligned(as: UInt64.self))
+            }
+        }
+        @inline(__always) set {
+            precondition(offset >= 0 && offset + 8 <= count, "a word is in its array")
+            // Safe because the offset was checked.
+            unsafe withUnsafeMutableBytes {
+                unsafe $0.storeBytes(
+                    of: newValue.littleEndian, toByteOffset: offset, as: UInt64.self)
+            }
+        }
+    }
+
     /// Below 0 if the bytes of the range come before `key` in byte order, and 0 if they are it.
     public func order(_ range: Range<Int>, to key: [UInt8]) -> Int {
         // Safe because the pointers are used within the call only.
         unsafe withBytes(in: range) { own in
             unsafe key.withUnsafeBytes { unsafe BytesKey.order(own, $0) }
+        }
+    }
+
+    /// The same for a run of other bytes.
+    public func order(_ range: Range<Int>, to other: [UInt8], _ otherRange: Range<Int>) -> Int {
+        // Safe because the pointers are used within the call only.
+        unsafe withBytes(in: range) { own in
+            unsafe other.withBytes(in: otherRange) { unsafe BytesKey.order(own, $0) }
         }
     }
 

@@ -63,6 +63,25 @@ public struct RowList: Hashable, Sendable {
         places.append(Place(key: start..<middle, value: middle..<bytes.count))
     }
 
+    /// - Parameter value: where it is in `source`. The other bytes are kept around it, in no row.
+    public mutating func append(
+        key: (inout ByteWriter) -> Void, value: Range<Int>, in source: [UInt8]
+    ) {
+        precondition(value.clamped(to: source.indices) == value, "the value is in its source")
+        var writer = ByteWriter(taking: &bytes)
+        let start = writer.count
+        key(&writer)
+        bytes = writer.take()
+        let middle = bytes.count
+        bytes += source
+        places.append(
+            Place(key: start..<middle, value: middle + value.lowerBound..<middle + value.upperBound)
+        )
+    }
+
+    /// Makes room for so many bytes in all.
+    public mutating func reserve(byteCount: Int) { bytes.reserveCapacity(byteCount) }
+
     /// Keeps these rows, in this order; no byte moves.
     public mutating func arrange(_ rows: [Int]) {
         places = rows.map { places[$0] }
