@@ -16,15 +16,19 @@ extension [UInt8] {
 
     /// Lower-case hexadecimal digits, two for each byte.
     public var hex: String {
-        let alphabet = Array("0123456789abcdef".utf8)
-        var digits: [UInt8] = []
-        digits.reserveCapacity(2 * count)
-        for byte in self {
-            digits.append(alphabet[Int(byte >> 4)])
-            digits.append(alphabet[Int(byte & 0x0F)])
+        // Safe because the string has room for two digits of each byte.
+        unsafe String(unsafeUninitializedCapacity: 2 * count) { digits in
+            for (index, byte) in enumerated() {
+                unsafe digits[2 * index] = hexDigit(byte >> 4)
+                unsafe digits[2 * index + 1] = hexDigit(byte & 0x0F)
+            }
+            return 2 * count
         }
-        return String(decoding: digits, as: UTF8.self)
     }
+}
+
+private func hexDigit(_ value: UInt8) -> UInt8 {
+    value + (value < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
 }
 
 private func hexValue(_ digit: UInt8) -> UInt8? {
