@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 
 /// Why a transaction that was taken waits no more, though no block that is known here contains it.
@@ -75,9 +76,14 @@ public enum DropReason: Hashable, Sendable {
 /// What left the pool and is not to be read from the disk: what final blocks contain that are not
 /// written yet, and what no block contains.
 struct Departures: Sendable {
-    private var unwritten: [Digest: SignedTransaction] = [:]
-    /// Ascending by height.
-    private var blocks: [(height: Height, ids: [Digest])] = []
+    private struct Unwritten {
+        let height: Height
+        let transactions: [SignedTransaction]
+        let places: HashSlots
+    }
+
+    /// Ascending by height. Each has an index of its own, which goes with it at no cost.
+    private var blocks: [Unwritten] = []
     private var departures: RecentValues<Digest, Departure>
 
     init(capacity: Int) {
@@ -85,7 +91,14 @@ struct Departures: Sendable {
     }
 
     /// A transaction of a final block that is not written yet.
-    func unwritten(_ id: Digest) -> SignedTransaction? { unwritten[id] }
+    func unwritten(_ id: Digest) -> SignedTransaction? {
+        let hash = id.quickHash
+        for block in blocks {
+            let place = block.places.number(of: hash) { block.transactions[$0].id == id }
+            if let place { return block.transactions[place] }
+        }
+        return nil
+    }
 
     subscript(id: Digest) -> Departure? { departures[id] }
 
@@ -95,18 +108,15 @@ struct Departures: Sendable {
 
     mutating func finalized(_ transactions: [SignedTransaction], at height: Height) {
         guard !transactions.isEmpty else { return }
-        for transaction in transactions {
-            unwritten[transaction.id] = transaction
+        var places = HashSlots(capacity: transactions.count)
+        for place in transactions.indices {
+            places.insert(place, for: transactions[place].id.quickHash)
         }
-        blocks.append((height, transactions.map(\.id)))
+        blocks.append(Unwritten(height: height, transactions: transactions, places: places))
     }
 
     /// The disk has the blocks up to a height.
     mutating func written(through height: Height) {
-        let written = blocks.prefix { $0.height <= height }
-        for id in written.flatMap(\.ids) {
-            unwritten[id] = nil
-        }
-        blocks.removeFirst(written.count)
+        blocks.removeAll { $0.height <= height }
     }
 }

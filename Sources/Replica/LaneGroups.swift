@@ -1,3 +1,5 @@
+import Codec
+
 /// Lanes with a value each, in groups whose keys are in order.
 ///
 /// Whatever a group holds, a lane enters and leaves at the same cost.
@@ -57,12 +59,6 @@ struct LaneGroups<Key: Hashable & Comparable & Sendable, Value: Sendable>: Senda
 
     /// The first place of a key that is not below this one.
     private func index(of key: Key) -> Int {
-        var low = 0
-        var high = keys.count
-        while low < high {
-            let middle = (low + high) / 2
-            if keys[middle] < key { low = middle + 1 } else { high = middle }
-        }
-        return low
+        firstIndex(of: keys.count) { keys[$0] >= key }
     }
 }

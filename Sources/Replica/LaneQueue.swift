@@ -6,6 +6,11 @@ struct LaneQueue: Sendable {
     var next: UInt64
     /// The waiting sequences, ascending, with their ids.
     var waiting: [(sequence: UInt64, id: Digest)]
+    /// What `ReadyLanes` has of this lane, so that the pool asks there only after a change.
+    var readyID: Digest?
+
+    /// The transaction with a sequence, if it waits.
+    func id(at sequence: UInt64) -> Digest? { waiting.first { $0.sequence == sequence }?.id }
 
     /// The first sequence from the next one on that does not wait.
     var end: UInt64 {

@@ -69,8 +69,7 @@ public struct Mempool: Sendable {
     private var accountCounts: [Address: Int] = [:]
     private var sourceBytes: [PublicKey: Int] = [:]
     private var order = PriceOrder()
-    /// The entries by the last height at which they wait.
-    private var deadlines: [Height: Set<Digest>] = [:]
+    private var deadlines = Deadlines()
     /// Of the last final block that the pool has heard of.
     private(set) var height = Height.genesis
     /// No deadline is at or below this height.
@@ -80,7 +79,7 @@ public struct Mempool: Sendable {
     var lastLook = (height: Height.genesis, arrival: UInt64(0))
     /// What came before this arrival came in an earlier epoch.
     private var firstOfEpoch: UInt64 = 0
-    private var recent: RecentIDs
+    private var recent: RecentDigests
     private var final: FinalLanes
     private var departures: Departures
     private var spare = SpareTransactions()
@@ -88,7 +87,7 @@ public struct Mempool: Sendable {
 
     public init(limits: Limits = Limits()) {
         self.limits = limits
-        recent = RecentIDs(capacity: limits.remembered)
+        recent = RecentDigests(capacity: limits.remembered)
         final = FinalLanes(capacity: limits.remembered)
         departures = Departures(capacity: limits.departures)
     }
@@ -155,10 +154,10 @@ public struct Mempool: Sendable {
     ) throws(MempoolError) -> Bool {
         let content = transaction.value.transaction
         let lane = Lane(sender: content.sender, number: content.lane)
-        let head = ready.head(of: lane)
+        let head = lanes[lane]?.readyID
         do throws(MempoolError) {
             try take(transaction, facts: facts, height: height, view: view)
-            guard let newHead = ready.head(of: lane) else { return false }
+            guard let newHead = lanes[lane]?.readyID else { return false }
             return newHead != head
         } catch {
             if error.leavesItToOthers { spare.insert(transaction.value) }
@@ -216,7 +215,7 @@ public struct Mempool: Sendable {
         let rank = PriceOrder.Place(
             maxFee: content.maxFee.value, gasLimit: content.gasLimit, arrival: nextArrival,
             id: signed.id)
-        let replaced = queue?.waiting.first { $0.sequence == content.sequence }?.id
+        let replaced = queue?.id(at: content.sequence)
         if let replaced {
             guard offersAnEighthMore(rank, than: replaced) else { throw .replacementUnderpriced }
         } else {
@@ -303,7 +302,7 @@ public struct Mempool: Sendable {
     private mutating func insert(_ entry: Entry, rank: PriceOrder.Place, next: UInt64) {
         let id = entry.transaction.value.id
         entries[id] = entry
-        deadlines[entry.deadline, default: []].insert(id)
+        deadlines.insert(id, arrival: entry.arrival, at: entry.deadline)
         // The door's height may lag behind the last finalized block's.
         expiredTo = min(expiredTo, entry.deadline.lowered(by: 1))
         byteCount += entry.bytes
@@ -327,8 +326,7 @@ public struct Mempool: Sendable {
     /// - Returns: the lane that it waited in, which the caller refreshes; nil if it did not wait.
     private mutating func unlist(_ id: Digest) -> Lane? {
         guard let entry = entries.removeValue(forKey: id) else { return nil }
-        deadlines[entry.deadline]?.remove(id)
-        if deadlines[entry.deadline]?.isEmpty == true { deadlines[entry.deadline] = nil }
+        deadlines.remove(arrival: entry.arrival, at: entry.deadline)
         byteCount -= entry.bytes
         if let count = accountCounts[entry.lane.sender] {
             accountCounts[entry.lane.sender] = count > 1 ? count - 1 : nil
@@ -348,18 +346,19 @@ public struct Mempool: Sendable {
     private mutating func refresh(_ lane: Lane) {
         let queue = lanes[lane]
         gaps.note(queue?.missing, in: lane, due: height.advanced(by: limits.gapHeights))
-        let entry = queue.flatMap { waiting(in: $0, at: $0.next) }
-        let id = entry?.transaction.value.id
-        guard id != ready.head(of: lane) else { return }
-        ready.remove(lane)
-        guard let entry, let id else { return }
+        guard let queue else { return ready.remove(lane) }
+        let id = queue.id(at: queue.next)
+        guard id != queue.readyID else { return }
+        if queue.readyID != nil { ready.remove(lane) }
+        lanes[lane]?.readyID = id
+        guard let id, let entry = entries[id] else { return }
         ready.insert(
             ReadyLanes.Head(lane: lane, sequence: entry.sequence, id: id, deadline: entry.deadline),
             view: view(of: entry))
     }
 
     private func waiting(in queue: LaneQueue, at sequence: UInt64) -> Entry? {
-        queue.waiting.first { $0.sequence == sequence }.flatMap { entries[$0.id] }
+        queue.id(at: sequence).flatMap { entries[$0] }
     }
 
     /// What is offered by the transaction that waits with a sequence.
@@ -497,7 +496,7 @@ public struct Mempool: Sendable {
         }
         while expiredTo < height {
             expiredTo = deadlines.isEmpty ? height : expiredTo.advanced(by: 1)
-            for id in deadlines[expiredTo]?.sorted() ?? [] {
+            for id in deadlines.ids(at: expiredTo) {
                 remove(id, departure(atDeadlineOf: id))
             }
         }
@@ -588,12 +587,12 @@ public struct Mempool: Sendable {
             else { return false }
         }
         let heads = entries.values.count { $0.sequence == lanes[$0.lane]?.next }
-        guard heads == ready.count else { return false }
+        guard heads == ready.count, lanes.allSatisfy({ $1.readyID == ready.head(of: $0) })
+        else { return false }
         guard lanes.allSatisfy({ $0.value.missing == gaps.missing(in: $0.key) }) else {
             return false
         }
-        let due = deadlines.mapValues(\.count).values.reduce(0, +)
-        return bytes == byteCount && due == entries.count
+        return bytes == byteCount && deadlines.count == entries.count
             && entries.values.allSatisfy { $0.deadline > expiredTo }
     }
 }

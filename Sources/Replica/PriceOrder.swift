@@ -1,3 +1,4 @@
+import Codec
 import Cryptography
 
 /// The places of a pool's transactions, the best offer first.
@@ -24,17 +25,9 @@ struct PriceOrder: Sendable {
     private(set) var places: [Place] = []
 
     mutating func insert(_ place: Place) {
-        var low = 0
-        var high = places.count
-        while low < high {
-            let middle = (low + high) / 2
-            if place.precedes(places[middle]) {
-                high = middle
-            } else {
-                low = middle + 1
-            }
-        }
-        places.insert(place, at: low)
+        // Most transactions offer the same price, and then the last to come goes last.
+        guard let last = places.last, place.precedes(last) else { return places.append(place) }
+        places.insert(place, at: firstIndex(of: places.count) { place.precedes(places[$0]) })
     }
 
     /// Lets go of stale places once they are many; and of those at the end, so that the last one is
