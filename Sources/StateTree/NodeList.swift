@@ -1,4 +1,5 @@
 import Codec
+import Cryptography
 
 /// A tree node to store.
 public struct StoredNode: Hashable, Sendable {
@@ -9,9 +10,10 @@ public struct StoredNode: Hashable, Sendable {
 /// The new tree nodes of one version, in a few pieces of memory as a `WriteList` is.
 public struct NodeList: Sendable {
     private let version: UInt64
-    /// As the database has them.
+    /// As the database has them. Behind a branch, in no row, stand the hashes of its quarters.
     public private(set) var rows: RowList
     private var paths: [TreePath] = []
+    private var isLoneLeaf = false
     private var index = HashIndex()
 
     /// - Parameter changeCount: how many changes of keys the nodes come from.
@@ -29,11 +31,31 @@ public struct NodeList: Sendable {
 
     public func key(at place: Int) -> NodeKey { NodeKey(version: version, path: paths[place]) }
 
-    mutating func append(_ node: TreeNode, at path: TreePath) {
-        let key = NodeKey(version: version, path: path)
-        rows.append(key: { key.encode(into: &$0) }, value: { node.encode(into: &$0) })
-        paths.append(path)
+    /// Where in the rows' bytes a node is as `TreeReader.nodeWithHashes` gives it.
+    public func valueWithHashes(at place: Int) -> Range<Int> {
+        let value = rows.places[place].value
+        return value.lowerBound..<value.upperBound + (isLoneLeaf ? 0 : TreeBranch.hashesByteCount)
     }
+
+    /// - Returns: the branch's hash.
+    mutating func append(_ branch: consuming TreeBranch, at path: TreePath) -> Digest {
+        let key = NodeKey(version: version, path: path)
+        branch.hashQuarters()
+        rows.append(key: { key.encode(into: &$0) }, value: branch.encoding, in: branch.bytes)
+        paths.append(path)
+        return branch.hash
+    }
+
+    mutating func append(root leaf: TreeLeaf) {
+        precondition(count == 0, "a tree of one leaf has no other node")
+        rows.append(NodeKey(version: version, path: .empty).bytes, TreeNode.leaf(leaf).encoded())
+        paths.append(.empty)
+        isLoneLeaf = true
+    }
+
+    /// Makes room for a tree that changes everywhere as in its first sixteenth, and a little more.
+    /// Doubling would copy megabytes several times over.
+    mutating func expectSixteenfold() { rows.reserve(byteCount: 19 * rows.bytes.count) }
 
     /// Orders the nodes as their keys are, so that a database adds each behind the last one, and
     /// lets `node(at:)` find them.
@@ -48,7 +70,13 @@ public struct NodeList: Sendable {
         for path in paths { index.append(path.quickHash) }
     }
 
-    func node(at path: TreePath) -> [UInt8]? {
-        index.number(of: path.quickHash) { paths[$0] == path }.map { rows.value(at: $0) }
+    private func place(of path: TreePath) -> Int? {
+        index.number(of: path.quickHash) { paths[$0] == path }
+    }
+
+    func node(at path: TreePath) -> [UInt8]? { place(of: path).map { rows.value(at: $0) } }
+
+    func nodeWithHashes(at path: TreePath) -> [UInt8]? {
+        place(of: path).map { rows.bytes.copy(valueWithHashes(at: $0)) }
     }
 }

@@ -28,11 +28,18 @@ public struct StackedReader<Base: StateReader>: StateReader {
     }
 
     public func node(_ key: NodeKey) -> [UInt8]? {
-        for index in changes.indices.reversed() where changes[index].version <= key.version {
-            guard changes[index].version == key.version else { break }
-            return changes[index].nodeList.node(at: key.path)
-        }
-        return base.node(key)
+        guard let layer = layer(of: key) else { return base.node(key) }
+        return changes[layer].nodeList.node(at: key.path)
+    }
+
+    public func nodeWithHashes(_ key: NodeKey) -> [UInt8]? {
+        guard let layer = layer(of: key) else { return base.nodeWithHashes(key) }
+        return changes[layer].nodeList.nodeWithHashes(at: key.path)
+    }
+
+    private func layer(of key: NodeKey) -> Int? {
+        let layer = firstIndex(of: changes.count) { changes[$0].version >= key.version }
+        return layer < changes.count && changes[layer].version == key.version ? layer : nil
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {

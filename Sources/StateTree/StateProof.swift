@@ -95,7 +95,7 @@ extension StateTree {
                 if let end = walk(branch, towards: nibble, &siblings) {
                     return StateProof(siblings: siblings, end: end)
                 }
-                guard case .branch(_, let version) = branch.children[nibble] else {
+                guard case .branch(_, let version) = branch[nibble] else {
                     preconditionFailure("a walk that did not end meets a branch")
                 }
                 next = NodeKey(version: version, path: nodeKey.path.appending(nibble))

@@ -47,6 +47,10 @@ public protocol TreeReader {
     /// The bytes of a stored tree node.
     func node(_ key: NodeKey) -> [UInt8]?
 
+    /// The same for an update. A reader that still has the node as its `NodeList` had it gives it
+    /// with the hashes behind it, which the update then need not compute again.
+    func nodeWithHashes(_ key: NodeKey) -> [UInt8]?
+
     var root: TreeRoot { get }
 }
 
@@ -59,6 +63,8 @@ public protocol StateReader: TreeReader {
 }
 
 extension TreeReader {
+    public func nodeWithHashes(_ key: NodeKey) -> [UInt8]? { node(key) }
+
     public var rootKey: NodeKey? {
         root.nodeVersion.map { NodeKey(version: $0, path: .empty) }
     }
@@ -79,15 +85,4 @@ func precedes(_ a: [UInt8], _ b: [UInt8]) -> Bool {
 /// The least key above `key`.
 func successor(of key: [UInt8]) -> [UInt8] {
     key + [0]
-}
-
-/// The least of so many indices from which on a condition holds; `count` if it holds for none.
-@inline(__always)
-func firstIndex(of count: Int, where holds: (Int) -> Bool) -> Int {
-    var (low, high) = (0, count)
-    while low < high {
-        let middle = low + (high - low) / 2
-        if holds(middle) { high = middle } else { low = middle + 1 }
-    }
-    return low
 }

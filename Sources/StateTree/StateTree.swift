@@ -33,9 +33,14 @@ public enum StateTree {
     }
 
     /// The same for the writes of an `Overlay`.
+    ///
+    /// - Parameter earlier: changes that are the result if they came of the same arguments.
     public static func apply(
-        list writes: WriteList, version: UInt64, over reader: some TreeReader
+        list writes: WriteList, version: UInt64, over reader: some TreeReader,
+        earlier: StateChanges? = nil
     ) -> StateChanges {
+        let origin = StateChanges.Origin(tree: reader.root, writes: writes)
+        if let earlier, earlier.version == version, earlier.origin == origin { return earlier }
         let bytes = writes.rows.bytes
         let changes = (0..<writes.count).map { place in
             let write = writes.write(at: place)
@@ -46,7 +51,7 @@ public enum StateTree {
         let update = update(changes, version: version, over: reader)
         return StateChanges(
             version: version, writeList: writes.filtered(update.isEffective),
-            nodeList: update.nodes, stale: update.stale, tree: update.root)
+            nodeList: update.nodes, stale: update.stale, tree: update.root, origin: origin)
     }
 
     public static func keyHash(_ key: [UInt8]) -> Digest { keyHash(in: key, key.indices) }
@@ -65,9 +70,9 @@ public enum StateTree {
     }
 
     /// The same on hashes; `changes` may come in any order.
-    static func update<Reader: TreeReader>(
-        _ changes: [TreeChange], version: UInt64, over reader: Reader
-    ) -> TreeUpdate<Reader> {
+    static func update(
+        _ changes: [TreeChange], version: UInt64, over reader: some TreeReader
+    ) -> TreeUpdate {
         // The first words order nearly all, and the second sort then only compares neighbours.
         var sorted = changes.map { $0.key.words.w0.bigEndian }.sortedIndices().map { changes[$0] }
         sorted.sort { $0.key < $1.key }
@@ -99,18 +104,17 @@ struct TreeChange: Sendable {
 }
 
 /// One update in progress. The recursion is at most 64 nibbles deep.
-struct TreeUpdate<Reader: TreeReader> {
-    private let reader: Reader
+struct TreeUpdate {
+    /// The ledger has its reader as `any`, so generic code would not be specialised.
+    private let reader: any TreeReader
     private let version: UInt64
     private let changes: [TreeChange]
     private(set) var isEffective: [Bool]
     var nodes: NodeList
     private(set) var stale: [NodeKey] = []
     private(set) var root: TreeRoot
-    /// Branches that are done with. A new one is too large for the allocator's fast way.
-    private var spare: [TreeBranch] = []
 
-    init(reader: Reader, version: UInt64, changes: [TreeChange]) {
+    init(reader: some TreeReader, version: UInt64, changes: [TreeChange]) {
         self.reader = reader
         self.version = version
         self.changes = changes
@@ -138,7 +142,7 @@ struct TreeUpdate<Reader: TreeReader> {
         case .empty:
             root = .empty
         case .leaf(let leaf):
-            nodes.append(.leaf(leaf), at: .empty)
+            nodes.append(root: leaf)
             root = TreeRoot(hash: leaf.hash, nodeVersion: version)
         case .branch(let hash, let version):
             root = TreeRoot(hash: hash, nodeVersion: version)
@@ -165,21 +169,19 @@ struct TreeUpdate<Reader: TreeReader> {
             return rebuild(leaf, at: path, range)
         case .branch(_, let version):
             let key = NodeKey(version: version, path: path)
-            var branch = spare.popLast() ?? TreeBranch()
-            defer { spare.append(branch) }
-            load(key, into: &branch)
+            var branch = load(key)
             guard update(&branch, at: path, range) else { return child }
             stale.append(key)
-            return branch.collapsed ?? finish(branch, at: path)
+            if let child = branch.collapsed { return child }
+            return finish(consume branch, at: path)
         }
     }
 
-    private func load(_ key: NodeKey, into branch: inout TreeBranch) {
-        let bytes = reader.node(key) ?? []
-        var encoding = ByteReader(bytes.span.bytes)
-        guard (try? branch.read(from: &encoding)) == true, encoding.remaining == 0 else {
+    private func load(_ key: NodeKey) -> TreeBranch {
+        guard let branch = TreeBranch(stored: reader.nodeWithHashes(key) ?? []) else {
             preconditionFailure("a branch is stored where the tree names one: \(key)")
         }
+        return branch
     }
 
     /// Updates the children that have changes; whether any of them is another now.
@@ -194,20 +196,20 @@ struct TreeUpdate<Reader: TreeReader> {
             while end < range.upperBound, changes[end].key.nibble(at: path.count) == nibble {
                 end += 1
             }
-            let old = branch.children[nibble]
+            let old = branch[nibble]
             let new = update(old, at: path.appending(nibble), start..<end)
             if new != old {
-                branch.children[nibble] = new
+                branch[nibble] = new
                 isChanged = true
             }
+            if path.count == 0, start == 0, 8 * end <= range.count { nodes.expectSixteenfold() }
             start = end
         }
         return isChanged
     }
 
-    private mutating func finish(_ branch: TreeBranch, at path: TreePath) -> TreeChild {
-        nodes.append(.branch(branch), at: path)
-        return .branch(hash: branch.hash, version: version)
+    private mutating func finish(_ branch: consuming TreeBranch, at path: TreePath) -> TreeChild {
+        .branch(hash: nodes.append(branch, at: path), version: version)
     }
 
     /// The changes of `range` over a place that held at most one leaf.
@@ -259,7 +261,7 @@ struct TreeUpdate<Reader: TreeReader> {
             while end < range.upperBound, leaves[end].key.nibble(at: path.count) == nibble {
                 end += 1
             }
-            branch.children[nibble] = build(leaves, start..<end, at: path.appending(nibble))
+            branch[nibble] = build(leaves, start..<end, at: path.appending(nibble))
             start = end
         }
         return finish(branch, at: path)

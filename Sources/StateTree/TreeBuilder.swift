@@ -35,9 +35,9 @@ public struct TreeBuilder: Sendable {
     public mutating func finish() -> StateChanges {
         var tree = TreeRoot.empty
         if let last {
-            if !open.isEmpty { place(last, keeping: 1) }
-            store(open.first.map { .branch($0) } ?? .leaf(last), above: last, at: 0)
-            tree = TreeRoot(hash: open.first?.hash ?? last.hash, nodeVersion: version)
+            if open.isEmpty { nodes.append(root: last) } else { place(last, keeping: 1) }
+            let hash = open.first.map { nodes.append($0, at: .empty) }
+            tree = TreeRoot(hash: hash ?? last.hash, nodeVersion: version)
         }
         nodes.close()
         return StateChanges(
@@ -52,16 +52,10 @@ public struct TreeBuilder: Sendable {
         var child = TreeChild.leaf(leaf)
         while true {
             let depth = open.count - 1
-            open[depth].children[leaf.key.nibble(at: depth)] = child
+            open[depth][leaf.key.nibble(at: depth)] = child
             guard open.count > count else { return }
-            let branch = open.removeLast()
-            store(.branch(branch), above: leaf, at: depth)
-            child = .branch(hash: branch.hash, version: version)
+            let path = (0..<depth).reduce(TreePath.empty) { $0.appending(leaf.key.nibble(at: $1)) }
+            child = .branch(hash: nodes.append(open.removeLast(), at: path), version: version)
         }
-    }
-
-    private mutating func store(_ node: TreeNode, above leaf: TreeLeaf, at depth: Int) {
-        let path = (0..<depth).reduce(TreePath.empty) { $0.appending(leaf.key.nibble(at: $1)) }
-        nodes.append(node, at: path)
     }
 }

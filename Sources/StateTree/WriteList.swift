@@ -113,3 +113,14 @@ public struct WriteList: Sendable {
         return kindBit(of: lower)
     }
 }
+
+extension WriteList: Equatable {
+    /// The same keys with the same values, wherever their bytes lie.
+    public static func == (a: WriteList, b: WriteList) -> Bool {
+        a.removals == b.removals
+            && zip(a.rows.places, b.rows.places).allSatisfy { left, right in
+                a.rows.bytes.order(left.key, to: b.rows.bytes, right.key) == 0
+                    && a.rows.bytes.order(left.value, to: b.rows.bytes, right.value) == 0
+            }
+    }
+}

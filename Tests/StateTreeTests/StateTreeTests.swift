@@ -200,8 +200,8 @@ import Testing
 
     @Test func `a stored node is decoded to what it was`() throws {
         var branch = TreeBranch()
-        branch.children[3] = .leaf(TreeLeaf(key: Self.key("a"), value: Self.value(1)))
-        branch.children[9] = .branch(hash: Self.key("b"), version: 77)
+        branch[3] = .leaf(TreeLeaf(key: Self.key("a"), value: Self.value(1)))
+        branch[9] = .branch(hash: Self.key("b"), version: 77)
         for node in [
             TreeNode.branch(branch),
             .leaf(TreeLeaf(key: Self.key("c"), value: Self.value(2))),
