@@ -71,6 +71,11 @@ public struct Snapshot: CommittedState {
         return node
     }
 
+    public func nodeWithHashes(_ key: NodeKey) -> [UInt8]? {
+        // An update replaces what it reads, so the cache would keep it in vain.
+        cache.nodeWithHashes(key) ?? rows.get(.nodes, key.bytes, cache: use)
+    }
+
     /// The state after an earlier block.
     public func past(_ height: Height) throws(StateStoreError) -> PastState {
         guard height.value >= status.oldest else {

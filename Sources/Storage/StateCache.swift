@@ -6,8 +6,8 @@ import Synchronization
 /// before it wrote.
 ///
 /// A value is kept with the versions that it is known for, since the executor may read a state that
-/// is many commits old. Nodes never change under their key, so every reader may use them. At most
-/// about 20 MiB.
+/// is many commits old. Nodes never change under their key, so every reader may use them; of each
+/// path only the newest is kept. At most about 36 MiB.
 final class StateCache: Sendable {
     enum Lookup {
         /// The value, or nil for a key that is known to be absent.
@@ -15,12 +15,18 @@ final class StateCache: Sendable {
         case unknown
     }
 
-    private struct Entry {
-        let value: [UInt8]?
+    private struct Entry: BitwiseCopyable {
         /// The first version that it is known for.
         let since: UInt64
         /// Whether it holds up to the newest version, and not for that one alone.
         let isCurrent: Bool
+        let isAbsent: Bool
+    }
+
+    private struct NodeEntry: BitwiseCopyable {
+        let version: UInt64
+        /// Of the node as it is stored; hashes may follow it.
+        let byteCount: Int
     }
 
     /// Some of the values. With one lock for all, the door and the executor would wait while a
@@ -28,7 +34,7 @@ final class StateCache: Sendable {
     private final class Shard: Sendable {
         struct Content {
             var version: UInt64?
-            var entries = Generations<BytesKey, Entry>(countMax: 16_384 / shardCount)
+            var entries = RowCache<Entry>(bytesMax: (4 << 20) / shardCount)
         }
 
         let content = Mutex(Content())
@@ -40,37 +46,40 @@ final class StateCache: Sendable {
 
     /// A key without fields is one of the few records of the whole chain, like its parameters,
     /// which every block and every question reads.
-    private static func isKept(_ value: [UInt8]?, for key: [UInt8]) -> Bool {
-        (value?.count ?? 0) <= valueBytesMax || key.count == 3
+    private static func isKept(valueCount: Int, keyCount: Int) -> Bool {
+        keyCount == 3 || valueCount <= valueBytesMax && keyCount <= StateLimits.keyBytesMax
     }
 
     private let shards = (0..<shardCount).map { _ in Shard() }
-    private let nodes = Mutex(Generations<NodeKey, [UInt8]>(countMax: 8_192))
+    /// By their paths. A generation holds what a full block writes over ten million accounts.
+    private let nodes = Mutex(RowCache<NodeEntry>(bytesMax: 12 << 20))
     private let gaps = Mutex<(version: UInt64?, known: KnownGaps)>((nil, KnownGaps()))
 
-    private static func shard(of key: BytesKey) -> Int {
-        key.quickHash.value(seed: 0) & (shardCount - 1)
+    /// The seed is not that of the shard's own table, whose keys would else crowd into few slots.
+    private static func shard(of hash: QuickHash) -> Int {
+        hash.value(seed: 1) & (shardCount - 1)
     }
 
     func value(for key: [UInt8], at version: UInt64) -> Lookup {
-        let key = BytesKey(key)
-        return shards[Self.shard(of: key)].content.withLock { content in
-            guard let newest = content.version, let entry = content.entries[key],
+        let key = CacheKey(key)
+        return shards[Self.shard(of: key.hash)].content.withLock { content in
+            guard let newest = content.version, let (entry, value) = content.entries.row(for: key),
                 entry.since <= version, version <= (entry.isCurrent ? newest : entry.since)
             else { return .unknown }
-            return .known(entry.value)
+            return .known(entry.isAbsent ? nil : value)
         }
     }
 
     /// Remembers what a reader of `version` found.
     func found(_ value: [UInt8]?, for key: [UInt8], at version: UInt64) {
-        guard Self.isKept(value, for: key) else { return }
-        let key = BytesKey(key)
-        shards[Self.shard(of: key)].content.withLock { content in
+        let (key, bytes) = (CacheKey(key), value ?? [])
+        guard Self.isKept(valueCount: bytes.count, keyCount: key.range.count) else { return }
+        shards[Self.shard(of: key.hash)].content.withLock { content in
             // A reader that is late takes no value away from those of the newest version.
-            guard content.entries[key]?.isCurrent != true else { return }
-            let entry = Entry(value: value, since: version, isCurrent: version == content.version)
-            content.entries.insert(entry, for: key)
+            guard content.entries.row(for: key)?.note.isCurrent != true else { return }
+            let entry = Entry(
+                since: version, isCurrent: version == content.version, isAbsent: value == nil)
+            content.entries.put(key, entry, bytes, bytes.indices)
         }
     }
 
@@ -88,11 +97,24 @@ final class StateCache: Sendable {
     }
 
     func node(_ key: NodeKey) -> [UInt8]? {
-        nodes.withLock { $0[key] }
+        row(of: key).map { Array($0.value[..<$0.note.byteCount]) }
+    }
+
+    func nodeWithHashes(_ key: NodeKey) -> [UInt8]? { row(of: key)?.value }
+
+    private func row(of key: NodeKey) -> (note: NodeEntry, value: [UInt8])? {
+        let path = CacheKey(pathOf: key)
+        let row = nodes.withLock { $0.row(for: path) }
+        return row?.note.version == key.version ? row : nil
     }
 
     func found(_ node: [UInt8], for key: NodeKey) {
-        nodes.withLock { $0.insert(node, for: key) }
+        let path = CacheKey(pathOf: key)
+        nodes.withLock { nodes in
+            guard nodes.row(for: path)?.note.version ?? 0 <= key.version else { return }
+            let entry = NodeEntry(version: key.version, byteCount: node.count)
+            nodes.put(path, entry, node, node.indices)
+        }
     }
 
     /// The state at `version` is the newest, and nothing is known of it yet.
@@ -115,44 +137,35 @@ final class StateCache: Sendable {
             }
             gaps.version = run.last.version
         }
-        commit(nodesOf: run)
+        for changes in run.versions { commit(changes.nodeList) }
     }
 
-    /// Only the last node at each path is read again, and only older ones than the run are here.
-    private func commit(nodesOf run: ChangeRun) {
-        let first = run.versions[0].version
-        var paths: Set<TreePath> = []
-        let newestFirst = run.versions.reversed().map { changes in
-            (0..<changes.nodeList.count).compactMap { place in
-                run.versions.count == 1
-                    || paths.insert(changes.nodeList.key(at: place).path).inserted
-                    ? changes.nodeList[place] : nil
-            }
-        }
-        // The newest go in last, so that older ones do not push them out.
-        for (changes, new) in zip(run.versions, newestFirst.reversed()) {
-            nodes.withLock { nodes in
-                for key in changes.stale where key.version < first { nodes.remove(key) }
-                for node in new { nodes.insert(node.bytes, for: node.key) }
-            }
+    private func commit(_ list: NodeList) {
+        let rows = list.rows
+        for (index, place) in rows.places.enumerated() {
+            let key = list.key(at: index)
+            let path = CacheKey(pathOf: key, in: rows.bytes, place.key)
+            let entry = NodeEntry(version: key.version, byteCount: place.value.count)
+            nodes.withLock { $0.put(path, entry, rows.bytes, list.valueWithHashes(at: index)) }
         }
     }
 
     private func commit(_ writes: [StateWrite], at version: UInt64) {
-        var parts = [[(key: BytesKey, value: [UInt8]?)]](repeating: [], count: Self.shardCount)
+        var parts = [[(key: CacheKey, value: [UInt8]?)]](repeating: [], count: Self.shardCount)
         for write in writes {
-            let key = BytesKey(write.key)
-            parts[Self.shard(of: key)].append((key, write.value))
+            let key = CacheKey(write.key)
+            parts[Self.shard(of: key.hash)].append((key, write.value))
         }
         for (shard, writes) in zip(shards, parts) {
             shard.content.withLock { content in
                 for (key, value) in writes {
-                    guard Self.isKept(value, for: key.bytes) else {
+                    let bytes = value ?? []
+                    guard Self.isKept(valueCount: bytes.count, keyCount: key.range.count) else {
                         content.entries.remove(key)
                         continue
                     }
-                    let entry = Entry(value: value, since: version, isCurrent: true)
-                    content.entries.insert(entry, for: key)
+                    let entry = Entry(since: version, isCurrent: true, isAbsent: value == nil)
+                    content.entries.put(key, entry, bytes, bytes.indices)
                 }
                 content.version = version
             }
@@ -160,45 +173,13 @@ final class StateCache: Sendable {
     }
 }
 
-/// The last used entries, in two generations: when the young one is full, it becomes the old one,
-/// and what was not used since the last change is forgotten.
-struct Generations<Key: Hashable & Sendable, Value: Sendable>: Sendable {
-    private var young: [Key: Value] = [:]
-    private var old: [Key: Value] = [:]
-    private let countMax: Int
-
-    /// - Parameter countMax: entries of one generation.
-    init(countMax: Int) {
-        self.countMax = countMax
+extension CacheKey {
+    fileprivate init(pathOf key: NodeKey) {
+        self.init(pathOf: key, in: key.bytes, 0..<key.byteCount)
     }
 
-    /// Using an entry makes it young again.
-    subscript(key: Key) -> Value? {
-        mutating get {
-            if let value = young[key] { return value }
-            guard let value = old.removeValue(forKey: key) else { return nil }
-            insert(value, for: key)
-            return value
-        }
+    /// - Parameter range: where the node's key is in the bytes; its version comes first.
+    fileprivate init(pathOf key: NodeKey, in bytes: [UInt8], _ range: Range<Int>) {
+        self.init(bytes: bytes, range: range.dropFirst(8), hash: key.path.quickHash)
     }
-
-    mutating func insert(_ value: Value, for key: Key) {
-        if young.count >= countMax {
-            old = young
-            young = [:]
-        }
-        young[key] = value
-    }
-
-    mutating func remove(_ key: Key) {
-        young[key] = nil
-        old[key] = nil
-    }
-
-    mutating func removeAll() {
-        young = [:]
-        old = [:]
-    }
-
-    var count: Int { young.count + old.count }
 }

@@ -4,21 +4,6 @@ import Testing
 @testable import Storage
 
 @Suite struct StateCacheTests {
-    @Test func `the last used entries stay and the number is bounded`() {
-        var entries = Generations<Int, Int>(countMax: 10)
-        for number in 0..<1_000 {
-            entries.insert(number, for: number)
-            #expect(entries[0] == 0)
-            #expect(entries.count <= 20)
-        }
-        #expect(entries[999] == 999)
-        #expect(entries[500] == nil)
-        entries.remove(0)
-        #expect(entries[0] == nil)
-        entries.removeAll()
-        #expect(entries.count == 0)
-    }
-
     private static func isKnown(_ cache: StateCache, _ key: [UInt8], _ version: UInt64) -> Bool {
         switch cache.value(for: key, at: version) {
         case .known: true
