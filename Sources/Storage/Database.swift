@@ -266,9 +266,16 @@ public final class Database: @unchecked Sendable {
 
     /// Writes all tables anew, so that the room of deleted rows is free now and not in time.
     public func compact() {
+        // Safe because the handles are open, and the options are destroyed after their last use.
+        let options = unsafe rocksdb_compactoptions_create()
+        defer { unsafe rocksdb_compactoptions_destroy(options) }
+        // This is kForceOptimized. RocksDB would else only move some tables to the last level, and
+        // the next node to run would write them anew.
+        unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, 3)
         for column in Column.allCases {
-            // Safe because the handles are open; no keys stand for all of them.
-            unsafe rocksdb_compact_range_cf(handle, columnHandle(column), nil, 0, nil, 0)
+            // Safe because no keys stand for all of them.
+            unsafe rocksdb_compact_range_cf_opt(
+                handle, columnHandle(column), options, nil, 0, nil, 0)
         }
     }
 

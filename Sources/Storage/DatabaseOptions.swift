@@ -73,6 +73,12 @@ enum DatabaseOptions {
         if [.history, .index, .nodes].contains(column) {
             unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 12)
         }
+        // Busy accounts lie among all others, so each merge of values writes the whole first level
+        // anew. RocksDB would keep up to 256 MiB of idle accounts there.
+        if column == .flat {
+            unsafe rocksdb_options_set_max_bytes_for_level_base(options, 4 << 20)
+            unsafe rocksdb_options_set_target_file_size_base(options, 16 << 20)
+        }
         unsafe rocksdb_options_set_compression(
             options, column.isCompressed ? lz4 : noCompression)
         return unsafe options
