@@ -24,6 +24,9 @@ public struct FinalBlock: Sendable {
 public enum BlockJob: Sendable {
     /// Make a block's bytes durable.
     case store(Block)
+    /// The same without an answer, while the leader still checks its block. The `store` that
+    /// follows then finds the work done.
+    case storeAhead(Block)
     /// Make the state after consecutive final blocks the newest, in one write. The last block of an
     /// epoch comes alone.
     case commit([FinalBlock], mustSync: Bool)
@@ -73,6 +76,8 @@ public struct BlockKeeper<Disk: Tables> {
     /// The newest committed height that a crash may lose.
     private var unsynced: Height?
     private var waiting = Waiting.none
+    /// The last block that was stored ahead, until a commit may have deleted it.
+    private var ahead: BlockSummary?
     /// No undecided block on the disk is below this height.
     private var undecidedFrom = Height.genesis
 
@@ -92,14 +97,16 @@ public struct BlockKeeper<Disk: Tables> {
         _ job: BlockJob, at now: Instant, into outputs: inout [Output]
     ) -> Bool {
         switch job {
+        case .store(let block) where block.hash == ahead?.hash:
+            outputs.append(.replica(.stored(block.hash)))
+            return false
         case .store(let block):
-            var writes: [RowWrite] = []
-            blocks.put(
-                hash: block.hash, height: block.header.height, header: block.header.encoded(),
-                body: block.body.encoded(), in: &writes)
-            blocks.tables.write(writes)
-            undecidedFrom = min(undecidedFrom, block.header.height)
+            write(block)
             waiting = .stored(block.hash)
+            return true
+        case .storeAhead(let block):
+            write(block)
+            ahead = block.header.summary
             return true
         case .commit(let final, let mustSync):
             // A block that became final through two finalizations is committed once.
@@ -122,6 +129,12 @@ public struct BlockKeeper<Disk: Tables> {
         }
     }
 
+    /// When to call `sync` if no job has come; nil while all is durable. On a busy chain the next
+    /// block comes well before.
+    public var syncDeadline: Instant? {
+        unsynced == nil ? nil : lastSync.advanced(byMilliseconds: 2 * Self.syncMilliseconds)
+    }
+
     /// Makes everything durable that was written so far, and says what rests on it.
     public mutating func sync(at now: Instant, into outputs: inout [Output]) {
         blocks.tables.sync()
@@ -137,6 +150,15 @@ public struct BlockKeeper<Disk: Tables> {
     }
 
     // MARK: Writing
+
+    private mutating func write(_ block: Block) {
+        var writes: [RowWrite] = []
+        blocks.put(
+            hash: block.hash, height: block.header.height, header: block.header.encoded(),
+            body: block.body.encoded(), in: &writes)
+        blocks.tables.write(writes)
+        undecidedFrom = min(undecidedFrom, block.header.height)
+    }
 
     private mutating func commit(
         _ final: [FinalBlock], through header: Header, into outputs: inout [Output]
@@ -159,6 +181,7 @@ public struct BlockKeeper<Disk: Tables> {
         self.state = state
         head = header.summary
         unsynced = header.height
+        if let ahead, ahead.height <= header.height { self.ahead = nil }
         outputs.append(.committed(final, state))
         for block in final {
             let accounts = block.execution.narrowedAccounts

@@ -51,7 +51,8 @@ extension BlockExecutor {
             send(.replica(.executed(instance: request.instance, hash: request.hash, result)))
         case .build(let draft):
             let (instance, view) = (draft.instance, draft.view)
-            guard let built = build(draft, shouldStop: shouldStop) else {
+            let built = build(draft, shouldStop: shouldStop) { send(.disk(.storeAhead($0))) }
+            guard let built else {
                 return send(.replica(.buildFailed(instance: instance, view: view)))
             }
             if built.isSubstitute { send(.substituted(view)) }

@@ -183,7 +183,8 @@ public struct BlockExecutor<Base: StateReader> {
 
     /// Executes what the body says; nil unless the header says the same.
     private func run(
-        _ block: Block, _ transactions: [Verified<SignedTransaction>], on parent: ParentState
+        _ block: Block, _ transactions: [Verified<SignedTransaction>], on parent: ParentState,
+        earlier: BlockExecution? = nil
     ) -> BlockExecution? {
         let header = block.header
         let context = BlockContext(header: header, parentTimestamp: parent.summary.timestamp)
@@ -191,7 +192,8 @@ public struct BlockExecutor<Base: StateReader> {
             let execution = try? Ledger.execute(
                 transactions, evidence: block.body.evidence,
                 participation: block.body.participation, context: context,
-                over: parent.reader, sets: sets, signatures: signatures, election: election)
+                over: parent.reader, sets: sets, signatures: signatures, election: election,
+                earlier: earlier)
         else { return nil }
         let outcome = execution.outcome
         guard outcome.stateRoot == header.stateRoot,
@@ -205,9 +207,13 @@ public struct BlockExecutor<Base: StateReader> {
 
     /// Fills a block, checks it as every other node will, and remembers it.
     ///
-    /// - Parameter shouldStop: asked before each candidate: whether the time is up.
+    /// - Parameters:
+    ///   - shouldStop: asked before each candidate: whether the time is up.
+    ///   - beforeCheck: is shown the filled block, which may still fail.
     /// - Returns: nil if the parent is not here or the last block of the instance.
-    public mutating func build(_ draft: BlockDraft, shouldStop: () -> Bool) -> BuiltBlock? {
+    public mutating func build(
+        _ draft: BlockDraft, shouldStop: () -> Bool, beforeCheck: (Block) -> Void = { _ in }
+    ) -> BuiltBlock? {
         guard draft.epoch == instance.epoch, let parent = state(after: draft.parent.hash),
             draft.epoch == Queries.epoch(over: parent.reader),
             let version = version(after: parent)
@@ -215,6 +221,7 @@ public struct BlockExecutor<Base: StateReader> {
         let filled = fill(
             draft, on: parent, version, candidates: draft.candidates, evidence: draft.evidence,
             participation: draft.participation, shouldStop: shouldStop)
+        beforeCheck(filled.block)
         var block = check(filled, on: parent, version)
         let isSubstitute = block == nil
         if isSubstitute {
@@ -284,7 +291,8 @@ public struct BlockExecutor<Base: StateReader> {
         _ filled: FilledBlock, on parent: ParentState, _ version: ProtocolVersion
     ) -> Block? {
         guard isWellFormed(filled.block, on: parent.summary, version),
-            let execution = run(filled.block, filled.built.included, on: parent)
+            let execution = run(
+                filled.block, filled.built.included, on: parent, earlier: filled.built.execution)
         else { return nil }
         executed[filled.block.hash] = ExecutedBlock(block: filled.block, execution: execution)
         return filled.block

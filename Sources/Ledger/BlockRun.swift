@@ -268,7 +268,9 @@ struct BlockRun {
     /// Runs the steps that come after the transactions and commits to the state.
     ///
     /// - Parameter sets: that the caller has at hand.
-    consuming func finish(_ election: Election, sets: [ValidatorSet]) -> BlockExecution {
+    consuming func finish(
+        _ election: Election, sets: [ValidatorSet], earlier: StateChanges? = nil
+    ) -> BlockExecution {
         BlockSteps.end(
             &state, context: context, rules: rules, collectedFees: collectedFees,
             election: election, known: sets)
@@ -280,7 +282,8 @@ struct BlockRun {
         }
         let base = state.base
         let changes = StateTree.apply(
-            list: state.takeWriteList(), version: context.height.value, over: base)
+            list: state.takeWriteList(), version: context.height.value, over: base,
+            earlier: earlier)
         return BlockExecution(
             outcome: ExecutionOutcome(
                 stateRoot: changes.root,

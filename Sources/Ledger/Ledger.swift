@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import StateTree
 
@@ -95,9 +96,11 @@ public enum Ledger {
     /// with what it has. Each costs two comparisons, and a pool offers fewer.
     public static let candidatesPassedOverMax = Limits.blockTransactionsMax
 
-    private struct Lane: Hashable {
+    private struct Lane: QuicklyHashable {
         let sender: Address
         let number: UInt16
+
+        var quickHash: QuickHash { sender.words.quickHash(with: UInt64(number)) }
 
         init(of transaction: Transaction) {
             sender = transaction.sender
@@ -190,12 +193,16 @@ public enum Ledger {
 
     /// Executes what a block's body says over its parent's state.
     ///
-    /// - Parameter sets: of the block's epoch and the one before, where the caller has them.
+    /// - Parameters:
+    ///   - sets: of the block's epoch and the one before, where the caller has them.
+    ///   - earlier: an execution at this height over the same reader. Its tree serves again if the
+    ///     writes are the same, byte for byte: over a large state the tree is most of the work.
     public static func execute(
         _ transactions: [Verified<SignedTransaction>], evidence: [ReportedEvidence] = [],
         participation: [Participation] = [], context: BlockContext,
         over reader: some StateReader, sets: [ValidatorSet] = [],
-        signatures: SignatureCheck = .ed25519, election: Election = .standing
+        signatures: SignatureCheck = .ed25519, election: Election = .standing,
+        earlier: BlockExecution? = nil
     ) throws(BlockRejection) -> BlockExecution {
         guard context.height > .genesis else { throw .genesisHeight }
         guard transactions.count <= Limits.blockTransactionsMax else {
@@ -230,7 +237,7 @@ public enum Ledger {
                 throw .transaction(index: index, id: transaction.value.id, error)
             }
         }
-        return (consume execution).finish(election, sets: sets)
+        return (consume execution).finish(election, sets: sets, earlier: earlier?.changes)
     }
 
     /// What a transaction would do in the next block if nothing came before it. It may be unsigned,

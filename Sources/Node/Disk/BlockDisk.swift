@@ -54,15 +54,19 @@ actor BlockDisk {
 
     /// Works until the mailbox is closed and empty.
     func run() {
-        while let batch = jobs.receive(until: nil) {
+        while let batch = jobs.receive(until: keeper.syncDeadline) {
+            if batch.isEmpty { sync() }
             for job in batch {
                 let mustSync = keeper.perform(job, at: MonotonicClock.now(), into: &outputs)
                 deliver()
-                guard mustSync else { continue }
-                keeper.sync(at: MonotonicClock.now(), into: &outputs)
-                deliver()
+                if mustSync { sync() }
             }
         }
+    }
+
+    private func sync() {
+        keeper.sync(at: MonotonicClock.now(), into: &outputs)
+        deliver()
     }
 
     private func deliver() {

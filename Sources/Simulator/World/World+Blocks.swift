@@ -45,7 +45,8 @@ extension World {
         _ node: SimulatedNode, with job: BlockJob, _ block: Step, _ state: Step
     ) -> Bool {
         switch job {
-        case .store(let stored): reach(block, by: node, with: stored.header.height)
+        case .store(let stored), .storeAhead(let stored):
+            reach(block, by: node, with: stored.header.height)
         case .commit: reach(state, by: node)
         case .replayed, .endEpoch: false
         }

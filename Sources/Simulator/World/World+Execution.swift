@@ -51,7 +51,7 @@ extension World {
         {
             outputs = []
         }
-        for output in outputs { take(output, at: node) }
+        for output in outputs where node.isUp { take(output, at: node) }
         guard node.incarnation == incarnation, node.ledger.current == nil else { return }
         workOnLedger(of: node)
     }
