@@ -4,6 +4,7 @@ import Chain
 import Codec
 import Consensus
 import Cryptography
+import Foundation
 import Host
 import Ledger
 import Logging
@@ -376,6 +377,8 @@ extension NodeConfiguration {
         var limits = NetworkLimits()
         limits.connectionsPerHostMax = connectionsPerHost
         limits.connectionsPerSubnetMax = connectionsPerSubnet
+        // With one thread a message to all peers is one wake, and few cores gain nothing by two.
+        if ProcessInfo.processInfo.activeProcessorCount <= 4 { limits.threads = 1 }
         return limits
     }
 }

@@ -46,6 +46,10 @@ actor ReplicaLoop {
     private var viewBegan = MonotonicClock.now()
     /// By then every validator that is here has voted in it, if only to leave it.
     private static let longViewMilliseconds: UInt64 = 5_000
+    /// The loop verifies so many messages of a batch itself. A flood of votes goes to other
+    /// threads, and holds up no timer.
+    private static let checksOfBatchMax = 3
+    private var checksLeft = 0
 
     init(
         inputs: Mailbox<LoopInput>, machinery: Machinery, replica: consuming Replica
@@ -61,6 +65,7 @@ actor ReplicaLoop {
     func run() throws(NodeFailure) {
         defer { refuseTheRest() }
         while failure == nil, let batch = inputs.receive(until: timers.values.min()) {
+            checksLeft = Self.checksOfBatchMax
             for (index, input) in batch.enumerated() {
                 if case .stop = input {
                     if let abstention { failure = abstention }
@@ -204,7 +209,7 @@ actor ReplicaLoop {
         case .verify(let job, let instance, let peer):
             machinery.verifier.verify(
                 job, in: instance, from: Peer(key: names.connection(to: peer.key, of: sender)),
-                credit: credit)
+                credit: credit, allowance: &checksLeft)
         case .recheck(let transactions):
             machinery.verifier.recheck(transactions)
         case .build(let job):

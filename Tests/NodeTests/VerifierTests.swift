@@ -44,4 +44,29 @@ import Testing
         #expect(reportCount == 1)
         #expect(verifier.verifiedTransaction(forged) == nil)
     }
+
+    @Test func `a caller checks votes itself within its allowance, and others the rest`() throws {
+        let network = try TestNetwork(validators: 1)
+        defer { network.remove() }
+        let data = try DataFolder.open(network.members[0].home, genesis: network.genesis)
+        let loop = Mailbox<LoopInput>(capacity: 1_024)
+        let verifier = Verifier(
+            genesisHash: network.genesis.hash, view: StateView(data.view), loop: loop)
+        let forged = Vote(
+            epoch: .zero, view: View(1), signer: 0, statement: .nullify,
+            signature: TestNetwork.userKey(1).sign([]))
+        let peer = Peer(key: TestNetwork.networkKey(0).publicKey)
+        var (allowance, failureCount) = (1, 0)
+        for isOwn in [true, false] {
+            verifier.verify(
+                .vote(forged), in: data.view.instance, from: peer, credit: nil,
+                allowance: &allowance)
+            #expect(allowance == 0)
+            if isOwn { #expect(loop.count == 1) }
+            for case .replica(.verificationFailed, _) in try #require(loop.receive(until: nil)) {
+                failureCount += 1
+            }
+        }
+        #expect(failureCount == 2)
+    }
 }

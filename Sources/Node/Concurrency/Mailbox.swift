@@ -42,26 +42,31 @@ final class Mailbox<Element: Sendable>: @unchecked Sendable {
     /// elements and this one may be lost.
     @discardableResult
     func send(_ element: Element, mayBeLost: Bool = false) -> Bool {
-        pthread_mutex_lock(mutex)
-        defer { pthread_mutex_unlock(mutex) }
-        guard !isClosed else { return false }
-        guard !mayBeLost || elements.count < capacity else { return false }
-        elements.append(element)
-        if elements.count == 1 {
-            pthread_cond_signal(condition)
+        change {
+            guard !isClosed, !mayBeLost || elements.count < capacity else { return false }
+            elements.append(element)
+            return true
         }
-        return true
     }
 
     /// Hands several over, in order.
-    func send(contentsOf more: consuming [Element]) {
+    func send(contentsOf more: [Element]) {
         guard !more.isEmpty else { return }
+        change {
+            guard !isClosed else { return }
+            if elements.isEmpty { elements = more } else { elements += more }
+        }
+    }
+
+    /// The receiver is woken after the lock is free. Else it would take the sender's core, only to
+    /// wait for that lock.
+    private func change<Result>(_ body: () -> Result) -> Result {
         pthread_mutex_lock(mutex)
-        defer { pthread_mutex_unlock(mutex) }
-        guard !isClosed else { return }
-        guard elements.isEmpty else { return elements.append(contentsOf: more) }
-        elements = more
-        pthread_cond_signal(condition)
+        let wasEmpty = elements.isEmpty
+        let result = body()
+        pthread_mutex_unlock(mutex)
+        if wasEmpty { pthread_cond_signal(condition) }
+        return result
     }
 
     /// After this nothing is accepted, and the receiver gets what is left and then nil.

@@ -26,7 +26,7 @@ actor VoteDisk {
     /// Works until the mailbox is closed and empty.
     func run() {
         while let batch = jobs.receive(until: nil) {
-            keeper.take(batch)
+            keeper.take(batch + company(for: batch))
             while keeper.work(into: &outputs) {
                 deliver()
                 let start = MonotonicClock.now()
@@ -37,6 +37,15 @@ actor VoteDisk {
             }
             deliver()
         }
+    }
+
+    /// One sync of the database lets the floor rise and the next block be voted for. So a floor
+    /// waits a moment for that vote's record, which would else wait for the floor's sync.
+    private func company(for batch: [VoteJob]) -> [VoteJob] {
+        guard batch.count == 1, case .append(let records, _, _) = batch[0], records.count == 1,
+            case .floor = records[0]
+        else { return [] }
+        return jobs.receive(until: MonotonicClock.now().advanced(byMilliseconds: 2)) ?? []
     }
 
     private func deliver() {

@@ -11,11 +11,13 @@ import Synchronization
 
 /// The door: decodes, checks and verifies what comes from outside, on many cores, before the core
 /// sees it. What is urgent (votes, certificates, proposals) goes before transactions.
+/// A few brief checks the loop does itself.
 final class Verifier: Sendable {
     /// How many transactions one job checks; the jobs of a batch run side by side.
     private static let chunk = 64
     /// How many such jobs of a block each core does before the cores are dealt anew.
     private static let chunksOfRound = 16
+    private static let briefBodyBytesMax = 2_048
     private static let coreCount = ProcessInfo.processInfo.activeProcessorCount
 
     private let genesisHash: Digest
@@ -33,9 +35,7 @@ final class Verifier: Sendable {
         label: "althing.verify.urgent", qos: .userInitiated, attributes: .concurrent)
     private let bulk = DispatchQueue(
         label: "althing.verify.bulk", qos: .utility, attributes: .concurrent)
-    /// How many bulk jobs may be at work at once.
-    private let bulkSlots = DispatchSemaphore(value: 2)
-    private let bulkOrder = DispatchQueue(label: "althing.verify.order", qos: .utility)
+    private let admissions: WorkQueue
 
     init(
         genesisHash: Digest, view: StateView, cache: SignatureCache = SignatureCache(),
@@ -46,17 +46,22 @@ final class Verifier: Sendable {
         self.cache = cache
         signatures = KnownSignatures(keys: keys).check
         self.loop = loop
+        // Half of the cores stay for agreement, however many transactions come.
+        admissions = WorkQueue(on: bulk, workersMax: max(2, Verifier.coreCount / 2))
     }
 
-    /// - Parameter credit: the room in the peer's inbox, held until the loop has the result.
+    /// - Parameters:
+    ///   - credit: the room in the peer's inbox, held until the loop has the result.
+    ///   - allowance: how many more brief jobs the caller's own thread will do.
     func verify(
-        _ job: VerificationJob, in instance: Instance, from peer: Peer, credit: InboxCredit?
+        _ job: VerificationJob, in instance: Instance, from peer: Peer, credit: InboxCredit?,
+        allowance: inout Int
     ) {
         if case .transactions(let transactions) = job {
             check(transactions, source: peer.key, tickets: nil, credit: credit)
             return
         }
-        urgent.async { [self] in
+        let work: @Sendable () -> Void = { [self] in
             do throws(VerificationError) {
                 let message = try Door.verified(
                     job, in: instance, genesisHash: genesisHash, signatures: signatures)
@@ -68,6 +73,21 @@ final class Verifier: Sendable {
                 loop.send(
                     .replica(.verificationFailed(error, instance: instance.id, from: peer)))
             }
+        }
+        guard allowance > 0, Verifier.isBrief(job) else { return urgent.async(execute: work) }
+        allowance -= 1
+        work()
+    }
+
+    /// Whether waking another thread for the job, and being woken by it, would take longer than the
+    /// job. Only validators cause such jobs.
+    private static func isBrief(_ job: VerificationJob) -> Bool {
+        switch job {
+        case .vote: return true
+        case .proposal(let proposal):
+            return proposal.justification.isEmpty && proposal.body.count <= briefBodyBytesMax
+        case .certificates, .block, .range, .evidence, .blockTransactions, .transactions:
+            return false
         }
     }
 
@@ -144,12 +164,8 @@ final class Verifier: Sendable {
     ) {
         let chunks = Array(transactions.enumerated()).chunks(of: Verifier.chunk)
         for chunk in chunks {
-            bulkOrder.async { [self] in
-                bulkSlots.wait()
-                bulk.async { [self] in
-                    checkChunk(chunk, source: source, tickets: tickets, credit: credit)
-                    bulkSlots.signal()
-                }
+            admissions.add { [self] in
+                checkChunk(chunk, source: source, tickets: tickets, credit: credit)
             }
         }
     }
