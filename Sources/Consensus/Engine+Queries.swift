@@ -84,7 +84,8 @@ extension Engine {
     /// The block of the highest certified view, on which a next leader would build: where the
     /// builder looks whether it would have something to include (<doc:ViewTimers#An-idle-chain>).
     public var highestCertified: Digest {
-        for state in views.states.reversed() where state.view > finality.lastView {
+        for state in views.states.reversed() {
+            guard state.view > finality.lastView else { break }
             if state.certification == .agreed, let hash = state.notarized?.blockHash {
                 return hash
             }
