@@ -7,21 +7,21 @@ enum Builder: Sendable {
     /// Legal next: `waiting` (the engine asks for a block).
     case idle
     /// Until it is time, or there is something to include. Legal next: `building`, `idle`.
-    case waiting(BuildRequest)
+    case waiting(BuildRequest, followsTransfers: Bool)
     /// The executor fills and executes the block. Legal next: `storing`, `idle`.
     case building(View)
     /// The block's bytes are on their way to the disk. Legal next: `idle`.
     case storing(View, Digest)
 
-    mutating func start(_ request: BuildRequest) {
-        self = .waiting(request)
+    mutating func start(_ request: BuildRequest, on parent: BlockBody?) {
+        self = .waiting(request, followsTransfers: parent?.hasTransfersOnly ?? false)
     }
 
     /// Ends the work on a view's block; that on another view's goes on.
     mutating func finish(_ view: View) {
         switch self {
         case .idle: break
-        case .waiting(let request) where request.view == view: self = .idle
+        case .waiting(let request, _) where request.view == view: self = .idle
         case .building(view), .storing(view, _): self = .idle
         case .waiting, .building, .storing: break
         }
@@ -39,13 +39,17 @@ extension Replica {
     /// Starts the build as soon as its time has come (<doc:BlockProposals#Pacing>), else sets the
     /// timer.
     mutating func continueBuild(at now: Moment, into effects: inout [ReplicaEffect]) {
-        guard case .waiting(let request) = tenure.builder else { return }
+        guard case .waiting(let request, let followsTransfers) = tenure.builder else { return }
         let advances = tree.advances(to: request.parent.hash, above: finalized.height)
         let height = request.parent.height.advanced(by: 1)
         let reported =
             request.mustBeEmpty ? [] : evidence(after: request.parent.hash, height: height)
+        // The parent has mostly become final since the engine asked. An empty block would then help
+        // no transfer, and the next one to come would wait a whole interval behind it.
+        let isParentDone = followsTransfers && finalized.height >= request.parent.height
+        let isAwaited = request.isNeverIdle && !isParentDone
         let hasWork =
-            request.isNeverIdle || request.idleIntervalMilliseconds == 0 || !reported.isEmpty
+            isAwaited || request.idleIntervalMilliseconds == 0 || !reported.isEmpty
             || (!request.mustBeEmpty
                 && mempool.hasCandidates(after: advances, height: height, oldestView: .zero))
         let due =
@@ -119,5 +123,17 @@ extension Replica {
         tree.insert(block, isExecuted: true)
         tenure.builder = .storing(view, block.hash)
         give(block, into: &effects)
+    }
+}
+
+extension BlockBody {
+    /// Other actions may have a sequel in the next block: a proposal's vote opens there.
+    fileprivate var hasTransfersOnly: Bool {
+        evidence.isEmpty
+            && transactions.allSatisfy { signed in
+                signed.transaction.actions.allSatisfy {
+                    if case .transfer = $0 { true } else { false }
+                }
+            }
     }
 }

@@ -236,7 +236,7 @@ public struct Replica: Sendable {
                     .buildDeclined(instance: request.instance, view: request.view))
                 return
             }
-            tenure.builder.start(request)
+            tenure.builder.start(request, on: tree[request.parent.hash]?.block.body)
             continueBuild(at: now, into: &effects)
         case .cancelBuild(let view):
             tenure.builder.finish(view)

@@ -13,13 +13,13 @@ import Testing
     /// A transaction whose price is `fee` for 100 gas.
     static func transaction(
         _ sender: UInt64, _ sequence: UInt64, lane: UInt16 = 0, fee: UInt64 = 100,
-        gas: UInt64 = 100, validUntil: UInt64 = 1_000, memo: Int = 0
+        gas: UInt64 = 100, validUntil: UInt64 = 1_000, memo: Int = 0, further: [Action] = []
     ) throws -> Verified<SignedTransaction> {
         let transaction = Transaction(
             chainID: try #require(ChainID("pool-tests")), sender: address(sender),
             sequence: sequence, lane: lane, validUntil: Height(validUntil), maxFee: Amount(fee),
             gasLimit: gas,
-            actions: [.transfer(to: address(99), asset: .native, amount: Amount(1))],
+            actions: [.transfer(to: address(99), asset: .native, amount: Amount(1))] + further,
             memo: [UInt8](repeating: 0, count: memo))
         return .restored(SignedTransaction(transaction: transaction, signatures: []))
     }

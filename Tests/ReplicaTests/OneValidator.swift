@@ -22,6 +22,8 @@ struct OneValidator: ~Copyable {
     var builds: [BlockDraft] = []
     /// Whether final blocks are written only by `finishCommits`.
     var isDiskSlow = false
+    /// Whether votes to finalize are never signed.
+    var isFinalityLost = false
     private var unwritten: [ReplicaInput] = []
 
     init(blockInterval: UInt64 = 100, idleInterval: UInt64 = 1_000) throws {
@@ -75,6 +77,7 @@ struct OneValidator: ~Copyable {
         case .persist(let records, let instance, let sequence):
             log += records.map { "persist \($0.type)" }
             inbox.append(.durable(instance: instance, sequence: sequence))
+        case .sign(let intent) where isFinalityLost && intent.statement.kind == .finalize: break
         case .sign(let intent):
             log.append("sign \(intent.statement.kind)")
             let key = SigningKey(seed: OneValidator.key)

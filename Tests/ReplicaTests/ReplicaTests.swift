@@ -55,6 +55,25 @@ import Testing
         #expect(one.builds.last { $0.parent.height == second.height }?.candidates.count == 1)
     }
 
+    @Test(
+        arguments: [(true, false, 1_000), (true, true, 100), (false, false, 100)]
+            as [(Bool, Bool, UInt64)])
+    func `an empty block follows a transaction soon, unless that is a final transfer`(
+        isTransfer: Bool, isFinalityLost: Bool, milliseconds: UInt64
+    ) throws {
+        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
+        one.give(.start(blocks: []))
+        while one.committed.isEmpty { one.wait() }
+        one.isFinalityLost = isFinalityLost
+        let facts = AdmissionFacts(nextSequence: 0, source: nil)
+        let signed = try MempoolTests.transaction(
+            1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
+        one.give(.transaction(signed, facts, ticket: nil))
+        for _ in 0..<20 where one.builds.count < 3 { one.wait() }
+        try #require(one.builds.map(\.candidates.count) == [0, 1, 0])
+        #expect(one.builds[2].timestamp == one.builds[1].timestamp.advanced(by: milliseconds))
+    }
+
     @Test func `a transaction is in one block only, and submitting it again is no mistake`() throws
     {
         var one = try OneValidator()
