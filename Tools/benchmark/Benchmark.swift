@@ -52,6 +52,9 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "Idle accounts in the state then, beside the 1,000 that send.")
     var accounts = 0
 
+    @Option(help: "When transfers come while latency is measured.")
+    var arrivals = LatencyFigures.Arrivals.even
+
     @Option(help: "Only these parts.")
     var only: [Part] = []
 
@@ -114,8 +117,10 @@ struct Benchmark: AsyncParsableCommand {
             try await FullBlockFigures.measure(program: program, isQuick: quick, into: &report)
         }
         if parts.contains(.latency) {
-            try await LatencyFigures(program: program, size: size, seconds: quick ? 6 : 30)
-                .measure(into: &report)
+            try await LatencyFigures(
+                program: program, arrivals: arrivals, size: size, seconds: quick ? 6 : 30
+            )
+            .measure(into: &report)
         }
         if parts.contains(.throughput) {
             let figures = ThroughputFigures(

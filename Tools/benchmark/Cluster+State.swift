@@ -35,6 +35,9 @@ extension Cluster {
         blocks.tables.commit(StateTree.apply(writes, version: 0, over: MemoryState()), with: rows)
         // Else the first validator would begin by reading all of it from the log.
         blocks.tables.database.emptyLog()
+        // A chain that has grown has merged its tables on the way. Without this every validator
+        // would merge the whole state while it is measured.
+        blocks.tables.database.compact()
         for path in paths.dropFirst() { try blocks.tables.database.checkpoint(at: path) }
     }
 }

@@ -155,7 +155,7 @@ final class Cluster {
         }
     }
 
-    /// What a node's data takes on disk, in bytes, as `du` counts.
+    /// The bytes of a node's data, without the room that RocksDB reserves behind its log.
     func dataBytes(_ index: Int) -> Int64 {
         let data = homes[index].data
         var sum: Int64 = 0
@@ -164,7 +164,7 @@ final class Cluster {
             guard let file = file as? String, stat("\(data)/\(file)", &status) == 0 else {
                 continue
             }
-            sum += Int64(status.st_blocks) * 512
+            sum += Int64(status.st_size)
         }
         return sum
     }

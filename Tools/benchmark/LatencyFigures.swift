@@ -1,4 +1,6 @@
+import ArgumentParser
 import Codec
+import Cryptography
 import Foundation
 import Harness
 import Terminal
@@ -8,7 +10,28 @@ struct LatencyFigures {
     private static let blockInterval: UInt64 = 20
     private static let perSecond = 50
 
+    /// When transfers come.
+    enum Arrivals: String, CaseIterable, ExpressibleByArgument {
+        /// One in every block interval, so that the chain is never idle.
+        case even
+        /// As those of people who do not know of each other.
+        case random
+
+        /// Microseconds from the start, ascending; the same in every run.
+        func times(count: Int) -> [Int] {
+            let gap = 1_000_000 / LatencyFigures.perSecond
+            switch self {
+            case .even: return (0..<count).map { $0 * gap }
+            case .random:
+                return (0..<UInt64(count)).map {
+                    Int(Digest(.address, encoding: $0).words.w0 % UInt64(count * gap))
+                }.sorted()
+            }
+        }
+    }
+
     let program: String
+    let arrivals: Arrivals
     let size: ClusterSize
     let seconds: Int
 
@@ -25,20 +48,28 @@ struct LatencyFigures {
         if let bytes = cluster.residentBytesMax {
             report.add("memory per node, idle", bytes / 1_048_576, "MiB", "the most of all")
         }
+        let checksBefore = CoreFigures.verificationsPerSecond()
+        let timeBefore = cluster.processorMicroseconds
         let times = try await submit(to: cluster)
+        let time = cluster.processorMicroseconds - timeBefore
+        let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
         func percentile(_ hundredths: Int) -> Int64 {
             times[min(times.count - 1, times.count * hundredths / 100)]
         }
         let note =
-            "\(LatencyFigures.perSecond)/s for \(seconds) s, wait=final,"
+            "\(LatencyFigures.perSecond)/s for \(seconds) s, \(arrivals), wait=final,"
             + " block interval \(LatencyFigures.blockInterval) ms"
         report.add(
             "submission to finality p50", thousandths: percentile(50), digits: 1, "ms", note)
         report.add("submission to finality p99", thousandths: percentile(99), digits: 1, "ms", note)
+        report.add(
+            "processor time under that load",
+            thousandths: time / Int64((seconds + 1) * size.validators), digits: 0, "ms/s",
+            "of one node; one core checks \(checks) signatures a second")
         try await cluster.remove()
     }
 
-    /// One transfer every 20 ms to the nodes in turn, each waiting for its end.
+    /// Transfers to the nodes in turn, each waiting for its end.
     ///
     /// - Returns: the times until the answers, in microseconds, ascending.
     private func submit(to cluster: Cluster) async throws -> [Int64] {
@@ -46,13 +77,13 @@ struct LatencyFigures {
         let warmUp = LatencyFigures.perSecond
         let count = LatencyFigures.perSecond * seconds + warmUp
         let bodies = transfers.next(count).map { $0.encoded() }
+        let starts = arrivals.times(count: count)
         let client = cluster.client
         let addresses = cluster.addresses
         let times = try await withThrowingTaskGroup(of: (Int, Int64).self) { group in
             let start = ContinuousClock.now
             for (index, body) in bodies.enumerated() {
-                let due = start.advanced(
-                    by: .milliseconds(index * 1_000 / LatencyFigures.perSecond))
+                let due = start.advanced(by: .microseconds(starts[index]))
                 try await Task.sleep(until: due, clock: .continuous)
                 let address = addresses[index % addresses.count]
                 group.addTask {
