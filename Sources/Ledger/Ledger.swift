@@ -196,7 +196,7 @@ public enum Ledger {
     /// - Parameters:
     ///   - sets: of the block's epoch and the one before, where the caller has them.
     ///   - earlier: an execution at this height over the same reader. Its tree serves again if the
-    ///     writes are the same, byte for byte: over a large state the tree is most of the work.
+    ///     writes are the same, byte for byte: over a large state the tree is much of the work.
     public static func execute(
         _ transactions: [Verified<SignedTransaction>], evidence: [ReportedEvidence] = [],
         participation: [Participation] = [], context: BlockContext,

@@ -377,7 +377,7 @@ extension NodeConfiguration {
         var limits = NetworkLimits()
         limits.connectionsPerHostMax = connectionsPerHost
         limits.connectionsPerSubnetMax = connectionsPerSubnet
-        // With one thread a message to all peers is one wake, and few cores gain nothing by two.
+        // With one thread the loop wakes no second one for a message to all peers.
         if ProcessInfo.processInfo.activeProcessorCount <= 4 { limits.threads = 1 }
         return limits
     }

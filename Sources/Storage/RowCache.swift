@@ -4,7 +4,7 @@ import Codec
 /// the old one, and what was not used since the last such change is forgotten.
 ///
 /// A row's note, key and value lie together, and a new value of the same length takes the place of
-/// the old. So a search fetches two places from memory, and a commit allocates nothing.
+/// the old. So a search fetches two places from memory, and no row is an allocation.
 struct RowCache<Note: BitwiseCopyable & Sendable>: Sendable {
     private var young = Generation()
     private var old = Generation()

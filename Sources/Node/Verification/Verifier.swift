@@ -46,7 +46,7 @@ final class Verifier: Sendable {
         self.cache = cache
         signatures = KnownSignatures(keys: keys).check
         self.loop = loop
-        // Half of the cores stay for agreement, however many transactions come.
+        // From four cores on, half of them stay for agreement, however many transactions come.
         admissions = WorkQueue(on: bulk, workersMax: max(2, Verifier.coreCount / 2))
     }
 
