@@ -58,7 +58,7 @@ extension Engine {
     /// The seats that have voted in the view at work, the own among them: while the chain stands
     /// still, who is here.
     public var voters: [UInt16] {
-        guard let votes = views.state(current)?.votes else { return [] }
+        guard let votes = views.read(current, \.votes) else { return [] }
         return validators.validators.indices.compactMap { index in
             let seat = UInt16(index)
             return VoteKind.allCases.contains { votes.vote($0, of: seat) != nil } ? seat : nil

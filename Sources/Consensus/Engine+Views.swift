@@ -64,10 +64,10 @@ extension Engine {
 
     /// Whether the leader did its part: t_l has nothing to wait for any more.
     private mutating func updateLeaderTimer() {
-        guard !attempt.isLeaderDone, let state = views.state(current) else { return }
-        if state.notarization != nil {
+        guard !attempt.isLeaderDone else { return }
+        if views.read(current, { $0.notarization != nil }) == true {
             attempt.noteLeaderDone()
-        } else if let candidate = state.slot.candidate,
+        } else if let candidate = views.read(current, \.slot)?.candidate,
             blocks[candidate.blockHash]?.body ?? .absent > .absent
         {
             attempt.noteLeaderDone()
@@ -76,7 +76,7 @@ extension Engine {
 
     private func wanted(_ id: TimerID) -> Instant? {
         guard mode != .halted, mode != .finished else { return nil }
-        let mayNullify = isVoting && views.read(current, \.ownNullify)?.isOpen ?? true
+        let mayNullify = isVoting && views.read(current, \.ownNullify.isOpen) ?? true
         switch id {
         case .leader:
             return mayNullify && !attempt.isLeaderDone && attempt.fault != .timedOut

@@ -136,9 +136,21 @@ public struct Engine: Sendable {
     ) {
         self.now = max(self.now, now)
         apply(input)
-        advance()
-        finish()
+        if bearsOnRules(input) {
+            advance()
+            finish()
+        } else {
+            outbox.settle()
+        }
         outbox.empty(into: &effects)
+    }
+
+    /// Half of all inputs are frames and syncs of the log. Neither changes what a rule or a timer
+    /// reads, unless a frame shows that this node is behind (R12).
+    private func bearsOnRules(_ input: Input) -> Bool {
+        if case .durable = input { return false }
+        guard case .frame(let summary, _) = input else { return true }
+        return summary.view > current.advanced(by: Limits.futureViewsMax)
     }
 
     private mutating func apply(_ input: Input) {

@@ -8,7 +8,7 @@ import Cryptography
 /// result that comes too late is dropped. Nothing here can trap the engine.
 public enum Input: Sendable {
     /// The first input, exactly once: what the disk holds.
-    case start(Recovery)
+    indirect case start(Recovery)
 
     /// No vote is cast before this moment: whether somebody else votes with the own key shows
     /// first. May come before `start`, and again.
@@ -27,18 +27,18 @@ public enum Input: Sendable {
     /// A certificate, full or partial; each justification of a proposal is given so too, before
     /// the proposal. `header` is the header of the named block, where the answer brought it. `from`
     /// is nil if who brought it has no seat: joiners and followers pass certificates on too.
-    case certificate(Verified<Certificate>, header: Header?, from: UInt16?)
+    indirect case certificate(Verified<Certificate>, header: Header?, from: UInt16?)
     /// The leader's proposal: its notarize vote, and the header whose hash the vote names (nil in a
     /// re-proposal). The replica holds the body, checked against the header's roots.
-    case proposal(Verified<Vote>, header: Header?, from: UInt16)
+    indirect case proposal(Verified<Vote>, header: Header?, from: UInt16)
 
     /// The answer to `build`: the block was executed and is stored durably.
-    case built(instance: Digest, view: View, header: Header)
+    indirect case built(instance: Digest, view: View, header: Header)
     /// The answer to `build` when nothing can be built; the slot is lost.
     case buildDeclined(instance: Digest, view: View)
     /// A block's body is here, matches its header and is stored durably: after `storeBlock`, or
     /// because it was fetched or pushed.
-    case blockAvailable(Header)
+    indirect case blockAvailable(Header)
     /// A peer does not have the block that it was asked for.
     case blockUnavailable(Digest, from: UInt16)
     /// A peer does not have the certificate that it was asked for.
@@ -64,7 +64,7 @@ public enum Input: Sendable {
     /// The committed state holds this final block durably: what lies below may be pruned.
     case committed(Height)
     /// The answer to `syncRange`: the committed state holds this final block durably.
-    case synced(FinalizedHead)
+    indirect case synced(FinalizedHead)
     /// The end of `syncRange` without success; the engine goes on as it is, and asks again.
     case syncFailed
 }

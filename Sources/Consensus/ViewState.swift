@@ -170,14 +170,16 @@ struct ViewState: Sendable {
 
 /// The views that are known, in ascending order.
 struct ViewTable: Sendable {
-    private(set) var states: [ViewState] = []
+    /// A slice, so that the oldest view leaves without moving the hundreds behind it. Its indices
+    /// do not begin at zero.
+    private(set) var states: ArraySlice<ViewState> = []
     /// Below this view everything is in its compact form.
     private(set) var compactedBelow = View.zero
 
     /// Where `view` is, or where it would be.
     private func position(of view: View) -> Int {
-        var low = 0
-        var high = states.count
+        var low = states.startIndex
+        var high = states.endIndex
         while low < high {
             let middle = (low + high) / 2
             if states[middle].view < view {
@@ -191,7 +193,7 @@ struct ViewTable: Sendable {
 
     func index(of view: View) -> Int? {
         let position = position(of: view)
-        return position < states.count && states[position].view == view ? position : nil
+        return position < states.endIndex && states[position].view == view ? position : nil
     }
 
     /// The state of a view, or nil if nothing is known about it.
@@ -200,8 +202,8 @@ struct ViewTable: Sendable {
     }
 
     /// Reads without copying the state.
-    func read<Value>(_ view: View, _ path: KeyPath<ViewState, Value>) -> Value? {
-        index(of: view).map { states[$0][keyPath: path] }
+    func read<Value>(_ view: View, _ part: (ViewState) -> Value) -> Value? {
+        index(of: view).map { part(states[$0]) }
     }
 
     /// The state of a view, made if there is none.
@@ -209,7 +211,7 @@ struct ViewTable: Sendable {
         get { state(view) ?? ViewState(view: view) }
         _modify {
             let position = position(of: view)
-            if position == states.count || states[position].view != view {
+            if position == states.endIndex || states[position].view != view {
                 states.insert(ViewState(view: view), at: position)
             }
             yield &states[position]
@@ -221,7 +223,7 @@ struct ViewTable: Sendable {
         guard low < high else { return [] }
         let start = position(of: low.advanced(by: 1))
         var views: [View] = []
-        for index in start..<states.count {
+        for index in start..<states.endIndex {
             guard states[index].view <= high else { break }
             views.append(states[index].view)
         }
@@ -231,7 +233,7 @@ struct ViewTable: Sendable {
     var last: View? { states.last?.view }
 
     mutating func removeAll(below view: View) {
-        states.removeFirst(position(of: view))
+        states.removeFirst(position(of: view) - states.startIndex)
     }
 
     mutating func remove(_ view: View) {

@@ -130,4 +130,19 @@ import Testing
         }
         #expect(told.count == 1)
     }
+
+    @Test func `views are found and put in order after older ones have left`() {
+        var table = ViewTable()
+        for number in stride(from: 2, through: 2_000, by: 2) as StrideThrough<UInt64> {
+            table[View(number)].isTimeAsked = true
+            table.removeAll(below: View(number).lowered(by: 6))
+        }
+        table[View(1_995)].isTimeReached = true
+        table.remove(View(1_998))
+        let kept = [1_994, 1_995, 1_996, 2_000].map { View($0) }
+        #expect(table.views(after: .zero, through: View(3_000)) == kept)
+        #expect(kept.map { table.read($0, \.isTimeAsked) } == [true, false, true, true])
+        #expect(table.state(View(1_992)) == nil)
+        #expect(table.state(View(2_001)) == nil)
+    }
 }
