@@ -177,7 +177,13 @@ public final class Network: Sendable {
     @discardableResult
     public func send(_ message: [UInt8], on channel: Channel, to peer: PeerID) -> SendOutcome {
         guard let connection = state.withLock({ $0.active[peer] }) else { return .notConnected }
-        return send(message, on: channel, over: connection)
+        return send(message, on: channel, over: [connection])[0]
+    }
+
+    /// The same for those of several peers that are connected.
+    public func send(_ message: [UInt8], on channel: Channel, to peers: [PeerID]) {
+        let connections = state.withLock { state in peers.compactMap { state.active[$0] } }
+        send(message, on: channel, over: connections)
     }
 
     /// Hands a message over for every connected peer but one.
@@ -185,21 +191,21 @@ public final class Network: Sendable {
         let connections = state.withLock { state in
             state.active.compactMap { $0.key == except ? nil : $0.value }
         }
-        for connection in connections { send(message, on: channel, over: connection) }
+        send(message, on: channel, over: connections)
     }
 
     @discardableResult
     private func send(
-        _ message: [UInt8], on channel: Channel, over connection: PeerConnection
-    ) -> SendOutcome {
-        let outcome = connection.send(message, on: channel)
-        counters.note(outcome)
-        if outcome == .invalidSize {
+        _ message: [UInt8], on channel: Channel, over connections: [PeerConnection]
+    ) -> [SendOutcome] {
+        let outcomes = PeerConnection.send(message, on: channel, over: connections)
+        for outcome in outcomes { counters.note(outcome) }
+        if outcomes.contains(.invalidSize) {
             logger.error(
                 "A message was not sent: its size is not allowed.",
                 metadata: ["channel": "\(channel)", "bytes": "\(message.count)"])
         }
-        return outcome
+        return outcomes
     }
 
     /// Whether a channel's queue has room for any of its messages, so that an answer is worth its

@@ -101,7 +101,7 @@ actor ReplicaLoop {
         case .message(let message, let peer, let credit):
             handle(.received(message, from: peer), credit: credit)
         case .question(let answer, _):
-            answer(replica)
+            replica.read(answer)
         case .fatal(let failure):
             self.failure = failure
         case .substituted(let view):
@@ -181,6 +181,7 @@ actor ReplicaLoop {
 
     private func fireTimers() {
         let now = MonotonicClock.now()
+        guard timers.values.contains(where: { $0 <= now }) else { return }
         let due = timers.filter { $0.value <= now }.sorted { $0.value < $1.value }
         for (timer, _) in due {
             timers[timer] = nil
@@ -258,9 +259,8 @@ actor ReplicaLoop {
                 network.send(bytes, on: channel, to: PeerID(key))
             }
         case .peers(let keys):
-            for key in keys.flatMap({ names.connections(to: $0, of: nil) }) {
-                network.send(bytes, on: channel, to: PeerID(key))
-            }
+            let peers = keys.flatMap { names.connections(to: $0, of: nil) }.map(PeerID.init)
+            network.send(bytes, on: channel, to: peers)
         case .everyone(let except):
             let except = except.map { PeerID(names.connection(to: $0, of: sender)) }
             network.broadcast(bytes, on: channel, except: except)
@@ -316,7 +316,7 @@ actor ReplicaLoop {
     }
 
     private func publish() {
-        let facts = replica.facts
+        let facts = replica.read { $0.facts }
         noteBeginning(facts.beginsAt)
         if facts.isWatching != isWatching {
             isWatching = facts.isWatching
@@ -329,8 +329,8 @@ actor ReplicaLoop {
             viewBegan.advanced(byMilliseconds: ReplicaLoop.longViewMilliseconds)
             < MonotonicClock.now()
         // Counted only where nothing waits for the loop meanwhile.
-        let voters = inputs.count == 0 ? replica.presentSeats : nil
-        let presentSeats = isLong ? voters ?? replica.presentSeats : nil
+        let voters = inputs.count == 0 ? replica.read { $0.presentSeats } : nil
+        let presentSeats = isLong ? voters ?? replica.read { $0.presentSeats } : nil
         machinery.metrics.update { values in
             values.finalizedView = facts.finalizedView
             values.isSyncing = facts.isSyncing
@@ -362,6 +362,12 @@ extension ReplicaLoop {
 }
 
 extension Replica {
+    /// It changes nothing. For any other method the actor would copy the whole replica first.
+    @inline(never)
+    fileprivate mutating func read<Value>(_ part: (borrowing Replica) -> Value) -> Value {
+        part(self)
+    }
+
     /// Handles an input. Whether the pool had any use for what a peer sent says how much more of it
     /// the door looks at.
     ///

@@ -26,13 +26,30 @@ final class PeerConnection: Sendable {
         self.outbox = outbox
     }
 
-    func send(_ message: [UInt8], on channel: Channel) -> SendOutcome {
-        let (outcome, mustWake) = outbox.enqueue(message, on: channel)
-        if mustWake { signal(.wake) }
-        return outcome
+    /// Each event loop is woken once, and only after all have the message: it may take the sender's
+    /// core.
+    static func send(
+        _ message: [UInt8], on channel: Channel, over connections: [PeerConnection]
+    ) -> [SendOutcome] {
+        var asleep: [any NIOCore.Channel] = []
+        let outcomes = connections.map { connection in
+            let (outcome, mustWake) = connection.outbox.enqueue(message, on: channel)
+            if mustWake { asleep.append(connection.channel) }
+            return outcome
+        }
+        while let loop = asleep.first?.eventLoop {
+            let own = asleep.filter { $0.eventLoop === loop }
+            asleep.removeAll { $0.eventLoop === loop }
+            loop.execute {
+                for channel in own {
+                    channel.pipeline.fireUserInboundEventTriggered(ConnectionSignal.wake)
+                }
+            }
+        }
+        return outcomes
     }
 
-    /// Always through the loop's queue, so that all that is sent in one turn goes in one write.
+    /// Always through the loop's queue, also from the loop itself, whose handler may be at work.
     func signal(_ signal: ConnectionSignal) {
         channel.eventLoop.execute { [channel] in
             channel.pipeline.fireUserInboundEventTriggered(signal)

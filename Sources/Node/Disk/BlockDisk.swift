@@ -90,7 +90,6 @@ actor BlockDisk {
             StateView.Published(
                 head: header.summary, snapshot: state, rules: Rules(over: state),
                 instance: view.current.instance))
-        executor.send(.committed(header.summary, state))
         network.setHead(height: header.height.value, epoch: header.epoch.value)
         if blocks.contains(where: { $0.execution.receipts.contains(where: \.editsValidator) }) {
             noteEdits()
@@ -102,6 +101,8 @@ actor BlockDisk {
                     block: final.block, receipts: final.execution.receipts,
                     events: final.execution.blockEvents, finalization: final.certificate))
         }
+        // This comes last, since the executor may take this core while clients wait.
+        executor.send(.committed(header.summary, state))
     }
 
     /// After so many more blocks nobody names votes that came late.
