@@ -30,7 +30,9 @@ public struct CertificateShelf<Disk: Tables> {
     }
 
     /// Writes what is in the log already: that is what is promised.
-    mutating func append(_ records: [SafetyRecord]) {
+    ///
+    /// - Parameter floor: a durable one; what it makes unneeded goes in the same write.
+    mutating func append(_ records: [SafetyRecord], floor: View = .zero) {
         var writes: [RowWrite] = []
         for case .certificate(let certificate) in records
         where !Mutant.isActive(.forgetsShelf) {
@@ -39,8 +41,9 @@ public struct CertificateShelf<Disk: Tables> {
                 kind: certificate.kind, in: &writes)
         }
         guard !writes.isEmpty else { return }
-        blocks.tables.write(writes)
         note(records)
+        prune(through: floor, in: &writes)
+        blocks.tables.write(writes)
     }
 
     private mutating func note(_ records: [SafetyRecord]) {
@@ -52,12 +55,15 @@ public struct CertificateShelf<Disk: Tables> {
     /// What lies at or below the floor is proven by finalizations.
     mutating func prune(through floor: View) {
         var writes: [RowWrite] = []
+        prune(through: floor, in: &writes)
+        if !writes.isEmpty { blocks.tables.write(writes) }
+    }
+
+    private mutating func prune(through floor: View, in writes: inout [RowWrite]) {
         for row in passing where row.view <= floor {
             blocks.deleteCertificate(
                 instance: instance, view: row.view, kind: row.kind, in: &writes)
         }
-        guard !writes.isEmpty else { return }
-        blocks.tables.write(writes)
         passing.removeAll { $0.view <= floor }
     }
 

@@ -48,6 +48,9 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
     private var views: [(sequence: UInt64, view: View)]
     /// The newest floor that the log has and the disk perhaps not yet.
     private var floor: View?
+    /// The newest floor that is durable. The shelf follows it with its next write: one of its own
+    /// would stand between a vote's record and its signature.
+    private var durableFloor = View.zero
     /// Whether a log has got a safety halt, which the next start must find.
     private var isHalted = false
 
@@ -122,7 +125,8 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
     /// What no vote waits for: the copies in the database, and what a durable floor makes unneeded.
     private mutating func settle() {
         guard appended == nil else { return }
-        shelf.append(unshelved)
+        durableFloor = max(durableFloor, floor ?? .zero)
+        shelf.append(unshelved, floor: durableFloor)
         unshelved.removeAll(keepingCapacity: true)
         if let floor { prune(below: floor) }
         floor = nil
@@ -178,7 +182,8 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
     /// Deletes the segments all of whose records are at or below the floor, which is durable.
     private mutating func prune(below floor: View) {
         signer?.prune(instance: instance, through: floor)
-        shelf.prune(through: floor)
+        // After a restart the shelf learns from the log what is to go, so that goes before the log.
+        if log.segmentCount > 1 { shelf.prune(through: floor) }
         // On a paced chain the floor is mostly noted before anything of the next view is.
         let index = views.firstIndex { $0.view > floor } ?? views.count
         log.deleteSegments(before: index < views.count ? views[index].sequence : log.nextSequence)
@@ -191,6 +196,7 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
     private mutating func open(_ start: EpochStart, into outputs: inout [Output]) {
         let ended = instance
         shelf.prune(through: View(.max))
+        durableFloor = .zero
         instance = start.instance.id
         var start = start
         do throws(StorageError) {

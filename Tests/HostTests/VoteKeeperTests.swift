@@ -117,6 +117,31 @@ import Testing
         #expect(next.missing(in: [], above: .zero).isEmpty)
     }
 
+    @Test func `what a floor makes unneeded leaves the shelf with the next certificate`() throws {
+        var keeper = try keeper()
+        let instance = keeper.instance
+        let block = Candidate(parentView: .zero, blockHash: genesis.cast.genesisHash)
+        let (first, second) = (1 as UInt64, 2 as UInt64)
+        func notarization(_ view: UInt64) -> SafetyRecord {
+            .certificate(StoredGenesis.certificate(.notarize(block), view: view))
+        }
+        func shelved(after record: SafetyRecord, _ sequence: UInt64) -> [SafetyRecord] {
+            _ = run([.append([record], instance: instance, sequence: sequence)], by: &keeper)
+            return CertificateShelf(blocks: genesis.blocks, instance: instance)
+                .missing(in: [], above: .zero)
+        }
+        let floor = SafetyRecord.floor(StoredGenesis.certificate(.finalize(block), view: first))
+        #expect(shelved(after: notarization(first), 1) == [notarization(first)])
+        #expect(shelved(after: floor, 2) == [notarization(first)])
+        #expect(shelved(after: notarization(second), 3) == [notarization(second)])
+        // The floor of one epoch says nothing of the views of the next.
+        _ = run([.open(start(1), ended: [])], by: &keeper)
+        let next = keeper.instance
+        _ = run([.append([notarization(first)], instance: next, sequence: 1)], by: &keeper)
+        let shelf = CertificateShelf(blocks: genesis.blocks, instance: next)
+        #expect(shelf.missing(in: [], above: .zero) == [notarization(first)])
+    }
+
     private static func append(_ records: [SafetyRecord], to log: inout VoteLog<NodeDisk>) {
         for record in records {
             log.append([
