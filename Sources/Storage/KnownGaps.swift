@@ -10,9 +10,19 @@ struct KnownGaps: Sendable {
         var end: [UInt8]
     }
 
-    /// A walk over fewer is as fast as a look here.
+    /// Beside the lines, only a walk over so many earns a place here.
     static let skippedMin: UInt64 = 32
     static let countMax = 64
+    /// So many first bytes of a key say what kind of record it has.
+    static let kindBytes = 3
+
+    /// Where the keys of a kind end; nil unless they begin at `key`.
+    static func end(ofLineAt key: [UInt8]) -> [UInt8]? {
+        guard key.count == kindBytes, let last = key.lastIndex(where: { $0 < .max }) else {
+            return nil
+        }
+        return key[..<last] + [key[last] + 1]
+    }
 
     /// Ascending; they neither overlap nor touch.
     private(set) var gaps: [Gap] = []

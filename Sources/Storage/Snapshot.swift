@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import Host
 import StateTree
@@ -43,15 +44,22 @@ public struct Snapshot: CommittedState {
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
-        let start = cache.searchStart(from: lower, at: status.version)
+        let known = cache.searchStart(from: lower, at: status.version)
+        let (start, isRemembered) = (known ?? lower, known != nil && use == .fill)
         guard start.lexicographicallyPrecedes(upper) else { return nil }
+        // Every block asks a dozen lines for what is due by now. A search that goes on to the
+        // line's first entry answers for the next blocks, too.
+        let lineEnd = isRemembered ? KnownGaps.end(ofLineAt: lower) : nil
+        let end = lineEnd.map { BytesKey.precedes($0, upper) ? upper : $0 } ?? upper
         let before = SkippedRows.count
-        var iterator = rows.rows(.flat, from: start, to: upper, cache: use)
+        var iterator = rows.rows(.flat, from: start, to: end, cache: use)
         let row = iterator.next()
-        if use == .fill, SkippedRows.count - before >= KnownGaps.skippedMin {
-            cache.foundNothing(from: lower, to: row?.key ?? upper, at: status.version)
+        let isLine = lineEnd != nil || row == nil && upper.count <= KnownGaps.kindBytes
+        if isRemembered, isLine || SkippedRows.count - before >= KnownGaps.skippedMin {
+            cache.foundNothing(from: lower, to: row?.key ?? end, at: status.version)
         }
-        return row.map { StateEntry(key: $0.key, value: $0.value) }
+        guard let row, BytesKey.precedes(row.key, upper) else { return nil }
+        return StateEntry(key: row.key, value: row.value)
     }
 
     /// The entries with lower <= key < upper, at most `limit`.

@@ -83,9 +83,10 @@ final class StateCache: Sendable {
         }
     }
 
-    /// Where a search for the first entry from `lower` on may begin.
-    func searchStart(from lower: [UInt8], at version: UInt64) -> [UInt8] {
-        gaps.withLock { $0.version == version ? $0.known.start(from: lower) : lower }
+    /// Where a search for the first entry from `lower` on may begin; nil for a reader that is late,
+    /// of whose version nothing is remembered.
+    func searchStart(from lower: [UInt8], at version: UInt64) -> [UInt8]? {
+        gaps.withLock { $0.version == version ? $0.known.start(from: lower) : nil }
     }
 
     /// Remembers that a reader of `version` found nothing with lower <= key < end.

@@ -77,4 +77,35 @@ import Testing
         #expect(snapshot.firstEntry(from: key(21), to: [8])?.key == key(500))
         #expect(snapshot.firstEntry(from: key(21), to: key(500)) == nil)
     }
+
+    /// Each block asks for what is due by its own time, so that no two ask the same.
+    @Test func `a line with nothing due is searched once, and shows what becomes due`() throws {
+        let directory = try TemporaryDirectory()
+        let store = StateStore(database: try Database(path: directory.path("db")), retention: 10)
+        let line: [UInt8] = [4, 0, 7]
+        func key(_ time: UInt64) -> [UInt8] { line + bigEndian(time) }
+        func commit(_ time: UInt64, _ value: [UInt8]?) throws {
+            let snapshot = try #require(store.snapshot())
+            let write = StateWrite(key: key(time), value: value)
+            let version = snapshot.status.version + 1
+            store.commit(StateTree.apply([write], version: version, over: snapshot), sync: false)
+        }
+        func due(by time: UInt64) -> [UInt8]? {
+            store.snapshot()?.firstEntry(from: line, to: key(time + 1))?.key
+        }
+        let first = [key(1), key(90), [4, 0, 8]].map { StateWrite(key: $0, value: [1]) }
+        store.commit(StateTree.apply(first, version: 0, over: MemoryState()), sync: false)
+        try commit(1, nil)
+        #expect(SkippedRows.count { #expect(due(by: 10) == nil) } > 0)
+        #expect(SkippedRows.count { #expect(due(by: 89) == nil) } == 0)
+        #expect(due(by: 90) == key(90))
+        try commit(50, [2])
+        #expect(due(by: 49) == nil)
+        #expect(due(by: 95) == key(50))
+        try commit(50, nil)
+        try commit(90, nil)
+        // What follows belongs to another line, unless the question reaches into that.
+        #expect(due(by: 1_000) == nil)
+        #expect(store.snapshot()?.firstEntry(from: line, to: [4, 0, 9])?.key == [4, 0, 8])
+    }
 }
