@@ -1,5 +1,7 @@
 import Cryptography
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
 
 /// How long a client may use an answer without asking again.
 enum Keeping {

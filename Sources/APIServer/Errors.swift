@@ -1,6 +1,7 @@
 import API
 import Chain
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import NIOCore
 import NIOHTTP1
 

@@ -2,7 +2,8 @@ import API
 import Chain
 import Cryptography
 import Discovery
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import NIOCore
 
 /// Where one stream stands: a place instead of a queue, so that a slow reader costs no memory.

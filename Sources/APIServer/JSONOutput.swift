@@ -1,5 +1,7 @@
 import API
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
 
 let jsonType = "application/json; charset=utf-8"
 

@@ -1,8 +1,7 @@
-import Glibc
-import Hummingbird
+import HTTPTypes
 import HummingbirdCore
-import Logging
 import NIOCore
+import UnixSignals
 
 /// Serves the page from this program to a browser on this machine, in front of a node anywhere: the
 /// page asks its own origin, and what it asks goes on to the node.
@@ -58,27 +57,23 @@ public struct PageServer: Sendable {
     ///
     /// - Throws: `ServerError` if it cannot listen.
     public func run() async throws {
-        let router = Router(context: BasicRequestContext.self)
-        router.add(middleware: OwnHost())
-        PageRoutes.add(to: router)
-        for method in [HTTPRequest.Method.get, .post] {
-            router.on("v1/**", method: method) { request, _ in try await forward(request) }
+        let listener = Listener(
+            host: "127.0.0.1", port: port, signals: [.sigterm, .sigint],
+            onListening: { _ in await onListening() },
+            respond: { request, _ in try await respond(to: request) })
+        try await listener.run { HTTP1Channel(responder: $0) }
+    }
+
+    private func respond(to request: Request) async throws -> Response {
+        // It answers for this machine's own names alone, as a node does.
+        guard HostRule(names: []).allows(request.head.authority) else {
+            return Response(status: .misdirectedRequest)
         }
-        var logger = Logger(label: "page")
-        logger.logLevel = .critical
-        let onListening = onListening
-        let application = Application(
-            router: router,
-            configuration: ApplicationConfiguration(address: .hostname("127.0.0.1", port: port)),
-            onServerRunning: { _ in await onListening() }, logger: logger)
-        do {
-            try await application.runService()
-        } catch let error as IOError where error.errnoCode == EADDRINUSE {
-            throw ServerError.portInUse(host: "127.0.0.1", port: port)
-        } catch let error as IOError {
-            throw ServerError.cannotListen(
-                host: "127.0.0.1", port: port, reason: String(describing: error))
+        let parts = PathPattern.parts(of: request.uri.path)
+        guard parts.count > 1, parts[0] == "v1", [.get, .post].contains(request.method) else {
+            return PageRoutes.answer(request) ?? Response(status: .notFound)
         }
+        return try await forward(request)
     }
 
     private func forward(_ request: Request) async throws -> Response {
@@ -106,18 +101,5 @@ public struct PageServer: Sendable {
             if let value = answer.headers[name] { response.headers.set(name, to: value) }
         }
         return response
-    }
-}
-
-/// Answers for this machine's own names alone, as `HostRule` does for nodes.
-private struct OwnHost: RouterMiddleware {
-    func handle(
-        _ request: Request, context: BasicRequestContext,
-        next: @concurrent (Request, BasicRequestContext) async throws -> Response
-    ) async throws -> Response {
-        guard HostRule(names: []).allows(request.head.authority) else {
-            return Response(status: .misdirectedRequest)
-        }
-        return try await next(request, context)
     }
 }

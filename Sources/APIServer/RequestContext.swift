@@ -1,28 +1,30 @@
 import Discovery
-import Hummingbird
-import Logging
 import NIOCore
 import Sockets
 
 /// What a route knows of a request besides the request: the connection it came by, if it did.
-struct APIContext: RequestContext {
-    var coreContext: CoreRequestContextStorage
+struct APIContext: Sendable {
     let channel: (any Channel)?
     /// Who asks: the other end of the connection, or whom a trusted proxy names.
     var client: IPAddress
+    /// What stands in the path for the route's parameters.
+    var parameters: PathParameters = []
 
-    init(source: ApplicationRequestContextSource) {
-        coreContext = CoreRequestContextStorage(source: source)
-        channel = source.channel
-        client = IPAddress(source.channel.remoteAddress) ?? .unknown
+    init(_ channel: any Channel) {
+        self.channel = channel
+        client = IPAddress(channel.remoteAddress) ?? .unknown
     }
 
     /// Of a question that this process asks itself.
-    init(_ parameters: [(key: Substring, value: Substring)], for client: IPAddress) {
-        coreContext = CoreRequestContextStorage(source: NoConnection())
-        coreContext.parameters = Parameters(parameters)
+    init(_ parameters: PathParameters, for client: IPAddress) {
         channel = nil
         self.client = client
+        self.parameters = parameters
+    }
+
+    /// Empty for a name that the route's path does not have.
+    func parameter(_ name: String) -> String {
+        String(parameters.first { $0.key == name }?.value ?? "")
     }
 
     /// Ends the connection after the answer had time to leave.
@@ -31,8 +33,4 @@ struct APIContext: RequestContext {
             channel?.close(promise: nil)
         }
     }
-}
-
-private struct NoConnection: RequestContextSource {
-    let logger = Logger(label: "althing") { _ in SwiftLogNoOpLogHandler() }
 }

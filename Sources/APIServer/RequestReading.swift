@@ -2,7 +2,8 @@ import API
 import Chain
 import Codec
 import Cryptography
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import NIOCore
 
 extension Problem {
@@ -110,11 +111,11 @@ extension Digest {
 
 extension APIContext {
     func digest(_ name: String) throws(Problem) -> Digest {
-        try Digest(parameter: name, parameters.get(name) ?? "")
+        try Digest(parameter: name, parameter(name))
     }
 
     func number(_ name: String) throws(Problem) -> UInt64 {
-        guard let value = UInt64(decimal: parameters.get(name) ?? "") else {
+        guard let value = UInt64(decimal: parameter(name)) else {
             throw .badParameter(name, "\(name) is a whole number.")
         }
         return value

@@ -1,7 +1,5 @@
 import API
 import Chain
-import Glibc
-import Hummingbird
 import HummingbirdCore
 import Logging
 import NIOCore
@@ -102,83 +100,55 @@ public struct Server: Service {
     ///
     /// - Throws: `ServerError` if it cannot listen.
     public func run() async throws {
-        let application = makeApplication()
         let feed = api.feed
         let keepAliveTime = configuration.keepAliveTime
         let stopTime = configuration.stopTime
-        do {
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addTask { try await application.run() }
-                group.addTask {
-                    while true {
-                        try await Task.sleep(for: keepAliveTime)
-                        feed.wakeReaders()
-                    }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await listen() }
+            group.addTask {
+                while true {
+                    try await Task.sleep(for: keepAliveTime)
+                    feed.wakeReaders()
                 }
-                group.addTask { [node = api.node] in
-                    while true {
-                        try await Task.sleep(for: Server.viewTime)
-                        if feed.isViewWanted { feed.publish(await node.views()) }
-                    }
-                }
-                group.addTask {
-                    try await gracefulShutdown()
-                    feed.finish()
-                    try await Task.sleep(for: stopTime)
-                }
-                defer { group.cancelAll() }
-                try await group.next()
             }
-        } catch let error as IOError where error.errnoCode == EADDRINUSE {
-            throw ServerError.portInUse(host: configuration.host, port: configuration.port)
-        } catch let error as IOError {
-            throw cannotListen(error)
-        } catch let error as SocketAddressError {
-            throw cannotListen(error)
-        } catch is SocketAddressError.UnknownHost {
-            throw ServerError.cannotListen(
-                host: configuration.host, port: configuration.port,
-                reason: "no such host is known")
+            group.addTask { [node = api.node] in
+                while true {
+                    try await Task.sleep(for: Server.viewTime)
+                    if feed.isViewWanted { feed.publish(await node.views()) }
+                }
+            }
+            group.addTask {
+                try await gracefulShutdown()
+                feed.finish()
+                try await Task.sleep(for: stopTime)
+            }
+            defer { group.cancelAll() }
+            try await group.next()
         }
     }
 
-    private func cannotListen(_ error: any Error) -> ServerError {
-        .cannotListen(
-            host: configuration.host, port: configuration.port, reason: String(describing: error))
-    }
-
-    private func makeApplication() -> some ApplicationProtocol {
-        let ownLogger = logger
-        var logger = logger
-        // What the framework tells about itself is of no use to operators.
-        logger.logLevel = .critical
-        let onListening = onListening
-        return Application(
-            router: api.makeRouter(), server: makeChannels(),
-            configuration: ApplicationConfiguration(
-                address: .hostname(configuration.host, port: configuration.port),
-                // Those that are just being closed have a descriptor, too.
-                availableConnectionsDelegate: MaximumAvailableConnections(
-                    configuration.connectionsMax + Server.closingMax, logger: logger)),
-            onServerRunning: { channel in
-                try? await AcceptPause.add(to: channel, logger: ownLogger).get()
+    private func listen() async throws {
+        let router = api.makeRouter()
+        let listener = Listener(
+            host: configuration.host, port: configuration.port,
+            // Those that are just being closed have a descriptor, too.
+            connectionsMax: configuration.connectionsMax + Server.closingMax,
+            onListening: { channel in
+                try? await AcceptPause.add(to: channel, logger: logger).get()
                 await onListening(channel.localAddress?.port ?? 0)
             },
-            logger: logger)
-    }
-
-    private func makeChannels() -> HTTPServerBuilder {
+            respond: { request, channel in
+                try await api.gate.pass(request, APIContext(channel), to: router)
+            })
         let http = HTTP1Channel.Configuration(
             idleTimeout: .seconds(Int64(configuration.idleSeconds)),
             httpDecoderConfiguration: HTTP1Channel.Configuration.DecoderConfiguration(
                 maxHeaderFieldSize: 16 * 1_024, maxHeaderListSize: 32 * 1_024,
                 maxHeaderFieldCount: 100))
-        let connections = connections
-        let unreadTime = configuration.unreadTime
-        return HTTPServerBuilder { responder in
+        try await listener.run { responder in
             GuardedChannel(
                 http: HTTP1Channel(responder: responder, configuration: http),
-                connections: connections, unreadTime: unreadTime)
+                connections: connections, unreadTime: configuration.unreadTime)
         }
     }
 }
@@ -197,15 +167,13 @@ struct Handlers: Sendable {
     let process = ProcessMetrics()
     let start = ContinuousClock.now
 
-    func makeRouter() -> Router<APIContext> {
+    func makeRouter() -> Router {
         var table = makeTable()
         let routes = table.routes.map(\.description) + [Routes.openAPI.description]
         // The first client that asks waits a tenth of a second for it, and no start does.
         let document = MadeOnce { OpenAPI.document(of: routes) }
         table.keep(Routes.openAPI) { _, _ in (document.value, .whileUnchanged) }
-        let router = table.makeRouter(behind: gate, over: node)
-        PageRoutes.add(to: router)
-        return router
+        return Router(routes: table.routes, states: StateRule(node: node, gate: gate))
     }
 
     func makeTable() -> RouteTable {

@@ -138,6 +138,38 @@ struct ServerTests {
         }
     }
 
+    @Test(arguments: ["/nothing", "/v1/txs", "/v1/blocks/x", "/"])
+    func `a head has no body, whatever becomes of it`(path: String) async throws {
+        try await withServer(FakeChain()) { client in
+            let (head, get) = try await (client.send("HEAD", path), client.get(path))
+            #expect(head.status == get.status)
+            #expect(head.body.isEmpty)
+            #expect(head.headers["content-length"] == String(get.body.count))
+        }
+    }
+
+    @Test func `a path of its own goes before one with a parameter`() async throws {
+        try await withServer(FakeChain()) { client in
+            for path in ["/v1/txs/batch", "//v1/txs/batch/"] {
+                let answer = try await client.get(path)
+                #expect(answer.status == 405)
+                #expect(answer.headers["allow"] == "POST")
+            }
+            // The name of a parameter is a value like any other.
+            #expect(try await client.get("/v1/txs/:hash").code == "request.bad_parameter")
+        }
+    }
+
+    @Test func `an answer has its date as RFC 9110 writes it`() async throws {
+        #expect(Listener.date(secondsSince1970: 784_111_777) == "Sun, 06 Nov 1994 08:49:37 GMT")
+        try await withServer(FakeChain()) { client in
+            for path in ["/v1/status", "/nothing"] {
+                let date = try await client.get(path).headers["date"]
+                #expect(date?.hasSuffix(" GMT") == true)
+            }
+        }
+    }
+
     @Test func `a port in use is named`() async throws {
         try await withServer(FakeChain()) { client in
             let chain = FakeChain()

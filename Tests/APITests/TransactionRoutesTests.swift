@@ -2,7 +2,6 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
-import Hummingbird
 import Testing
 
 @testable import API

@@ -42,8 +42,9 @@ enum Imports {
             "API", "Chain", "FoundationNetworking", "LightClient", "StateTree",
         ]),
         "Sources/APIServer": pure.union(system).union([
-            "API", "Chain", "Discovery", "Hummingbird", "HummingbirdCore", "Ledger", "Logging",
-            "NIOCore", "NIOHTTP1", "PageFiles", "ServiceLifecycle", "Sockets", "StateTree", "Texts",
+            "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",
+            "NIOCore", "NIOHTTP1", "NIOPosix", "PageFiles", "ServiceLifecycle", "Sockets",
+            "StateTree", "Texts", "UnixSignals",
         ]),
         "Sources/Node": pure.union(system).union([
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",

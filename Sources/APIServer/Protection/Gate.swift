@@ -1,6 +1,8 @@
 import API
 import Discovery
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
 import Sockets
 import Synchronization
 
@@ -13,9 +15,7 @@ struct RequestCounts: Sendable {
 
 /// The rules that every request passes before its route: the host it names, and how often its
 /// address asks. All that goes wrong behind it becomes a problem document here.
-final class Gate: RouterMiddleware {
-    typealias Context = APIContext
-
+final class Gate: Sendable {
     private let hosts: HostRule
     private let proxies: TrustedProxies
     private let clock = ContinuousClock()
@@ -36,9 +36,8 @@ final class Gate: RouterMiddleware {
         return seconds * 1_000 + attoseconds / 1_000_000_000_000_000
     }
 
-    func handle(
-        _ request: Request, context: APIContext,
-        next: @concurrent (Request, APIContext) async throws -> Response
+    func pass(
+        _ request: Request, _ context: APIContext, to router: Router
     ) async throws -> Response {
         var context = context
         context.client = proxies.client(
@@ -47,11 +46,9 @@ final class Gate: RouterMiddleware {
         var response: Response
         do {
             try admit(request, context)
-            response = try await next(request, context)
+            response = try await router.respond(to: request, context)
         } catch let problem as Problem {
             response = answer(problem, context)
-        } catch let error as any HTTPResponseError {
-            response = answer(Gate.problem(for: error.status), context)
         }
         if response.headers[.cacheControl] == nil {
             // Caches may keep some answers by themselves: "not found" is one.
@@ -82,17 +79,6 @@ final class Gate: RouterMiddleware {
             context.closeSoon()
         }
         return problem.response()
-    }
-
-    private static func problem(for status: HTTPResponse.Status) -> Problem {
-        switch status {
-        case .notFound: .unknownRoute
-        case .contentTooLarge: .bodyTooLarge(limit: Handlers.batchBytesMax)
-        default:
-            Problem(
-                ProblemKind(UInt16(clamping: status.code), "request.refused"),
-                "The request cannot be answered.")
-        }
     }
 
     /// Counts a request that was dear as so many more.

@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 import StateTree
 
@@ -61,7 +61,7 @@ extension Handlers {
 
     /// The address that the path names.
     func address(in context: APIContext) throws(Problem) -> Address {
-        try address("address", context.parameters.get("address") ?? "")
+        try address("address", context.parameter("address"))
     }
 
     /// The address that a query names; nil if it has no such parameter.

@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 
 extension Handlers {
@@ -39,7 +39,7 @@ extension Handlers {
     }
 
     private func block(_ context: APIContext) async throws -> (BlockJSON, Keeping) {
-        let id = context.parameters.get("id") ?? ""
+        let id = context.parameter("id")
         let height = try await height(of: id)
         guard let block = await finalizedBlock(height) else {
             let oldest = await node.oldestHeight()

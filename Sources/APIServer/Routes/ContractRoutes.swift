@@ -1,8 +1,9 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
+import NIOCore
 import StateTree
 import Texts
 

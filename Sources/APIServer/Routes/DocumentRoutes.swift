@@ -2,7 +2,8 @@ import API
 import Chain
 import Codec
 import Cryptography
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import Ledger
 import NIOCore
 

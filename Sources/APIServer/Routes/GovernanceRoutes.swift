@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 import StateTree
 
@@ -81,7 +81,7 @@ extension Handlers {
         }
         table.answer(Routes.parameter) { _, context in
             let parameters = Queries.parameters(over: await node.state())
-            guard let id = ParameterID(name: context.parameters.get("name") ?? ""),
+            guard let id = ParameterID(name: context.parameter("name")),
                 id.revision <= parameters.revision
             else {
                 throw Problem(

@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 import StateTree
 
@@ -22,7 +22,7 @@ extension Handlers {
         }
         table.answer(Routes.assets) { request, _ in try await assets(request) }
         table.answer(Routes.asset) { _, context in
-            let text = context.parameters.get("asset") ?? ""
+            let text = context.parameter("asset")
             let state = await node.state()
             let view =
                 UInt64(decimal: text).map { Queries.assetView(AssetID($0), over: state) }

@@ -1,5 +1,7 @@
 import Cryptography
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
 import PageFiles
 
 /// The page for people, beside the API that it uses.
@@ -26,17 +28,15 @@ struct PageRoutes {
         return files
     }()
 
-    static func add(to router: Router<some RequestContext>) {
-        for (path, file) in files {
-            let type = mediaType(of: path)
-            router.get(RouterPath(path)) { request, _ in
-                var response = request.answer(file, type: type, keeping: .whileUnchanged)
-                response.headers[.contentSecurityPolicy] = policy
-                response.headers[.xContentTypeOptions] = "nosniff"
-                response.headers.set("Referrer-Policy", to: "no-referrer")
-                return response
-            }
-        }
+    /// Nil unless the request asks for a file of the page.
+    static func answer(_ request: Request) -> Response? {
+        let path = "/" + PathPattern.parts(of: request.uri.path).joined(separator: "/")
+        guard [.get, .head].contains(request.method), let file = files[path] else { return nil }
+        var response = request.answer(file, type: mediaType(of: path), keeping: .whileUnchanged)
+        response.headers[.contentSecurityPolicy] = policy
+        response.headers[.xContentTypeOptions] = "nosniff"
+        response.headers.set("Referrer-Policy", to: "no-referrer")
+        return response
     }
 
     private static func mediaType(of path: String) -> String {

@@ -1,7 +1,9 @@
 import API
 import Chain
 import Codec
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
 
 // What a client follows a chain by (<doc:Proofs#Following-the-validators>).
 extension Handlers {

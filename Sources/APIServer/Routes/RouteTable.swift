@@ -1,11 +1,12 @@
 import API
-import Hummingbird
+import HummingbirdCore
 
 /// A route with what answers it.
 struct ServedRoute: Sendable {
     typealias Handler<Answer> = @Sendable (Request, APIContext) async throws -> Answer
 
     let description: RouteDescription
+    let path: PathPattern
     /// nil where the answer is no value that JSON tells.
     let answer: Handler<any Encodable & Sendable>?
     let respond: Handler<Response>
@@ -49,48 +50,12 @@ struct RouteTable {
         let description = route.description
         var value: ServedRoute.Handler<any Encodable & Sendable>?
         if let answer { value = { try await answer($0, $1) } }
+        let path = PathPattern(description.path)
         routes.append(
-            ServedRoute(description: description, answer: value) { request, context in
+            ServedRoute(description: description, path: path, answer: value) { request, context in
                 try description.check(request.query)
                 return try await respond(request, context)
             })
-    }
-
-    func makeRouter(behind gate: Gate, over node: NodeAccess) -> Router<APIContext> {
-        let router = Router(context: APIContext.self, options: [.autoGenerateHeadEndpoints])
-        router.add(middleware: gate)
-        router.add(middleware: MethodRule(routes: routes.map(\.description)))
-        router.add(middleware: StateRule(routes: routes.map(\.description), node: node, gate: gate))
-        for route in routes {
-            let description = route.description
-            router.on(
-                RouterPath(description.path), method: description.httpMethod, use: route.respond)
-        }
-        return router
-    }
-}
-
-/// Tells who asks a known path by a wrong method which ones it has.
-private struct MethodRule: RouterMiddleware {
-    let routes: [RouteDescription]
-
-    func handle(
-        _ request: Request, context: APIContext,
-        next: @concurrent (Request, APIContext) async throws -> Response
-    ) async throws -> Response {
-        do {
-            return try await next(request, context)
-        } catch let error as any HTTPResponseError where error.status == .notFound {
-            let found = routes.filter { $0.isAt(request.uri.path) }
-            // What stands for a parameter elsewhere may be the name of a path of its own.
-            let named = found.filter { $0.path == request.uri.path }
-            let methods = (named.isEmpty ? found : named).map(\.httpMethod)
-            guard !methods.isEmpty else { throw error }
-            var response = Problem.unknownMethod.response()
-            response.headers[.allow] = methods.flatMap { $0 == .get ? [$0, .head] : [$0] }
-                .map(\.rawValue).joined(separator: ", ")
-            return response
-        }
     }
 }
 
@@ -103,27 +68,6 @@ extension RouteDescription {
         let names = self.query.map(\.name)
         guard let unknown = query.firstName(notIn: names) else { return }
         throw Problem.unknownParameter(unknown, known: names)
-    }
-
-    fileprivate var httpMethod: HTTPRequest.Method {
-        switch method {
-        case .get: .get
-        case .post: .post
-        case .put: .put
-        }
-    }
-
-    fileprivate func isAt(_ path: String) -> Bool { parameters(of: path) != nil }
-
-    /// What stands for the parameters of the path; nil for another path.
-    func parameters(of path: String) -> [(key: Substring, value: Substring)]? {
-        let own = self.path.split(separator: "/")
-        let parts = path.split(separator: "/")
-        guard own.count == parts.count,
-            zip(own, parts).allSatisfy({ $0.hasPrefix(":") || $0 == $1 })
-        else { return nil }
-        return zip(own, parts).filter { $0.0.hasPrefix(":") }
-            .map { (key: $0.dropFirst(), value: $1) }
     }
 }
 

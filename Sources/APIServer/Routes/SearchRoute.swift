@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 
 extension Handlers {

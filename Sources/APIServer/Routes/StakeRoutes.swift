@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 
 extension Handlers {
@@ -37,7 +37,7 @@ extension Handlers {
     }
 
     private func escrow(_ context: APIContext) async throws -> EscrowJSON {
-        let id = try escrowID("id", context.parameters.get("id") ?? "")
+        let id = try escrowID("id", context.parameter("id"))
         guard let found = StakeQueries.escrow(id, over: await node.state()) else {
             throw Problem(
                 .escrowNotFound, "Nothing is held under this number.",

@@ -1,7 +1,9 @@
 import API
 import Chain
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import Ledger
+import NIOCore
 
 extension Handlers {
     func addStatusRoutes(to table: inout RouteTable) {

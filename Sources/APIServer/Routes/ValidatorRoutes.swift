@@ -1,7 +1,7 @@
 import API
 import Chain
 import Cryptography
-import Hummingbird
+import HummingbirdCore
 import Ledger
 import StateTree
 import Synchronization
@@ -80,7 +80,7 @@ extension Handlers {
 
     private func validator(_ context: APIContext) async throws -> ValidatorJSON {
         let state = await node.state()
-        let record = try record(context.parameters.get("id") ?? "", over: state)
+        let record = try record(context.parameter("id"), over: state)
         let found = StakeQueries.validator(
             record, index: validatorIndex.of(state), over: state)
         return await json(found, await dates())
@@ -94,7 +94,7 @@ extension Handlers {
         let size = UInt64(try query.pageSize())
         let before = try query.numberCursor().map { Epoch($0) }
         let state = await node.state()
-        let validator = try record(context.parameters.get("id") ?? "", over: state).operatorAddress
+        let validator = try record(context.parameter("id"), over: state).operatorAddress
         let present = Queries.epoch(over: state)
         let last = present.lowered(by: 1)
         var oldest = last
@@ -136,7 +136,7 @@ extension Handlers {
 
     private func epoch(_ context: APIContext) async throws -> EpochJSON {
         let state = await node.state()
-        let id = context.parameters.get("id") ?? ""
+        let id = context.parameter("id")
         let epoch = id == "latest" ? Queries.epoch(over: state) : Epoch(try context.number("id"))
         guard let record = Queries.epochRecord(epoch, over: state) else {
             throw Problem(.epochNotFound, "There is no epoch \(epoch) yet.")

@@ -1,7 +1,9 @@
 import API
 import Chain
 import Discovery
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
 import StateTree
 
 /// Answers what follows from one state and its block: in a node that is asked for an earlier state
@@ -42,9 +44,9 @@ public struct StateAnswers: Sendable {
         let request = Request(
             head: HTTPRequest(method: .get, scheme: nil, authority: nil, path: target),
             body: RequestBody(buffer: ByteBuffer()))
+        let parts = PathPattern.parts(of: request.uri.path)
         for route in routes {
-            guard let answer = route.answer,
-                let parameters = route.description.parameters(of: request.uri.path)
+            guard let answer = route.answer, let parameters = route.path.parameters(in: parts)
             else { continue }
             do {
                 try route.description.check(request.query)

@@ -1,26 +1,21 @@
 import API
 import Chain
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import StateTree
 
 /// Answers questions about a certain state, and those for a proof (<doc:Proofs>): the same handlers
 /// answer them, over a node that knows nothing but that state.
-struct StateRule: RouterMiddleware {
-    let routes: [RouteDescription]
+struct StateRule: Sendable {
     let node: NodeAccess
     let gate: Gate
 
-    func handle(
-        _ request: Request, context: APIContext,
-        next: @concurrent (Request, APIContext) async throws -> Response
-    ) async throws -> Response {
+    /// Nil for a question about the newest state without a proof, which its route answers.
+    func respond(to request: Request, _ context: APIContext) async throws -> Response? {
         let query = request.query
         guard [.get, .head].contains(request.method),
-            query.text("at") != nil || query.text("proof") != nil,
-            routes.contains(where: {
-                $0.isOfState && $0.parameters(of: request.uri.path) != nil
-            })
-        else { return try await next(request, context) }
+            query.text("at") != nil || query.text("proof") != nil
+        else { return nil }
         let hasProof = try query.flag("proof")
         let height = try query.height("at")
         let state: FinalState
@@ -32,9 +27,7 @@ struct StateRule: RouterMiddleware {
         let recorder = StateRecorder(state.reader)
         let answers = StateAnswers(
             over: recorder, after: state.block.header, for: context.client, behind: gate)
-        guard let answer = try await answers.answer(to: request.head.path ?? "") else {
-            return try await next(request, context)
-        }
+        guard let answer = try await answers.answer(to: request.head.path ?? "") else { return nil }
         let proof = hasProof ? ProofJSON(recorder.records(), state.block) : nil
         switch answer {
         case .value(let value): return jsonResponse(WithProof(answer: value, proof: proof))
