@@ -26,6 +26,7 @@ struct Benchmark: AsyncParsableCommand {
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case core, state, stake, governance, contracts, gas, latency, throughput, restart, join
+        case growth
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -116,20 +117,21 @@ struct Benchmark: AsyncParsableCommand {
         if parts.contains(.gas), !quick || only.contains(.gas) {
             try await FullBlockFigures.measure(program: program, isQuick: quick, into: &report)
         }
-        if parts.contains(.latency) {
-            try await LatencyFigures(
-                program: program, arrivals: arrivals, size: size, seconds: quick ? 6 : 30
-            )
-            .measure(into: &report)
-        }
-        if parts.contains(.throughput) {
-            let figures = ThroughputFigures(
-                program: program, size: size, blockInterval: blockInterval, window: window,
-                batch: batch,
-                transfers: quick ? 40_000 : 200_000, secondsMax: quick ? 10 : 60,
-                catchUpTransfers: quick ? 12_000 : 200_000, catchUpSecondsMax: quick ? 8 : 60,
-                showsRestart: quick)
-            try await figures.measure(into: &report)
+        let latency = LatencyFigures(
+            program: program, arrivals: arrivals, size: size, seconds: quick ? 6 : 30)
+        let throughput = ThroughputFigures(
+            program: program, size: size, blockInterval: blockInterval, window: window,
+            batch: batch,
+            transfers: quick ? 40_000 : 200_000, secondsMax: quick ? 10 : 60,
+            catchUpTransfers: quick ? 12_000 : 200_000, catchUpSecondsMax: quick ? 8 : 60,
+            showsRestart: quick)
+        if parts.contains(.latency) { try await latency.measure(into: &report) }
+        if parts.contains(.throughput) { try await throughput.measure(into: &report) }
+        if only.contains(.growth) {
+            try await GrowthFigures(
+                sizes: quick ? [10_000, 100_000] : [10_000, 1_000_000, 10_000_000],
+                rounds: quick ? 2 : 3, latency: latency, throughput: throughput
+            ).measure(into: &report)
         }
         if parts.contains(.restart), !quick || only.contains(.restart) {
             try await RestartFigures(program: program, blocks: quick ? 1_000 : 10_000)

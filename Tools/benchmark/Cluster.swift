@@ -107,11 +107,15 @@ final class Cluster {
         Cleanup.shared.remove(process: id)
     }
 
-    /// Ends all processes and removes the folder.
-    func remove() async throws {
+    func stopAll() async throws {
         for index in homes.indices {
             try await stop(index)
         }
+    }
+
+    /// Ends all processes and removes the folder.
+    func remove() async throws {
+        try await stopAll()
         try? FileManager.default.removeItem(atPath: folder)
     }
 

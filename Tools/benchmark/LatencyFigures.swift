@@ -7,7 +7,7 @@ import Terminal
 
 /// How soon: the start of a network, and a transfer's way to finality under a light load.
 struct LatencyFigures {
-    private static let blockInterval: UInt64 = 20
+    static let blockInterval: UInt64 = 20
     private static let perSecond = 50
 
     /// When transfers come.
@@ -48,9 +48,18 @@ struct LatencyFigures {
         if let bytes = cluster.residentBytesMax {
             report.add("memory per node, idle", bytes / 1_048_576, "MiB", "the most of all")
         }
+        var plan = cluster.transfers
+        try await finality(cluster, &plan, into: &report)
+        try await cluster.remove()
+    }
+
+    /// - Precondition: the cluster runs at `blockInterval`.
+    func finality(_ cluster: Cluster, _ plan: inout Transfers, into report: inout Report)
+        async throws
+    {
         let checksBefore = CoreFigures.verificationsPerSecond()
         let timeBefore = cluster.processorMicroseconds
-        let times = try await submit(to: cluster)
+        let times = try await submit(&plan, to: cluster)
         let time = cluster.processorMicroseconds - timeBefore
         let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
         func percentile(_ hundredths: Int) -> Int64 {
@@ -66,14 +75,12 @@ struct LatencyFigures {
             "processor time under that load",
             thousandths: time / Int64((seconds + 1) * size.validators), digits: 0, "ms/s",
             "of one node; one core checks \(checks) signatures a second")
-        try await cluster.remove()
     }
 
     /// Transfers to the nodes in turn, each waiting for its end.
     ///
     /// - Returns: the times until the answers, in microseconds, ascending.
-    private func submit(to cluster: Cluster) async throws -> [Int64] {
-        var transfers = cluster.transfers
+    private func submit(_ transfers: inout Transfers, to cluster: Cluster) async throws -> [Int64] {
         let warmUp = LatencyFigures.perSecond
         let count = LatencyFigures.perSecond * seconds + warmUp
         let bodies = transfers.next(count).map { $0.encoded() }

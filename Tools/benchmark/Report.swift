@@ -49,6 +49,30 @@ struct Report {
                 name: name, thousandths: thousandths, digits: digits, unit: unit, note: note))
     }
 
+    /// Adds the median of each figure that runs have, in the order in which they first came.
+    mutating func add(mediansOf runs: Report, _ circumstance: String) {
+        var names: Set<String> = []
+        for first in runs.figures where names.insert(first.name).inserted {
+            let all = runs.values(of: first.name)
+            let median = all[all.count / 2]
+            let range = "the median of \(all.count), \(all[0].text) to \(all[all.count - 1].text)"
+            add(
+                "\(first.name), \(circumstance)", thousandths: median.thousandths,
+                digits: first.digits, first.unit, all.count > 1 ? range : first.note)
+        }
+    }
+
+    /// In thousandths; nil for a figure that was not measured.
+    func median(of name: String) -> Int64? {
+        let all = values(of: name)
+        return all.isEmpty ? nil : all[all.count / 2].thousandths
+    }
+
+    /// Ascending.
+    private func values(of name: String) -> [Figure] {
+        figures.filter { $0.name == name }.sorted { $0.thousandths < $1.thousandths }
+    }
+
     private mutating func add(_ figure: Figure) {
         figures.append(figure)
         // Progress for the person who waits; the table comes at the end.

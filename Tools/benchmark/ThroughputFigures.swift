@@ -5,6 +5,8 @@ import Terminal
 /// How much: transfers through the API, what they cost in memory and on disk, and how fast a node
 /// that was killed comes back.
 struct ThroughputFigures {
+    static let timeName = "processor time per transfer"
+
     let program: String
     let size: ClusterSize
     let blockInterval: UInt64
@@ -22,8 +24,8 @@ struct ThroughputFigures {
         try cluster.startAll()
         try await cluster.wait(for: 1)
         var plan = cluster.transfers
-        let accepted = try await rate(cluster, &plan, into: &report)
-        try await catchUp(cluster, &plan, before: accepted, into: &report)
+        try await rate(cluster, &plan, into: &report)
+        try await catchUp(cluster, &plan, into: &report)
         if showsRestart {
             try await restart(cluster, into: &report)
         }
@@ -32,9 +34,9 @@ struct ThroughputFigures {
 
     // MARK: Rate
 
-    private func rate(
+    func rate(
         _ cluster: Cluster, _ plan: inout Transfers, into report: inout Report
-    ) async throws -> Int {
+    ) async throws {
         let queues = await plan.queues(of: transfers, nodes: cluster.addresses.count, size: batch)
         let diskBefore = cluster.dataBytes(0)
         let load = Load(
@@ -46,7 +48,7 @@ struct ThroughputFigures {
         let time = cluster.processorMicroseconds - timeBefore
         plan.takeBack(result.unsent)
         let resident = cluster.residentBytesMax
-        try await checkAllSucceeded(cluster, count: result.accepted)
+        try await checkAllSucceeded(cluster, count: plan.count)
         let middle = result.middle
         let own = result.ownMicroseconds * 100 / max(result.last.microseconds, 1)
         report.add(
@@ -61,9 +63,10 @@ struct ThroughputFigures {
             digits: 2,
             "", "one core checks \(checks) signatures a second")
         report.add(
-            "processor time per transfer",
+            ThroughputFigures.timeName,
             thousandths: time * 1_000 / Int64(max(result.accepted, 1) * size.validators), digits: 1,
             "µs", "of one node, its signature included")
+        report.add("signature checks/s beside it", checks, "1/s", "one core, by libsodium")
         if let resident {
             report.add(
                 "memory per node, under load", resident / 1_048_576, "MiB", "the most of all")
@@ -73,7 +76,6 @@ struct ThroughputFigures {
             "disk per 10,000 transfers",
             thousandths: grown * 10_000 / Int64(max(result.accepted, 1)) * 1_000 / 1_048_576,
             digits: 1, "MiB", "one node, after \(result.accepted) transfers")
-        return result.accepted
     }
 
     private func checkAllSucceeded(_ cluster: Cluster, count: Int) async throws {
@@ -89,8 +91,8 @@ struct ThroughputFigures {
 
     // MARK: Catching up
 
-    private func catchUp(
-        _ cluster: Cluster, _ plan: inout Transfers, before: Int, into report: inout Report
+    func catchUp(
+        _ cluster: Cluster, _ plan: inout Transfers, into report: inout Report
     ) async throws {
         let late = cluster.addresses.count - 1
         let others = Array(0..<late)
@@ -105,6 +107,7 @@ struct ThroughputFigures {
             client: cluster.client, addresses: others.map { cluster.addresses[$0] },
             window: max(window / 4, batch), microsecondsMax: catchUpSecondsMax * 1_000_000)
         let result = try await load.run(queues, cluster: cluster)
+        plan.takeBack(result.unsent)
         let to = result.last.height
         let watch = Stopwatch()
         try cluster.start(late)
@@ -117,10 +120,10 @@ struct ThroughputFigures {
             "catch-up blocks/s", thousandths: perSecond(Int(to - from) * 1_000, time), digits: 1,
             "1/s", note)
         report.add("catch-up transfers/s", perSecond(result.accepted, time), "1/s", note)
-        try await checkAllSucceeded(cluster, count: before + result.accepted)
+        try await checkAllSucceeded(cluster, count: plan.count)
     }
 
-    private func restart(_ cluster: Cluster, into report: inout Report) async throws {
+    func restart(_ cluster: Cluster, into report: inout Report) async throws {
         let last = cluster.addresses.count - 1
         try await cluster.stop(last)
         let blocks = await cluster.height(0) ?? 0

@@ -77,6 +77,9 @@ struct Transfers: Sendable {
         sequences = [UInt64](repeating: 0, count: accounts.count)
     }
 
+    /// How many were handed out and not taken back.
+    var count: Int { Int(sequences.reduce(0, +)) }
+
     /// Which account's turn it is.
     private var sender: Int { turn % accounts.count }
 
