@@ -319,9 +319,18 @@ if isFuzzer {
 // .ci/run. The tests compute for minutes instead of half an hour, and nothing is compiled twice.
 let isChecked = Context.environment["ALTHING_CHECKED"] == "1"
 let asserting: Set = ["Consensus", "Node"]
-// Command lines spend their time in other targets, or waiting. That holds for `althing` in every
-// build: the optimiser would add two minutes on one core to the first one.
-let unhurried: Set = ["AlthingClient", "Harness", "faults", "benchmark"]
+// Command lines spend their time in other targets, or waiting.
+let unhurried: Set = ["Harness", "faults", "benchmark"]
+
+// A new clone should see its first block soon, and the optimiser would keep it waiting for these.
+// No block passes through them, and the time of an answer is that of Foundation's encoder.
+var unoptimised: Set = [
+    "althing", "AlthingClient", "API", "ContractKit", "GenesisTool", "KeyTool", "Terminal",
+]
+// The program simulates a few minutes of a devnet; the tests and campaigns simulate days.
+if !isChecked, Context.environment["ALTHING_CAMPAIGN"] != "1" {
+    unoptimised.insert("Simulator")
+}
 
 // Deliberate bugs for the mutation check are known in debug builds of the core alone.
 let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]
@@ -336,7 +345,7 @@ for target in package.targets where target.type != .system {
         .enableExperimentalFeature("Lifetimes"),
     ]
     let isUnhurried = target.isTest || unhurried.contains(target.name)
-    if target.name == "althing" || isChecked && isUnhurried {
+    if unoptimised.contains(target.name) || isChecked && isUnhurried {
         // The optimiser would take longer over this code than the code runs, and a job of its own
         // for the module would expand every macro twice.
         target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
