@@ -96,8 +96,8 @@ import Testing
         let first = [key(1), key(90), [4, 0, 8]].map { StateWrite(key: $0, value: [1]) }
         store.commit(StateTree.apply(first, version: 0, over: MemoryState()), sync: false)
         try commit(1, nil)
-        #expect(SkippedRows.count { #expect(due(by: 10) == nil) } > 0)
-        #expect(SkippedRows.count { #expect(due(by: 89) == nil) } == 0)
+        let skipped = [10, 89].map { time in SkippedRows.count { #expect(due(by: time) == nil) } }
+        #expect(skipped[0] > 0 && skipped[1] == 0)
         #expect(due(by: 90) == key(90))
         try commit(50, [2])
         #expect(due(by: 49) == nil)
