@@ -166,6 +166,29 @@ struct ConnectionTests {
         }
     }
 
+    @Test func `who offers another protocol is told that the connection ends`() async throws {
+        try await withServer(FakeChain()) { client in
+            let request = "GET /livez HTTP/1.1\r\nHost: localhost\r\n"
+            let text = request + "\r\n" + request + "Connection: Upgrade\r\nUpgrade: h2c\r\n\r\n"
+            let bytes = try await client.exchange(Array(text.utf8))
+            let answers = String(decoding: bytes, as: UTF8.self).lowercased()
+                .split(separator: "http/1.1 200 ok")
+            #expect(answers.map { $0.contains("connection: close") } == [false, true])
+        }
+    }
+
+    @Test func `a client of an old kind is never told to go on`() async throws {
+        let chain = FakeChain()
+        let body = chain.transfer().encoded()
+        let head = """
+            POST /v1/txs HTTP/1.0\r\nExpect: 100-continue\r\nContent-Length: \(body.count)\r\n\r\n
+            """
+        try await withServer(chain) { client in
+            let bytes = try await client.exchange(Array(head.utf8) + body)
+            #expect(Answer(bytes)?.status == 202)
+        }
+    }
+
     @Test func `who asks before it sends a body is told to go on`() async throws {
         let chain = FakeChain()
         let body = chain.transfer().encoded()

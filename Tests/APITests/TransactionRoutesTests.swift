@@ -27,12 +27,13 @@ struct TransactionRoutesTests {
         }
     }
 
-    @Test func `a transaction in hexadecimal digits is taken`() async throws {
+    @Test(arguments: ["text/plain", "TEXT/Plain; charset=UTF-8"])
+    func `a transaction in hexadecimal digits is taken`(type: String) async throws {
         let chain = FakeChain()
         try await withServer(chain) { client in
             let transaction = chain.transfer()
             let digits = Array((transaction.encoded().hex + "\n").utf8)
-            let answer = try await client.post("/v1/txs", digits, type: "text/plain")
+            let answer = try await client.post("/v1/txs", digits, type: type)
             #expect(answer.status == 202)
             #expect(answer.string("hash") == transaction.id.hex)
         }

@@ -5,7 +5,8 @@ import NIOHTTP1
 struct BodyIsWelcome: Sendable {}
 
 /// What the framework leaves out, between the decoder and the framework on one connection: clients
-/// of HTTP/1.0, those that ask before they send a body, and those that do not read their answers.
+/// of HTTP/1.0, those that offer another protocol, those that ask before they send a body, and
+/// those that do not read their answers.
 final class ConnectionHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -18,6 +19,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
 
     /// Whether the client speaks HTTP/1.0, which knows no chunks and no second request.
     private var isOld = false
+    /// Whether the newest request is the last that the connection serves.
+    private var isEnding = false
+    private var unanswered = 0
     private var waitingWrites = 0
     private var finishedWrites: UInt64 = 0
     private var watch: Scheduled<Void>?
@@ -42,6 +46,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             return
         }
         connections.beginRequest(id)
+        unanswered += 1
         context.fireChannelRead(wrapInboundOut(.head(modern(head))))
     }
 
@@ -53,9 +58,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
             // It may be left out. A browser, which a page could misuse, always sends it.
             head.headers.add(name: "Host", value: "localhost")
         }
-        if isOld || !head.isKeepAlive {
-            head.headers.replaceOrAdd(name: "Connection", value: "close")
-        }
+        // The decoder reads nothing behind an offer of another protocol, taken or not.
+        isEnding = isOld || !head.isKeepAlive || head.headers.contains(name: "Upgrade")
+        if isEnding { head.headers.replaceOrAdd(name: "Connection", value: "close") }
         return head
     }
 
@@ -66,6 +71,10 @@ final class ConnectionHandler: ChannelDuplexHandler {
         switch part {
         case .head(var head):
             if isOld { head.version = .http1_0 }
+            unanswered -= 1
+            if isEnding, unanswered == 0 {
+                head.headers.replaceOrAdd(name: "Connection", value: "close")
+            }
             part = .head(head)
         case .body: break
         case .end: connections.endRequest(id)
@@ -85,6 +94,10 @@ final class ConnectionHandler: ChannelDuplexHandler {
     ) {
         guard event is BodyIsWelcome else {
             context.triggerUserOutboundEvent(event, promise: promise)
+            return
+        }
+        guard !isOld else {
+            promise?.succeed()
             return
         }
         let head = HTTPResponseHead(version: .http1_1, status: .continue)

@@ -157,7 +157,7 @@ extension Handlers {
         _ request: Request, _ context: APIContext
     ) async throws -> SignedTransaction {
         let type = request.headers[.contentType] ?? ""
-        let isText = type.hasPrefix("text/plain")
+        let isText = type.lowercased().hasPrefix("text/plain")
         let limit = Limits.transactionBytesMax
         let body = try await request.collectBody(
             limit: isText ? 2 * limit + 2 : limit, within: bodyTime, context)
