@@ -212,6 +212,7 @@ struct TransactionBuilder {
     private struct Sent {
         let sender: String
         let transaction: SignedTransaction
+        let time: ContinuousClock.Instant
         /// The node's answer, if it has said already what became of it.
         let result: Answered<TransactionJSON>?
     }
@@ -232,6 +233,7 @@ struct TransactionBuilder {
             let shared = keys.sign(transaction)
             guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
             announce(signed.id)
+            let start = ContinuousClock.now
             do {
                 var result: Answered<TransactionJSON>?
                 if waits {
@@ -242,7 +244,7 @@ struct TransactionBuilder {
                 if options.client.quiet, !hasOtherID {
                     Console.write(signed.id.hex)
                 }
-                return Sent(sender: plan.sender, transaction: signed, result: result)
+                return Sent(sender: plan.sender, transaction: signed, time: start, result: result)
             } catch let error as CommandError
                 where TransactionPlanner.takenSequence.contains(error.code)
             {
@@ -413,7 +415,9 @@ struct TransactionBuilder {
             try await failures.collect(of: one.sender) {
                 let signed = one.transaction
                 var result = one.result
-                if result == nil { result = try await waiter.result(of: signed.id, sent: signed) }
+                if result == nil {
+                    result = try await waiter.result(of: signed.id, sent: signed, since: one.time)
+                }
                 if let result { results.append((one.sender, result)) }
             }
         }

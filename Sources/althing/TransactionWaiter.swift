@@ -12,13 +12,14 @@ struct TransactionWaiter {
     /// - Parameters:
     ///   - sent: the transaction if it was sent from here, to send it again where the node lets go
     ///     of it.
+    ///   - start: when the wait began, which may have been with the request that sent it.
     /// - Throws: `tx.timeout` (exit code 4) if nothing is certain when the time is over,
     ///   `tx.expired` or `tx.superseded` if no block can contain it any more.
     func result(
-        of hash: Digest, sent: SignedTransaction? = nil
+        of hash: Digest, sent: SignedTransaction? = nil, since start: ContinuousClock.Instant = .now
     ) async throws -> Answered<TransactionJSON> {
         let clock = ContinuousClock()
-        let deadline = clock.now + .milliseconds(Int64(clamping: timeoutMilliseconds))
+        let deadline = start + .milliseconds(Int64(clamping: timeoutMilliseconds))
         var pause: Duration = .milliseconds(20)
         while true {
             var reason = "it may still become so"

@@ -28,6 +28,18 @@ import Testing
         #expect(node.requests.count == 2)
     }
 
+    @Test(.timeLimit(.minutes(1)))
+    func `a wait counts the time for which the submission has waited`() async throws {
+        let node = try StubNode { _ in .answer(404, #"{"code": "tx.not_found"}"#) }
+        let waiter = TransactionWaiter(
+            client: try Client(base: node.address), timeoutMilliseconds: 3_600_000)
+        let error = await #expect(throws: CommandError.self) {
+            try await waiter.result(of: .zero, since: .now - .seconds(3_600))
+        }
+        #expect(error?.code == "tx.timeout")
+        #expect(node.requests.count == 1)
+    }
+
     @Test func `a proposal of several topics is told the topic of each action`() {
         let contract = ModuleID.treasury.address
         let draft = ProposalDraft(
