@@ -55,7 +55,7 @@ extension GovernanceCommand {
             let answer = try await ProposalView.present(id, client)
             let proposal = answer.value
             let view = try await ProposalView(chain, home: options.home).knowing(proposal, client)
-            let weights = try await OwnWeights(id, account, client, chain, home: options.home)
+            let weights = try await OwnWeights(proposal, account, client, chain, home: options.home)
             let isTable = options.format == .table
             let depositors =
                 proposal.isOver && isTable
@@ -170,8 +170,14 @@ struct OwnWeights {
 
     /// - Parameter account: the only one to look at; all keys if it is nil.
     init(
-        _ id: UInt64, _ account: String? = nil, _ client: Client, _ chain: ChainInfo, home: String?
+        _ proposal: ProposalJSON, _ account: String? = nil, _ client: Client, _ chain: ChainInfo,
+        home: String?
     ) async throws {
+        // Without its ballots everybody would seem not to have voted.
+        guard !proposal.isReceipt else {
+            (lines, voters) = ([], nil)
+            return
+        }
         let keystore = try Keystore.open(home: home)
         let all = (try? keystore.names()) ?? []
         let text = RepresentationText(chain: chain, names: NameBook(chain, home: home))
@@ -179,7 +185,7 @@ struct OwnWeights {
         var voters: [(name: String, power: Amount)] = []
         for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
             let address = chain.text(try chain.address(name, home: home))
-            let weight = try await client.get(Routes.weight, id, address).value
+            let weight = try await client.get(Routes.weight, proposal.id, address).value
             lines += text.lines(weight, as: name)
             if weight.power > .zero, all.contains(name) { voters.append((name, weight.power)) }
         }

@@ -347,7 +347,7 @@ struct Proposer {
         Console.note("proposal \(id): \(view.line(proposal))")
         try await sendDocuments(of: id)
         let weights = try await OwnWeights(
-            id.value, nil, client, builder.chain, home: options.write.client.home)
+            proposal, nil, client, builder.chain, home: options.write.client.home)
         let next = NextText(view: view, voters: weights.voters, earliest: earliest)
         for line in next.lines(proposal) {
             Console.note("  next         \(line)")

@@ -21,6 +21,15 @@ import Testing
             """)
     }
 
+    @Test func `of a vote whose ballots are gone nobody is said not to have voted`() async throws {
+        let node = try StubNode { _ in .answer(500, "") }
+        let weights = try await OwnWeights(
+            try Sample.value(#"{"isReceipt": true}"#), ModuleID.treasury.address.text(),
+            try Client(base: node.address), try TestChain.info(), home: "/nowhere/at/all")
+        #expect(weights.lines.isEmpty)
+        #expect(node.requests.isEmpty)
+    }
+
     @Test func `what is missing makes the vote pass, and one unit less does not`() throws {
         for (yes, no, abstain) in [(0, 0, 0), (10, 10, 3), (54, 46, 1), (30, 60, 0), (5, 1, 0)]
             as [(UInt64, UInt64, UInt64)]
