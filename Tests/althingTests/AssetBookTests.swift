@@ -41,6 +41,12 @@ import Testing
         #expect(error?.hint == "did you mean `gold`?")
     }
 
+    @Test func `a symbol with the prefix of a fraction is not taken for a slip`() async throws {
+        let book = try await AssetBook(client, chain, reading: ["1000ugold"])
+        let error = #expect(throws: CommandError.self) { try book.parse("1000ugold", "") }
+        #expect(error?.hint?.hasPrefix("amounts are in whole gold,") == true)
+    }
+
     @Test func `a proposal is shown with the assets that it names`() async throws {
         let proposal: ProposalJSON = try Sample.value(
             #"{"conditions": [{"type": "treasuryAtLeast", "asset": 1200, "amount": "150"}]}"#)

@@ -131,12 +131,17 @@ struct AssetBook {
         // The program never suggests a token: the nearest may be an imitation.
         let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
         let list = "`\(NextCommand.text(["asset", "list"]))` shows all"
+        let hint =
+            if entries.contains(where: { $0.symbol.hasPrefix(symbol + "-") }) {
+                "a token is typed with its number, \(symbol)-NUMBER; \(list)"
+            } else if let near, symbol.dropFirst() == near {
+                // Other chains write `ualt` for a millionth, and the same number would be too much.
+                "amounts are in whole \(near), with a point for parts of one, like 0.001\(near)"
+            } else {
+                near.map { "did you mean `\($0)`?" } ?? list
+            }
         throw CommandError(
-            "asset.unknown", "\(place): there is no asset `\(symbol)`",
-            hint: entries.contains { $0.symbol.hasPrefix(symbol + "-") }
-                ? "a token is typed with its number, \(symbol)-NUMBER; \(list)"
-                : near.map { "did you mean `\($0)`?" } ?? list,
-            exit: .usage)
+            "asset.unknown", "\(place): there is no asset `\(symbol)`", hint: hint, exit: .usage)
     }
 
     func text(_ amount: Amount, of asset: AssetID) -> String {
