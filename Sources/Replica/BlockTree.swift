@@ -92,6 +92,11 @@ struct BlockTree: Sendable {
         path(to: tip, above: finalized).flatMap { $0.block.body.evidence.map(\.evidence) }
     }
 
+    /// The times of the blocks from above `finalized` up to `tip`, oldest first.
+    func times(to tip: Digest, above finalized: Height) -> [Timestamp] {
+        path(to: tip, above: finalized).reversed().map(\.block.header.timestamp)
+    }
+
     /// The blocks from `tip` down to above `finalized`.
     private func path(to tip: Digest, above finalized: Height) -> [Node] {
         var path: [Node] = []

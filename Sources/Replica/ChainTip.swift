@@ -7,11 +7,14 @@ struct ChainTip: Sendable {
     private(set) var committed: BlockSummary
     /// Of the last block that became final since the node runs.
     private(set) var gasLimit = UInt64.max
+    /// After the last final block.
+    private(set) var pace: Pace
 
     /// - Parameter block: whose state the disk holds.
     init(at block: BlockSummary) {
         finalized = block
         committed = block
+        pace = Pace(after: block)
     }
 
     /// An epoch begins, on the last block of the one before.
@@ -21,9 +24,10 @@ struct ChainTip: Sendable {
         finalized = base
     }
 
-    mutating func finalize(_ header: Header) {
+    mutating func finalize(_ header: Header, intervalMilliseconds: UInt64) {
         finalized = header.summary
         gasLimit = header.gasLimit
+        pace.note(blockAt: header.timestamp, intervalMilliseconds: intervalMilliseconds)
     }
 
     mutating func commit(_ height: Height) {
@@ -38,6 +42,7 @@ struct ChainTip: Sendable {
         if header.height > committed.height { committed = header.summary }
         guard committed.height > finalized.height else { return false }
         finalized = committed
+        pace = Pace(after: committed)
         return true
     }
 }

@@ -48,18 +48,18 @@ extension Replica {
         // no transfer, and the next one to come would wait a whole interval behind it.
         let isParentDone = followsTransfers && finalized.height >= request.parent.height
         let isAwaited = request.isNeverIdle && !isParentDone
-        let hasWork =
-            isAwaited || request.idleIntervalMilliseconds == 0 || !reported.isEmpty
-            || (!request.mustBeEmpty
-                && mempool.hasCandidates(after: advances, height: height, oldestView: .zero))
-        let due =
-            hasWork
-            ? deadline(
-                request, interval: request.blockIntervalMilliseconds, latest: request.notBefore,
-                now: now)
-            : deadline(
-                request, interval: request.idleIntervalMilliseconds,
-                latest: request.notBeforeIdle, now: now)
+        let hasTransactions =
+            !request.mustBeEmpty
+            && mempool.hasCandidates(after: advances, height: height, oldestView: .zero)
+        let (interval, latest) =
+            if hasTransactions {
+                (gapMilliseconds(for: request), request.notBefore)
+            } else if isAwaited || request.idleIntervalMilliseconds == 0 || !reported.isEmpty {
+                (request.blockIntervalMilliseconds, request.notBefore)
+            } else {
+                (request.idleIntervalMilliseconds, request.notBeforeIdle)
+            }
+        let due = deadline(request, interval: interval, latest: latest, now: now)
         guard due <= now.monotonic else {
             effects.append(.setTimer(.build, due))
             return
@@ -105,6 +105,16 @@ extension Replica {
     /// which a decision may have changed since. The ledger knows it.
     private func gasLimit(after parent: Digest) -> UInt64 {
         tree[parent]?.block.header.gasLimit ?? tip.gasLimit
+    }
+
+    /// How long after its parent a block with transactions may come.
+    private func gapMilliseconds(for request: BuildRequest) -> UInt64 {
+        let interval = request.blockIntervalMilliseconds
+        var pace = tip.pace
+        for time in tree.times(to: request.parent.hash, above: finalized.height) {
+            pace.note(blockAt: time, intervalMilliseconds: interval)
+        }
+        return pace.gapMilliseconds(intervalMilliseconds: interval)
     }
 
     /// The earlier of `parent's time + interval` by the wall clock and `latest` by the monotonic.

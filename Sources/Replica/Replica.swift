@@ -394,9 +394,11 @@ public struct Replica: Sendable {
         _ headers: [Header], _ certificate: Verified<Certificate>,
         into effects: inout [ReplicaEffect]
     ) {
-        guard let last = headers.last else { return }
+        guard !headers.isEmpty else { return }
         look(at: headers, into: &effects)
-        tip.finalize(last)
+        for header in headers {
+            tip.finalize(header, intervalMilliseconds: tenure.blockIntervalMilliseconds)
+        }
         compact.removeAll(through: certificate.value.view)
         isWorkStale = true
         effects.append(.commit(headers, certificate))

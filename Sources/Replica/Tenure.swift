@@ -8,6 +8,7 @@ import Cryptography
 struct Tenure: Sendable {
     let instance: Instance
     let roster: Roster
+    let blockIntervalMilliseconds: UInt64
     var engine: Engine
     /// What made the last block of the epoch before final.
     let previous: FinalizedHead?
@@ -55,6 +56,7 @@ struct Tenure: Sendable {
     ) {
         instance = start.instance
         roster = Roster(seats: start.seats, own: start.ownIndex)
+        blockIntervalMilliseconds = start.timing.blockInterval
         engine = Engine(
             Engine.Configuration(
                 instance: start.instance, own: start.ownIndex, timing: start.timing))

@@ -31,7 +31,7 @@ extension TrackComponent {
 extension GeneralParameter {
     fileprivate var purpose: String {
         switch self {
-        case .blockInterval: "The least time between two blocks while there are transactions."
+        case .blockInterval: "The time from block to block while transactions keep coming."
         case .idleInterval: "The time between two blocks while there are none; 0 is off."
         case .leaderTimeoutExtra:
             "How much longer than the block interval the others wait for a leader's block."

@@ -66,6 +66,15 @@ struct OneValidator: ~Copyable {
         give(.timer(timer))
     }
 
+    /// Lets time pass, and fires the timers on the way.
+    mutating func wait(milliseconds: UInt64) {
+        let end = Moment(
+            monotonic: now.monotonic.advanced(byMilliseconds: milliseconds),
+            wall: now.wall.advanced(by: milliseconds))
+        while timers.values.contains(where: { $0 <= end.monotonic }) { wait() }
+        now = end
+    }
+
     mutating func finishCommits() {
         let written = unwritten
         unwritten = []

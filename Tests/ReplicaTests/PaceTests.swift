@@ -1,0 +1,61 @@
+import Chain
+import Codec
+import Cryptography
+import Testing
+
+@testable import Replica
+
+@Suite struct PaceTests {
+    /// The times of the blocks with transactions that come at these times, in milliseconds since an
+    /// idle block. The interval is 100.
+    private func blocks(for arrivals: [UInt64], isFinalityLost: Bool = false) throws -> [UInt64] {
+        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
+        one.give(.start(blocks: []))
+        while one.committed.count < 2 { one.wait() }
+        one.isFinalityLost = isFinalityLost
+        let start = one.now.wall.value
+        for (sender, arrival) in arrivals.enumerated() {
+            one.wait(milliseconds: start + arrival - one.now.wall.value)
+            let transaction = try MempoolTests.transaction(.init(sender + 1), 0)
+            one.give(
+                .transaction(transaction, AdmissionFacts(nextSequence: 0, source: nil), ticket: nil)
+            )
+        }
+        one.wait(milliseconds: 100)
+        return one.builds.filter { !$0.candidates.isEmpty }.map { $0.timestamp.value - start }
+    }
+
+    @Test func `a late block does not delay those after it`() throws {
+        #expect(try blocks(for: [100, 290, 300, 400, 500]) == [100, 290, 300, 400, 500])
+    }
+
+    @Test(arguments: [false, true])
+    func `a long pause lets one block come early, and no second`(isFinalityLost: Bool) throws {
+        #expect(try blocks(for: [5, 10, 110], isFinalityLost: isFinalityLost) == [5, 100, 200])
+    }
+
+    @Test(arguments: 1...10 as ClosedRange<UInt64>)
+    func `no stretch of a chain is more than one block ahead of its interval`(seed: UInt64) throws {
+        let arrivals = (0..<100).map { Digest(.address, encoding: seed << 8 + $0).words.w0 % 8_000 }
+        let times = try blocks(for: arrivals.sorted())
+        #expect(zip(times, times.dropFirst()).contains { $1 - $0 < 100 })
+        for last in times.indices {
+            #expect((0..<last).allSatisfy { times[last] - times[$0] >= (last - $0 - 1) * 100 })
+        }
+    }
+
+    @Test(
+        arguments: [
+            ([], 100), ([100], 100), ([130], 70), ([130, 260], 40), ([130, 200], 100),
+            ([1, 2, 3, 133], 70), ([.max], 0), ([500, 400], 100),
+        ] as [([UInt64], UInt64)])
+    func `whatever times leaders write, they save one interval at most and leave no debt`(
+        times: [UInt64], gap: UInt64
+    ) {
+        var pace = Pace(
+            after: BlockSummary(hash: .zero, height: .genesis, view: .zero, timestamp: Timestamp(0))
+        )
+        for time in times { pace.note(blockAt: Timestamp(time), intervalMilliseconds: 100) }
+        #expect(pace.gapMilliseconds(intervalMilliseconds: 100) == gap)
+    }
+}
