@@ -210,6 +210,11 @@ public struct StateKeyRange: Hashable, Sendable {
         return StateKeyRange(lower: lower + writer.bytes, upper: upper)
     }
 
+    /// The keys of the range whose next field is below `end`.
+    func before(_ end: some StateKeyField) -> StateKeyRange {
+        StateKeyRange(lower: lower, upper: from(end).lower)
+    }
+
     init(lower: [UInt8], upper: [UInt8]) {
         self.lower = lower
         self.upper = upper

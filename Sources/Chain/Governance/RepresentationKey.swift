@@ -113,8 +113,6 @@ extension StateKeyRange {
 
     /// The proposals that ended before a time and still have their ballots.
     public static func ended(before time: Timestamp) -> StateKeyRange {
-        StateKeyRange(
-            from: .representation(.ended(Timestamp(0), ProposalID(0))),
-            to: .representation(.ended(time, ProposalID(0))))
+        StateKeyRange(.governance, kind: 22).before(time)
     }
 }

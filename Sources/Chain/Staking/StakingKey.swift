@@ -305,9 +305,7 @@ extension StateKeyRange {
 
     /// The escrows that a block looks at.
     public static func escrows(until time: Timestamp) -> StateKeyRange {
-        StateKeyRange(
-            from: .staking(.escrowDue(Timestamp(0), EscrowID(0))),
-            to: .staking(.escrowDue(time.advanced(by: 1), EscrowID(0))))
+        StateKeyRange(.staking, kind: 53).before(time.advanced(by: 1))
     }
 
     public static func parts(of escrow: EscrowID) -> StateKeyRange {
