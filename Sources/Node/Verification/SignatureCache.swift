@@ -18,4 +18,15 @@ final class SignatureCache: Sendable {
     func insert(_ id: Digest) {
         ids.withLock { $0.insert(id) }
     }
+
+    /// An answer for each. Threads that took the lock for every id would keep meeting there.
+    func contains(each sought: [Digest]) -> [Bool] {
+        ids.withLock { ids in sought.map { ids.contains($0) } }
+    }
+
+    func insert(contentsOf new: [Digest]) {
+        ids.withLock { ids in
+            for id in new { ids.insert(id) }
+        }
+    }
 }

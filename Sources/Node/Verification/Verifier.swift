@@ -139,15 +139,16 @@ final class Verifier: Sendable {
     /// The same for many, which is faster. One that is among them several times is checked once.
     private func verified(_ transactions: [SignedTransaction]) -> [Verified<SignedTransaction>?] {
         var places = [Digest: Int](minimumCapacity: transactions.count)
-        let unknown = transactions.filter { transaction in
-            guard places[transaction.id] == nil, !cache.contains(transaction.id) else {
-                return false
-            }
-            places[transaction.id] = places.count
-            return true
+        let isKnown = cache.contains(each: transactions.map(\.id))
+        var unknown: [SignedTransaction] = []
+        unknown.reserveCapacity(transactions.count)
+        for (transaction, isKnown) in zip(transactions, isKnown)
+        where !isKnown && places[transaction.id] == nil {
+            places[transaction.id] = unknown.count
+            unknown.append(transaction)
         }
         let results = Verified.each(of: unknown, genesisHash: genesisHash, areValid: keys.areValid)
-        for case let verified? in results { cache.insert(verified.value.id) }
+        cache.insert(contentsOf: results.compactMap { $0?.value.id })
         guard unknown.count < transactions.count else { return results }
         return transactions.map { transaction in
             if let place = places[transaction.id] { results[place] } else { .restored(transaction) }
