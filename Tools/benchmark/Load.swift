@@ -74,8 +74,9 @@ struct Load: Sendable {
         let samples = try await withThrowingTaskGroup(of: Void.self) { group in
             for (address, queue) in zip(addresses, queues) {
                 group.addTask {
+                    // The observer must end also for a sender that fails, whose error then shows.
+                    defer { progress.state.withLock { $0.sendersDone += 1 } }
                     try await send(queue, to: address, watch, progress)
-                    progress.state.withLock { $0.sendersDone += 1 }
                 }
             }
             let samples = try await observe(from: start, watch, progress, cluster)
@@ -126,7 +127,8 @@ struct Load: Sendable {
                 return
             }
             let codes = Load.codes(of: answer)
-            let isKnown = codes.allSatisfy { $0 == "tx.known" }
+            // What the node took at an earlier attempt may be final by now.
+            let isKnown = codes.allSatisfy { $0 == "tx.known" || $0 == "tx.sequence_too_low" }
             if answer.status == 200, isKnown {
                 progress.state.withLock { $0.accepted += batch.count }
                 return
