@@ -3,6 +3,7 @@ import Cryptography
 import Foundation
 import GenesisTool
 import KeyTool
+import Node
 import Terminal
 
 /// The one program: a node, a client of nodes, and the tools of operators.
@@ -10,7 +11,7 @@ import Terminal
     static let configuration = CommandConfiguration(
         commandName: "althing",
         abstract: "A chain that its holders govern.",
-        version: Version.text,
+        version: Node.version,
         subcommands: [
             InitCommand.self, GenesisCommands.self, KeysCommand.self, NodeCommand.self,
             SnapshotCommand.self, DatabaseCommand.self, BackupCommand.self,
@@ -85,8 +86,4 @@ import Terminal
         fflush(nil)
         _exit(code)
     }
-}
-
-enum Version {
-    static let text = "0.1.0"
 }

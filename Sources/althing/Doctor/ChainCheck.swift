@@ -58,13 +58,13 @@ struct ChainCheck {
                     ? "keep one of the two: a key in two homes votes twice and loses stake"
                     : Shell.command(["node", "config", "get", "api.listen", "--home", home.path]))
         }
-        if status.version == Version.text {
-            checkup.fine("program", "version \(Version.text)")
+        if status.version == Node.version {
+            checkup.fine("program", "version \(Node.version)")
         } else {
             checkup.wrong(
                 "program",
                 "the node runs version \(printable(status.version)), and "
-                    + "\(Version.text) is installed",
+                    + "\(Node.version) is installed",
                 cure: "restart the node")
         }
         await checkReadiness(client, &checkup)
@@ -116,11 +116,11 @@ struct ChainCheck {
         if let genesis = try? GenesisFile.read(home.genesis), genesis.hash != status.genesisHash {
             return await explain(genesis, beside: status.genesisHash, client, &checkup)
         }
-        if ChainCheck.isOlder(Version.text, than: status.version) {
+        if ChainCheck.isOlder(Node.version, than: status.version) {
             checkup.wrong(
                 "program",
                 "the others run version \(printable(status.version)), and "
-                    + "\(Version.text) is installed here",
+                    + "\(Node.version) is installed here",
                 cure: "install that release")
         }
         await checkCheckpoint(client, newest: status.checkpoint, &checkup)

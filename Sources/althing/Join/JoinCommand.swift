@@ -135,7 +135,7 @@ extension NodeCommand {
                     "genesis.invalid",
                     "the node's genesis is none that this program can start from",
                     hint: "the node is of version \(printable(status.version)), this program of "
-                        + Version.text)
+                        + Node.version)
             }
             return genesis
         }
