@@ -56,7 +56,7 @@ struct ChainInfo {
         try AmountHint.parse(text, name, symbol: symbol, decimals: decimals)
     }
 
-    /// How many blocks there are in a span at most; at least one.
+    /// How many blocks a busy chain makes in a span; at least one.
     func blocks(in milliseconds: UInt64) -> UInt64 {
         max(1, milliseconds / max(1, parameters.blockInterval))
     }

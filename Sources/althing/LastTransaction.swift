@@ -41,7 +41,7 @@ struct LastTransaction: Codable {
 
     var nextSequence: UInt64 { sequence.value.advanced(clampingBy: 1) }
 
-    /// How many blocks may have come since, at most.
+    /// How many blocks a busy chain has made since.
     func blocks(_ chain: ChainInfo, now: Timestamp = .now) -> UInt64 {
         now.lowered(by: timeMs.value).value / max(1, chain.parameters.blockInterval)
     }

@@ -30,26 +30,27 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a long pause lets one block come early, and no second`(isFinalityLost: Bool) throws {
-        #expect(try blocks(for: [5, 10, 110], isFinalityLost: isFinalityLost) == [5, 100, 200])
+    func `a long pause lets two blocks come early, and no third`(isFinalityLost: Bool) throws {
+        let times = try blocks(for: [5, 10, 15, 110], isFinalityLost: isFinalityLost)
+        #expect(times == [5, 10, 100, 200])
     }
 
     @Test(arguments: 1...10 as ClosedRange<UInt64>)
-    func `no stretch of a chain is more than one block ahead of its interval`(seed: UInt64) throws {
+    func `no stretch of a chain is more than two blocks ahead of time`(seed: UInt64) throws {
         let arrivals = (0..<100).map { Digest(.address, encoding: seed << 8 + $0).words.w0 % 8_000 }
         let times = try blocks(for: arrivals.sorted())
         #expect(zip(times, times.dropFirst()).contains { $1 - $0 < 100 })
         for last in times.indices {
-            #expect((0..<last).allSatisfy { times[last] - times[$0] >= (last - $0 - 1) * 100 })
+            #expect((0..<last).allSatisfy { times[last] - times[$0] >= (last - $0 - 2) * 100 })
         }
     }
 
     @Test(
         arguments: [
             ([], 100), ([100], 100), ([130], 70), ([130, 260], 40), ([130, 200], 100),
-            ([1, 2, 3, 133], 70), ([.max], 0), ([500, 400], 100),
+            ([1, 2, 3, 133], 70), ([.max], 0), ([500, 400], 0), ([500, 501, 502], 98),
         ] as [([UInt64], UInt64)])
-    func `whatever times leaders write, they save one interval at most and leave no debt`(
+    func `whatever times leaders write, they save two intervals at most and leave no debt`(
         times: [UInt64], gap: UInt64
     ) {
         var pace = Pace(
