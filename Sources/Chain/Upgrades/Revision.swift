@@ -18,7 +18,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     public var name: String {
         switch self {
         case .one: "1"
-        case .two: "2-draft-4"
+        case .two: "2"
         }
     }
 
