@@ -45,7 +45,7 @@ extension Replica {
         let reported =
             request.mustBeEmpty ? [] : evidence(after: request.parent.hash, height: height)
         // The parent has mostly become final since the engine asked. An empty block would then help
-        // no transfer, and the next one to come would wait a whole interval behind it.
+        // no transfer, and the next one to come might wait a whole interval behind it.
         let isParentDone = followsTransfers && finalized.height >= request.parent.height
         let isAwaited = request.isNeverIdle && !isParentDone
         let hasTransactions =
