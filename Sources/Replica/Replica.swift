@@ -434,7 +434,9 @@ public struct Replica: Sendable {
         guard hasWork != tenure.isWorkPending else { return }
         tenure.isWorkPending = hasWork
         step(.workPending(hasWork), at: now, into: &effects)
-        continueBuild(at: now, into: &effects)
+        // A timer that is due fires after the inputs that have come together with this one. A
+        // leader that built now would spend a block on the first transaction of a batch.
+        if case .waiting = tenure.builder { effects.append(.setTimer(.build, now.monotonic)) }
     }
 
     func checkTime(at now: Moment, into effects: inout [ReplicaEffect]) {

@@ -17,9 +17,7 @@ import Testing
         for (sender, arrival) in arrivals.enumerated() {
             one.wait(milliseconds: start + arrival - one.now.wall.value)
             let transaction = try MempoolTests.transaction(.init(sender + 1), 0)
-            one.give(
-                .transaction(transaction, AdmissionFacts(nextSequence: 0, source: nil), ticket: nil)
-            )
+            one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
         }
         one.wait(milliseconds: 100)
         return one.builds.filter { !$0.candidates.isEmpty }.map { $0.timestamp.value - start }
@@ -27,6 +25,18 @@ import Testing
 
     @Test func `a late block does not delay those after it`() throws {
         #expect(try blocks(for: [100, 290, 300, 400, 500]) == [100, 290, 300, 400, 500])
+    }
+
+    @Test func `transactions that come together share a ready leader's block`() throws {
+        var one = try OneValidator()
+        one.give(.start(blocks: []))
+        one.wait(milliseconds: 500)
+        for sender in 1...3 as ClosedRange<UInt64> {
+            let transaction = try MempoolTests.transaction(sender, 0)
+            one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        }
+        one.wait(milliseconds: 0)
+        #expect(one.builds.map(\.candidates.count) == [0, 3])
     }
 
     @Test(arguments: [false, true])

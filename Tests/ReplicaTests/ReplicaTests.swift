@@ -64,6 +64,7 @@ import Testing
         var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
         one.give(.start(blocks: []))
         while one.committed.isEmpty { one.wait() }
+        one.wait(milliseconds: 10)
         one.isFinalityLost = isFinalityLost
         let facts = AdmissionFacts(nextSequence: 0, source: nil)
         let signed = try MempoolTests.transaction(
