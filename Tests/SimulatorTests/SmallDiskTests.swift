@@ -8,7 +8,7 @@ import Testing
 @Suite struct SmallDiskTests {
     /// Four validators that crash often. Node 0 prunes, and node 3 is away for most of the time.
     private static func world() -> World {
-        var plan = WorldPlan(seed: 1, validators: 4)
+        var plan = WorldPlan(seed: 2, validators: 4)
         plan.epochs = WorldPlan.Epochs(length: 16, seats: 4)
         (plan.blockInterval, plan.latency, plan.milliseconds) = (50, 5, 30_000)
         plan.load = WorldPlan.Load(perSecondThousandths: 4_000)
