@@ -78,6 +78,16 @@ import Testing
         #expect(amounts == [2_500_000, 1_000_000_000_000])
     }
 
+    @Test func `a genesis of unknown rules is refused with a way out`() throws {
+        let folder = try draft()
+        let text = try String(contentsOfFile: folder.genesis, encoding: .utf8)
+        let field = "\"protocolVersion\": \""
+        try GenesisFile.write(text.replacing(field, with: field + "other-"), to: folder.genesis)
+        let error = folder.error("check", "--genesis", folder.genesis)
+        #expect(error?.code == "genesis.invalid")
+        #expect(error?.hint?.contains("a program that knows its version") == true)
+    }
+
     @Test func `a draft is not written over`() throws {
         let folder = try draft()
         let before = try GenesisFile.read(folder.genesis)

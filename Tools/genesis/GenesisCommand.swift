@@ -49,9 +49,17 @@ public enum GenesisFile {
         do {
             return try Genesis(parsing: text)
         } catch {
-            throw invalid(path, error.problems.map(\.description))
+            let hasOtherRules = error.problems.contains { $0.path == "protocolVersion" }
+            throw invalid(path, error.problems, hint: hasOtherRules ? otherRules : nil) {
+                $0.description
+            }
         }
     }
+
+    private static let otherRules =
+        "a chain that has begun needs a program that knows its version, and another name makes "
+        + "another chain. To begin a local one anew: Tools/localnet clean, or "
+        + "althing devnet up --new"
 
     public static func readEntry(_ path: String) throws -> GenesisEntry {
         let text = try GivenText.read(file: path)
@@ -91,11 +99,11 @@ public enum GenesisFile {
 
     /// - Parameter line: what is said of a problem.
     private static func invalid<Problem>(
-        _ path: String, _ problems: [Problem], _ line: (Problem) -> String
+        _ path: String, _ problems: [Problem], hint: String? = nil, _ line: (Problem) -> String
     ) -> CommandError {
         let count = problems.count == 1 ? "one mistake" : "\(problems.count) mistakes"
         return CommandError(
-            "genesis.invalid", "\(path) has \(count):\n  " + list(problems, line))
+            "genesis.invalid", "\(path) has \(count):\n  " + list(problems, line), hint: hint)
     }
 
     /// How many lines a person reads: one mistake may be in every account.
