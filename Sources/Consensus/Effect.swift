@@ -82,8 +82,9 @@ public struct VoteIntent: Hashable, Sendable {
 /// The builder waits until the earlier of `parent.timestamp + blockInterval` by the wall clock and
 /// `notBefore` by the monotonic clock. With nothing to include it waits in the same way for
 /// `idleInterval` and `notBeforeIdle`, and builds as soon as it has something, unless
-/// `isNeverIdle`. Transactions wait less where earlier blocks were late
-/// (<doc:BlockProposals#Pacing>). The block's time is max(wall clock, parent's time + 1 ms).
+/// `isNeverIdle`. Transactions wait less where earlier blocks were late, and an empty block after
+/// transfers waits until `notBefore` (<doc:BlockProposals#Pacing>). The block's time is
+/// max(wall clock, parent's time + 1 ms).
 public struct BuildRequest: Hashable, Sendable {
     public let instance: Digest
     public let view: View

@@ -51,15 +51,22 @@ extension Replica {
         let hasTransactions =
             !request.mustBeEmpty
             && mempool.hasCandidates(after: advances, height: height, oldestView: .zero)
-        let (interval, latest) =
+        func after(_ interval: UInt64, latest: Instant) -> Instant {
+            deadline(request, interval: interval, latest: latest, now: now)
+        }
+        let isRegular = request.idleIntervalMilliseconds == 0 || !reported.isEmpty
+        let due =
             if hasTransactions {
-                (gapMilliseconds(for: request), request.notBefore)
-            } else if isAwaited || request.idleIntervalMilliseconds == 0 || !reported.isEmpty {
-                (request.blockIntervalMilliseconds, request.notBefore)
+                after(gapMilliseconds(for: request), latest: request.notBefore)
+            } else if isRegular || (isAwaited && !followsTransfers) {
+                after(request.blockIntervalMilliseconds, latest: request.notBefore)
+            } else if isAwaited {
+                // The votes that finalize the parent left as this view began, so the leader gives
+                // them all its time. An empty block would spend what the chain has saved.
+                request.notBefore
             } else {
-                (request.idleIntervalMilliseconds, request.notBeforeIdle)
+                after(request.idleIntervalMilliseconds, latest: request.notBeforeIdle)
             }
-        let due = deadline(request, interval: interval, latest: latest, now: now)
         guard due <= now.monotonic else {
             effects.append(.setTimer(.build, due))
             return

@@ -24,6 +24,8 @@ struct OneValidator: ~Copyable {
     var isDiskSlow = false
     /// Whether votes to finalize are never signed.
     var isFinalityLost = false
+    /// How long the disk takes to store a block.
+    var storeMilliseconds: UInt64 = 0
     private var unwritten: [ReplicaInput] = []
 
     init(blockInterval: UInt64 = 100, idleInterval: UInt64 = 1_000) throws {
@@ -68,11 +70,15 @@ struct OneValidator: ~Copyable {
 
     /// Lets time pass, and fires the timers on the way.
     mutating func wait(milliseconds: UInt64) {
-        let end = Moment(
+        let end = moment(after: milliseconds)
+        while timers.values.contains(where: { $0 <= end.monotonic }) { wait() }
+        if now.monotonic <= end.monotonic { now = end }
+    }
+
+    private func moment(after milliseconds: UInt64) -> Moment {
+        Moment(
             monotonic: now.monotonic.advanced(byMilliseconds: milliseconds),
             wall: now.wall.advanced(by: milliseconds))
-        while timers.values.contains(where: { $0 <= end.monotonic }) { wait() }
-        now = end
     }
 
     mutating func finishCommits() {
@@ -107,6 +113,7 @@ struct OneValidator: ~Copyable {
                     instance: job.instance, view: job.view, block(for: job), dropped: []))
         case .store(let block):
             log.append("store")
+            now = moment(after: storeMilliseconds)
             inbox.append(.stored(block.hash))
         case .execute(let request, _):
             inbox.append(

@@ -39,6 +39,23 @@ import Testing
         #expect(one.builds.map(\.candidates.count) == [0, 3])
     }
 
+    @Test(arguments: [(true, 190), (false, 100)] as [(Bool, UInt64)])
+    func `a slow block of transfers has a whole interval to become final before an empty one`(
+        isTransfer: Bool, milliseconds: UInt64
+    ) throws {
+        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
+        one.give(.start(blocks: []))
+        one.wait(milliseconds: 500)
+        one.isFinalityLost = true
+        one.storeMilliseconds = 90
+        let transaction = try MempoolTests.transaction(
+            1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
+        one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        for _ in 0..<20 where one.builds.count < 3 { one.wait() }
+        try #require(one.builds.map(\.candidates.count) == [0, 1, 0])
+        #expect(one.builds[2].timestamp == one.builds[1].timestamp.advanced(by: milliseconds))
+    }
+
     @Test(arguments: [false, true])
     func `a long pause lets two blocks come early, and no third`(isFinalityLost: Bool) throws {
         let times = try blocks(for: [5, 10, 15, 110], isFinalityLost: isFinalityLost)
