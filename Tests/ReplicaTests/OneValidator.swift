@@ -22,11 +22,12 @@ struct OneValidator: ~Copyable {
     var builds: [BlockDraft] = []
     /// Whether final blocks are written only by `finishCommits`.
     var isDiskSlow = false
-    /// Whether votes to finalize are never signed.
+    /// Whether votes to finalize are signed only by `finishVotes`.
     var isFinalityLost = false
     /// How long the disk takes to store a block.
     var storeMilliseconds: UInt64 = 0
     private var unwritten: [ReplicaInput] = []
+    private var unsigned: [VoteIntent] = []
 
     init(blockInterval: UInt64 = 100, idleInterval: UInt64 = 1_000) throws {
         let key = SigningKey(seed: OneValidator.key)
@@ -87,12 +88,21 @@ struct OneValidator: ~Copyable {
         for input in written { give(input) }
     }
 
+    mutating func finishVotes() {
+        isFinalityLost = false
+        while !unsigned.isEmpty {
+            perform(.sign(unsigned.removeFirst()))
+            give(inbox.removeFirst())
+        }
+    }
+
     private mutating func perform(_ effect: ReplicaEffect) {
         switch effect {
         case .persist(let records, let instance, let sequence):
             log += records.map { "persist \($0.type)" }
             inbox.append(.durable(instance: instance, sequence: sequence))
-        case .sign(let intent) where isFinalityLost && intent.statement.kind == .finalize: break
+        case .sign(let intent) where isFinalityLost && intent.statement.kind == .finalize:
+            unsigned.append(intent)
         case .sign(let intent):
             log.append("sign \(intent.statement.kind)")
             let key = SigningKey(seed: OneValidator.key)

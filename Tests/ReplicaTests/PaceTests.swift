@@ -39,9 +39,11 @@ import Testing
         #expect(one.builds.map(\.candidates.count) == [0, 3])
     }
 
-    @Test(arguments: [(true, 190), (false, 100)] as [(Bool, UInt64)])
+    @Test(
+        arguments: [(true, true, 1_000), (true, false, 190), (false, false, 100)]
+            as [(Bool, Bool, UInt64)])
     func `a slow block of transfers has a whole interval to become final before an empty one`(
-        isTransfer: Bool, milliseconds: UInt64
+        isTransfer: Bool, becomesFinal: Bool, milliseconds: UInt64
     ) throws {
         var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
         one.give(.start(blocks: []))
@@ -51,6 +53,8 @@ import Testing
         let transaction = try MempoolTests.transaction(
             1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
         one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        one.wait(milliseconds: 150)
+        if becomesFinal { one.finishVotes() }
         for _ in 0..<20 where one.builds.count < 3 { one.wait() }
         try #require(one.builds.map(\.candidates.count) == [0, 1, 0])
         #expect(one.builds[2].timestamp == one.builds[1].timestamp.advanced(by: milliseconds))
