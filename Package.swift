@@ -31,10 +31,11 @@ let package = Package(
             name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
         .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
+        .systemLibrary(name: "CPrefetch"),
 
         // The pure core: no I/O, no clock, no chance, no tasks, no Foundation.
         .target(name: "Mutants"),
-        .target(name: "Codec"),
+        .target(name: "Codec", dependencies: ["CPrefetch"]),
         .target(name: "Machine"),
         .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
         .target(name: "StateTree", dependencies: ["Mutants", "Codec", "Cryptography"]),

@@ -29,6 +29,11 @@ public struct HashSlots: Sendable {
         place(of: hash, where: isKey).map { Int(slots[$0].successor) - 1 }
     }
 
+    /// Prepares a search that the caller will make soon.
+    public func prefetch(_ hash: QuickHash) {
+        if count > 0 { slots.prefetch(at: wrapped(Int(Self.tag(of: hash)))) }
+    }
+
     /// - Precondition: the key is not here, and its number is below 2^32 − 1.
     public mutating func insert(_ number: Int, for hash: QuickHash) {
         if 2 * count >= slots.count { makeRoom(for: max(8, 2 * count)) }

@@ -16,6 +16,23 @@ public struct RecentDigests: Sendable {
         places.number(of: digest.quickHash) { ring[$0] == digest } != nil
     }
 
+    /// An answer for each. The table is larger than the processor's cache, and this way the
+    /// searches wait for memory side by side.
+    public func contains(each digests: [Digest]) -> [Bool] {
+        for digest in digests { places.prefetch(digest.quickHash) }
+        return digests.map { contains($0) }
+    }
+
+    /// Inserts one after the other, and waits for memory as `contains(each:)` does.
+    public mutating func insert(contentsOf digests: [Digest]) {
+        for (index, digest) in digests.enumerated() {
+            places.prefetch(digest.quickHash)
+            guard ring.count == capacity else { continue }
+            places.prefetch(ring[(oldest + index) % capacity].quickHash)
+        }
+        for digest in digests { insert(digest) }
+    }
+
     /// A digest that is here keeps its age.
     public mutating func insert(_ digest: Digest) {
         guard !contains(digest) else { return }

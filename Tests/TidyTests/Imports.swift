@@ -9,7 +9,7 @@ enum Imports {
     /// By the target's folder.
     static let allowed: [String: Set<String>] = [
         "Sources/Mutants": [],
-        "Sources/Codec": [],
+        "Sources/Codec": ["CPrefetch"],
         "Sources/Machine": [],
         "Sources/Cryptography": ["Codec", "COpenSSL", "CSodium", "Mutants"],
         "Sources/StateTree": pure,

@@ -1,3 +1,5 @@
+import Codec
+
 /// Multiples of a point P, with which any multiple of it takes 10 doublings instead of 253 (Lim and
 /// Lee, "More flexible exponentiation with precomputation", 1994).
 ///
@@ -52,19 +54,10 @@ struct Comb: Sendable {
         result.add(multiples[multiples.count - 1], negated: negated)
     }
 
-    /// Reads the sums of these columns, which are also those of their opposites. The processor
-    /// fetches them from memory side by side then, and not one by one while additions wait.
-    func fetch(_ columns: Scalar.Signs) {
-        var sample: UInt64 = 0
-        for column in columns.indices {
-            forEachSum(of: Int(columns[column])) { index, _ in sample ^= multiples[index].sample }
-        }
-        Comb.use(sample)
+    /// Has the processor fetch the sums of a column, which are also those of its opposite.
+    func prefetch(_ pluses: Int) {
+        forEachSum(of: pluses) { index, _ in multiples.prefetch(at: index) }
     }
-
-    /// The compiler leaves out a reading that nothing depends on.
-    @_optimize(none)
-    private static func use(_ sample: UInt64) {}
 
     @inline(__always)
     private func forEachSum(of pluses: Int, _ body: (_ index: Int, _ isNegative: Bool) -> Void) {

@@ -51,17 +51,25 @@ struct Field {
 
     @inline(__always)
     static func + (x: Field, y: Field) -> Field {
-        var carry = Carry()
+        var carry = CarryBit()
         let sum = Field(
             carry.sum(x.a, y.a), carry.sum(x.b, y.b), carry.sum(x.c, y.c), carry.sum(x.d, y.d))
-        return sum.adding(top: carry.word)
+        return sum.adding(top: carry.take())
     }
 
-    /// With all bits flipped a number is 37 less that number. The compiler would branch on a
-    /// borrow, which the processor cannot predict.
+    /// A borrow at the top has added 2^256, so 38 go at the bottom.
     @inline(__always)
-    static func - (x: Field, y: Field) -> Field { (x.flipped + y).flipped }
+    static func - (x: Field, y: Field) -> Field {
+        var borrow = CarryBit()
+        let rest = Field(
+            borrow.difference(x.a, y.a), borrow.difference(x.b, y.b),
+            borrow.difference(x.c, y.c), borrow.difference(x.d, y.d))
+        let lowest = rest.a.subtractingReportingOverflow((0 &- borrow.take()) & 38)
+        if _fastPath(!lowest.overflow) { return Field(lowest.partialValue, rest.b, rest.c, rest.d) }
+        return rest.flipped.adding(top: 1).flipped
+    }
 
+    /// With all bits flipped a number is 37 less that number.
     private var flipped: Field { Field(~a, ~b, ~c, ~d) }
 
     @inline(__always)
@@ -135,9 +143,6 @@ struct Field {
             .adding(v.magnitude, times: v < 0 ? .zero - y : y)
     }
 
-    /// One of its words, for whoever wants the number in the processor's cache.
-    var sample: UInt64 { a }
-
     /// - Precondition: the factor is below 2^58.
     @inline(__always)
     private func adding(_ factor: UInt64, times y: Field) -> Field {
@@ -161,19 +166,23 @@ struct Field {
     /// - Returns: the lowest.
     @inline(__always)
     private mutating func shift(adding x: UInt64, times y: Field) -> UInt64 {
-        var carry = Carry()
-        let lowest = carry.sum(a, x, times: y.a)
-        a = carry.sum(b, x, times: y.b)
-        b = carry.sum(c, x, times: y.c)
-        c = carry.sum(d, x, times: y.d)
-        d = carry.word
+        let (ofA, ofB) = (x.multipliedFullWidth(by: y.a), x.multipliedFullWidth(by: y.b))
+        let (ofC, ofD) = (x.multipliedFullWidth(by: y.c), x.multipliedFullWidth(by: y.d))
+        var carry = CarryBit()
+        let upper = Field(
+            carry.sum(ofA.high, ofB.low), carry.sum(ofB.high, ofC.low),
+            carry.sum(ofC.high, ofD.low), ofD.high &+ carry.take())
+        let lowest = carry.sum(a, ofA.low)
+        self = Field(
+            carry.sum(b, upper.a), carry.sum(c, upper.b), carry.sum(d, upper.c),
+            upper.d &+ carry.take())
         return lowest
     }
 }
 
 /// What one word of a long sum hands on to the next.
 private struct Carry {
-    private(set) var word: UInt64 = 0
+    private var word: UInt64 = 0
 
     mutating func take() -> UInt64 {
         defer { word = 0 }
@@ -186,5 +195,34 @@ private struct Carry {
         let sum = UInt128(x) &* UInt128(y) &+ UInt128(addend) &+ UInt128(word)
         word = UInt64(truncatingIfNeeded: sum >> 64)
         return UInt64(truncatingIfNeeded: sum)
+    }
+}
+
+/// The same for sums and differences of two words. The compiler keeps this in the processor's own
+/// flag; with `||` or `?:` it would branch on a bit that the processor cannot predict.
+private struct CarryBit {
+    private var isSet = false
+
+    @inline(__always)
+    mutating func take() -> UInt64 {
+        defer { isSet = false }
+        // Safe because a Bool is one byte, whose lowest bit is its value.
+        return UInt64(unsafe unsafeBitCast(isSet, to: UInt8.self) & 1)
+    }
+
+    @inline(__always)
+    mutating func sum(_ x: UInt64, _ y: UInt64) -> UInt64 {
+        let first = x.addingReportingOverflow(y)
+        let second = first.partialValue.addingReportingOverflow(take())
+        isSet = first.overflow != second.overflow
+        return second.partialValue
+    }
+
+    @inline(__always)
+    mutating func difference(_ x: UInt64, _ y: UInt64) -> UInt64 {
+        let first = x.subtractingReportingOverflow(y)
+        let second = first.partialValue.subtractingReportingOverflow(take())
+        isSet = first.overflow != second.overflow
+        return second.partialValue
     }
 }

@@ -49,10 +49,15 @@ public struct KeyTable: Sendable {
     /// S·B − k·A, in one run of doublings.
     func difference(_ s: Scalar, _ k: Scalar) -> Point {
         let (ofS, ofK, base) = (s.signs, k.signs, BasePoint.comb)
-        base.fetch(ofS)
-        comb.fetch(ofK)
+        base.prefetch(Int(ofS[Comb.columnCount - 1]))
+        comb.prefetch(Int(ofK[Comb.columnCount - 1]))
         var result = Point.neutral
         for column in (0..<Comb.columnCount).reversed() {
+            // The next column's sums come from memory while those of this one are added.
+            if column > 0 {
+                base.prefetch(Int(ofS[column - 1]))
+                comb.prefetch(Int(ofK[column - 1]))
+            }
             if column < Comb.columnCount - 1 { result.double(times: 1) }
             base.add(Int(ofS[column]), to: &result)
             comb.add(~Int(ofK[column]), to: &result)

@@ -167,8 +167,6 @@ struct Point {
             self.doubleDT = doubleDT
         }
 
-        var sample: UInt64 { yPlusX.sample ^ doubleDT.sample }
-
         var negated: PlainAddend {
             PlainAddend(yPlusX: yMinusX, yMinusX: yPlusX, doubleDT: .zero - doubleDT)
         }

@@ -47,8 +47,10 @@ final class KnownKeys: Sendable {
     func areValid(_ all: [SignedMessage]) -> [Bool] {
         var answers = [Bool](repeating: false, count: all.count)
         var (places, tables) = ([Int](), [KeyTable]())
+        // Threads that took the lock for every key would keep meeting there.
+        let young = self.tables.withLock { tables in all.map { tables.young[$0.key] } }
         for (place, signed) in all.enumerated() {
-            if let table = table(of: signed.key) ?? newTable(for: signed.key) {
+            if let table = young[place] ?? table(of: signed.key) ?? newTable(for: signed.key) {
                 places.append(place)
                 tables.append(table)
             } else if signed.isValid {

@@ -21,12 +21,10 @@ final class SignatureCache: Sendable {
 
     /// An answer for each. Threads that took the lock for every id would keep meeting there.
     func contains(each sought: [Digest]) -> [Bool] {
-        ids.withLock { ids in sought.map { ids.contains($0) } }
+        ids.withLock { $0.contains(each: sought) }
     }
 
     func insert(contentsOf new: [Digest]) {
-        ids.withLock { ids in
-            for id in new { ids.insert(id) }
-        }
+        ids.withLock { $0.insert(contentsOf: new) }
     }
 }

@@ -51,6 +51,23 @@ import Testing
         #expect(Self.residue(Field.sum(1 << 56, a, -(1 << 56), b).words) == most * difference)
     }
 
+    /// Random words almost never pass a carry through a whole word.
+    @Test func `carries and borrows go through words of every pattern`() {
+        let edges: [UInt64] = [0, 1, .max - 1, .max]
+        let all = (0..<256).map { (n: Int) in
+            Words32(edges[n & 3], edges[n >> 2 & 3], edges[n >> 4 & 3], edges[n >> 6])
+        }
+        for (index, x) in all.enumerated() {
+            for step in [1, 37, 101, 255] {
+                let y = all[(index * step + step / 2) % 256]
+                let (a, b, c, d) = (Self.field(x), Self.field(y), Self.residue(x), Self.residue(y))
+                #expect(Self.residue((a + b).words) == c + d)
+                #expect(Self.residue((a - b).words) == c - d)
+                #expect(Self.residue((a * b).words) == c * d)
+            }
+        }
+    }
+
     @Test(arguments: numbers)
     func `a number has one form, which is below p`(x: Words32) {
         let words = Self.field(x).words
