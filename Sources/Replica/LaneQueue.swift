@@ -12,6 +12,9 @@ struct LaneQueue: Sendable {
     /// The transaction with a sequence, if it waits.
     func id(at sequence: UInt64) -> Digest? { waiting.first { $0.sequence == sequence }?.id }
 
+    /// The transaction that the lane goes on with, if it waits.
+    var nextID: Digest? { id(at: next) }
+
     /// The first sequence from the next one on that does not wait.
     var end: UInt64 {
         var expected = next

@@ -29,45 +29,13 @@ public struct Mempool: Sendable {
         public init() {}
     }
 
-    struct Lane: QuicklyHashable {
-        let sender: Address
-        let number: UInt16
-
-        var quickHash: QuickHash { sender.words.quickHash(with: UInt64(number)) }
-    }
-
-    struct Entry {
-        let transaction: Verified<SignedTransaction>
-        let lane: Lane
-        let arrival: UInt64
-        let view: View
-        let source: PublicKey?
-        /// The last height at which it waits.
-        let deadline: Height
-
-        var sequence: UInt64 { transaction.value.transaction.sequence }
-        var bytes: Int { transaction.value.encodedByteCount }
-    }
-
-    /// Where a transaction belongs.
-    struct Standing {
-        let lane: Lane
-        let sequence: UInt64
-        /// The next sequence of its lane.
-        let next: UInt64
-        let rank: PriceOrder.Place
-        let bytes: Int
-        /// What has its sequence now.
-        let replaced: Digest?
-    }
-
     public let limits: Limits
     private var entries: [Digest: Entry] = [:]
     private var lanes: [Lane: LaneQueue] = [:]
     private(set) var ready = ReadyLanes()
     private var gaps = LaneGaps()
-    private var accountCounts: [Address: Int] = [:]
-    private var sourceBytes: [PublicKey: Int] = [:]
+    private var accountCounts = Counts<Address>()
+    private var sourceBytes = Counts<PublicKey>()
     private var order = PriceOrder()
     private var deadlines = Deadlines()
     /// Of the last final block that the pool has heard of.
@@ -224,12 +192,12 @@ public struct Mempool: Sendable {
             }
             // A thief who fills all other places must not keep the owner from stopping him.
             let isUrgent = content.lane == 0 && content.sequence == next
-            guard isUrgent || accountCounts[content.sender, default: 0] < limits.perAccount else {
+            guard isUrgent || accountCounts[content.sender] < limits.perAccount else {
                 throw .accountFull(limit: limits.perAccount)
             }
         }
         if let source = facts.source {
-            let used = sourceBytes[source, default: 0]
+            let used = sourceBytes[source]
             guard used + signed.encodedByteCount <= limits.bytes / 4 else { throw .sourceFull }
         }
         return Standing(
@@ -306,10 +274,8 @@ public struct Mempool: Sendable {
         // The door's height may lag behind the last finalized block's.
         expiredTo = min(expiredTo, entry.deadline.lowered(by: 1))
         byteCount += entry.bytes
-        accountCounts[entry.lane.sender, default: 0] += 1
-        if let source = entry.source {
-            sourceBytes[source, default: 0] += entry.bytes
-        }
+        accountCounts.add(1, to: entry.lane.sender)
+        if let source = entry.source { sourceBytes.add(entry.bytes, to: source) }
         lanes[entry.lane, default: LaneQueue(next: next, waiting: [])]
             .insert(entry.sequence, id, next: next)
         refresh(entry.lane)
@@ -328,12 +294,8 @@ public struct Mempool: Sendable {
         guard let entry = entries.removeValue(forKey: id) else { return nil }
         deadlines.remove(arrival: entry.arrival, at: entry.deadline)
         byteCount -= entry.bytes
-        if let count = accountCounts[entry.lane.sender] {
-            accountCounts[entry.lane.sender] = count > 1 ? count - 1 : nil
-        }
-        if let source = entry.source, let bytes = sourceBytes[source] {
-            sourceBytes[source] = bytes > entry.bytes ? bytes - entry.bytes : nil
-        }
+        accountCounts.subtract(1, from: entry.lane.sender)
+        if let source = entry.source { sourceBytes.subtract(entry.bytes, from: source) }
         guard let place = lanes.index(forKey: entry.lane) else {
             preconditionFailure("an entry stands in its lane: \(id)")
         }
@@ -344,13 +306,20 @@ public struct Mempool: Sendable {
 
     /// Follows a change of what waits in a lane or of its next sequence.
     private mutating func refresh(_ lane: Lane) {
-        let queue = lanes[lane]
-        gaps.note(queue?.missing, in: lane, due: height.advanced(by: limits.gapHeights))
-        guard let queue else { return ready.remove(lane) }
-        let id = queue.id(at: queue.next)
-        guard id != queue.readyID else { return }
-        if queue.readyID != nil { ready.remove(lane) }
-        lanes[lane]?.readyID = id
+        noteGap(in: lane)
+        noteHead(of: lane)
+    }
+
+    private mutating func noteGap(in lane: Lane) {
+        gaps.note(lanes[lane]?.missing, in: lane, due: height.advanced(by: limits.gapHeights))
+    }
+
+    private mutating func noteHead(of lane: Lane) {
+        guard let place = lanes.index(forKey: lane) else { return ready.remove(lane) }
+        let (id, old) = (lanes.values[place].nextID, lanes.values[place].readyID)
+        guard id != old else { return }
+        if old != nil { ready.remove(lane) }
+        lanes.values[place].readyID = id
         guard let id, let entry = entries[id] else { return }
         ready.insert(
             ReadyLanes.Head(lane: lane, sequence: entry.sequence, id: id, deadline: entry.deadline),
@@ -482,18 +451,22 @@ public struct Mempool: Sendable {
     ) {
         self.height = max(self.height, height)
         if !isWritten { departures.finalized(transactions, at: height) }
+        recent.insert(contentsOf: transactions.map(\.id))
+        var moved: [Lane] = []
         for signed in transactions {
-            recent.insert(signed.id)
             let content = signed.transaction
             let lane = Lane(sender: content.sender, number: content.lane)
             final.advance(lane, by: content, at: height)
             // A lane that moves on gives a gap further behind its time anew.
-            if unlist(signed.id) != nil, gaps.missing(in: lane) != nil { refresh(lane) }
+            if unlist(signed.id) != nil, gaps.missing(in: lane) != nil { noteGap(in: lane) }
             for id in lanes[lane]?.advance(to: content.sequence &+ 1) ?? [] {
                 remove(id, .replaced(by: signed.id, isFinal: true))
             }
-            refresh(lane)
+            noteGap(in: lane)
+            moved.append(lane)
         }
+        // A lane gets its new head once, however many of its transactions the block has.
+        for lane in moved { noteHead(of: lane) }
         while expiredTo < height {
             expiredTo = deadlines.isEmpty ? height : expiredTo.advanced(by: 1)
             for id in deadlines.ids(at: expiredTo) {
