@@ -132,11 +132,16 @@ public enum ParameterID: CaseIterable, Hashable, Sendable {
         }
     }
 
+    /// By raw value: how many general parameters have a lower one. Each transaction reads several.
+    private static let generalIndices =
+        (0...GeneralParameter.allCases.reduce(0) { max($0, $1.rawValue) })
+        .map { value in GeneralParameter.allCases.count { $0.rawValue < value } }
+
     /// Its place in `allCases`.
     var index: Int {
         switch self {
         case .general(let parameter):
-            GeneralParameter.allCases.firstIndex(of: parameter) ?? 0
+            Self.generalIndices[Int(parameter.rawValue)]
         case .track(let track, let component):
             GeneralParameter.allCases.count
                 + Int(track.rawValue) * TrackComponent.allCases.count + Int(component.rawValue)
