@@ -209,6 +209,13 @@ struct TransactionRoutesTests {
         }
     }
 
+    @Test(arguments: [0, 1, 3] as [UInt8])
+    func `the answer to a batch that was taken whole is the encoder's`(count: UInt8) {
+        let ids = (0..<count).map { Digest(.block, [$0]) }
+        let answer = BatchJSON(ids.map { BatchJSON.Entry(hash: $0, refusal: nil) })
+        #expect(Array(BatchJSON.text(accepting: ids).utf8) == json(answer))
+    }
+
     @Test func `a batch may be empty and may be final already`() async throws {
         let chain = FakeChain()
         try await withServer(chain) { client in

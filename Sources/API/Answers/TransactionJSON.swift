@@ -32,6 +32,19 @@ public struct BatchJSON: Codable, Sendable {
         accepted = Number(results.count { $0.code == nil })
         self.results = results
     }
+
+    /// What `json` gives for a batch that was taken whole, in a fraction of the encoder's time.
+    public static func text(accepting ids: [Digest]) -> String {
+        var text = #"{"accepted":\#(ids.count),"results":["#
+        var opening = #"{"hash":""#
+        for id in ids {
+            text += opening
+            text += id.hex
+            text += #""}"#
+            opening = #",{"hash":""#
+        }
+        return text + "]}"
+    }
 }
 
 /// What the stream says of a transaction in a block.

@@ -12,7 +12,7 @@ extension Handlers {
         table.respond(Routes.submit) { request, context in
             try await submit(request, context)
         }
-        table.answer(Routes.submitBatch) { request, context in
+        table.respond(Routes.submitBatch) { request, context in
             try await submitBatch(request, context)
         }
         table.answer(Routes.simulate) { request, context in
@@ -207,7 +207,7 @@ extension Handlers {
 
     private func submitBatch(
         _ request: Request, _ context: APIContext
-    ) async throws -> BatchJSON {
+    ) async throws -> Response {
         let body = try await request.collectBody(
             limit: Handlers.batchBytesMax, within: bodyTime, context)
         let transactions: [SignedTransaction]
@@ -219,13 +219,17 @@ extension Handlers {
         }
         gate.countSubmitted(transactions.count)
         let refusals = await refusals(of: transactions)
+        guard refusals.contains(where: { $0 != nil }) else {
+            let text = BatchJSON.text(accepting: transactions.map(\.id))
+            return jsonResponse(ByteBuffer(string: text))
+        }
         let dates = await dates()
         let results = zip(transactions, refusals).map { transaction, refusal in
             BatchJSON.Entry(
                 hash: transaction.id,
                 refusal: refusal.map { ReasonJSON($0.reason, node.chain, dates) })
         }
-        return BatchJSON(results)
+        return jsonResponse(BatchJSON(results))
     }
 
     private func decodeBatch(_ body: ByteBuffer) throws(DecodeError) -> [SignedTransaction] {
