@@ -71,15 +71,22 @@ struct Load: Sendable {
         let watch = Stopwatch()
         let ownBefore = Load.ownMicroseconds
         let start = try await client.json(addresses[0], "/v1/status")["height"]?.integer ?? 0
+        // Only the observer makes room. Senders that looked for it by themselves would take
+        // processor time from the nodes.
+        let bells = addresses.map { _ in
+            AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        }
         let samples = try await withThrowingTaskGroup(of: Void.self) { group in
-            for (address, queue) in zip(addresses, queues) {
+            for ((address, queue), bell) in zip(zip(addresses, queues), bells) {
                 group.addTask {
                     // The observer must end also for a sender that fails, whose error then shows.
                     defer { progress.state.withLock { $0.sendersDone += 1 } }
-                    try await send(queue, to: address, watch, progress)
+                    try await send(queue, to: address, watch, progress, bell.stream)
                 }
             }
-            let samples = try await observe(from: start, watch, progress, cluster)
+            let samples = try await observe(from: start, watch, progress, cluster) {
+                for bell in bells { bell.continuation.yield() }
+            }
             try await group.waitForAll()
             return samples
         }
@@ -93,8 +100,10 @@ struct Load: Sendable {
     // MARK: Sending
 
     private func send(
-        _ queue: [Batch], to address: String, _ watch: Stopwatch, _ progress: Progress
+        _ queue: [Batch], to address: String, _ watch: Stopwatch, _ progress: Progress,
+        _ bell: AsyncStream<Void>
     ) async throws {
+        var rings = bell.makeAsyncIterator()
         for (index, batch) in queue.enumerated() {
             while true {
                 let (mayStart, isOver) = progress.state.withLock { state in
@@ -111,7 +120,7 @@ struct Load: Sendable {
                     return
                 }
                 if mayStart { break }
-                try await Task.sleep(for: .milliseconds(2))
+                guard await rings.next() != nil else { throw CancellationError() }
             }
             try await send(batch, to: address, progress)
         }
@@ -162,13 +171,15 @@ struct Load: Sendable {
     // MARK: Observing
 
     private func observe(
-        from start: UInt64, _ watch: Stopwatch, _ progress: Progress, _ cluster: Cluster
+        from start: UInt64, _ watch: Stopwatch, _ progress: Progress, _ cluster: Cluster,
+        onBlocks: () -> Void
     ) async throws -> [Sample] {
         var samples = [Sample(microseconds: 0, height: start, transfers: 0)]
         var last = samples[0]
         var lastChange: Int64 = 0
         while true {
             let (height, count) = try await newBlocks(above: last.height)
+            let isNew = height > last.height
             last = Sample(
                 microseconds: watch.microseconds, height: height,
                 transfers: last.transfers + count)
@@ -178,6 +189,7 @@ struct Load: Sendable {
                 state.height = height
                 return state
             }
+            if isNew { onBlocks() }
             let isSent = state.sendersDone == addresses.count
             if isSent, last.transfers >= state.accepted { return samples }
             if count > 0 {
