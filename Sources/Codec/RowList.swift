@@ -63,6 +63,9 @@ public struct RowList: Hashable, Sendable {
         places.append(Place(key: start..<middle, value: middle..<bytes.count))
     }
 
+    /// Keeps bytes behind the last row.
+    public mutating func append(inNoRow more: [UInt8]) { bytes += more }
+
     /// - Parameter value: where it is in `source`. The other bytes are kept around it, in no row.
     public mutating func append(
         key: (inout ByteWriter) -> Void, value: Range<Int>, in source: [UInt8]

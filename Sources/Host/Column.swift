@@ -29,7 +29,7 @@ public enum MetaKey: String, CaseIterable, Sendable {
     case format
     /// The state's height, root and retention floor.
     case state
-    /// No row of `history` above this version has several changes; absent where none has.
+    /// In format 2: no row of `history` above this version has several changes.
     case sharedThrough
     /// The hash of the genesis that the database belongs to.
     case genesis

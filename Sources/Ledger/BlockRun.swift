@@ -281,9 +281,10 @@ struct BlockRun {
             preconditionFailure("the set of epoch \(context.epoch) + 1 is known")
         }
         let base = state.base
+        // While a chain follows the first rules, its operators can go back to release 0.1.
         let changes = StateTree.apply(
             list: state.takeWriteList(), version: context.height.value, over: base,
-            earlier: earlier)
+            mayPatch: rules.revision >= .two, earlier: earlier)
         return BlockExecution(
             outcome: ExecutionOutcome(
                 stateRoot: changes.root,

@@ -10,10 +10,14 @@ public struct StoredNode: Hashable, Sendable {
 /// The new tree nodes of one version, in a few pieces of memory as a `WriteList` is.
 public struct NodeList: Sendable {
     private let version: UInt64
-    /// As the database has them. Behind a branch, in no row, stand the hashes of its quarters.
+    /// As the database has them. In no row, a patch is followed by its whole branch, and a branch by
+    /// the hashes of its quarters.
     public private(set) var rows: RowList
     private var paths: [TreePath] = []
-    private var isLoneLeaf = false
+    /// Where each node ends in the rows' bytes, with what follows it.
+    private var ends: [Int] = []
+    /// Whether some node is a `TreePatch`.
+    public private(set) var hasPatches = false
     private var index = HashIndex()
 
     /// - Parameter changeCount: how many changes of keys the nodes come from.
@@ -33,16 +37,24 @@ public struct NodeList: Sendable {
 
     /// Where in the rows' bytes a node is as `TreeReader.nodeWithHashes` gives it.
     public func valueWithHashes(at place: Int) -> Range<Int> {
-        let value = rows.places[place].value
-        return value.lowerBound..<value.upperBound + (isLoneLeaf ? 0 : TreeBranch.hashesByteCount)
+        rows.places[place].value.lowerBound..<ends[place]
     }
 
     /// - Returns: the branch's hash.
-    mutating func append(_ branch: consuming TreeBranch, at path: TreePath) -> Digest {
+    mutating func append(
+        _ branch: consuming TreeBranch, as patch: TreePatch? = nil, at path: TreePath
+    ) -> Digest {
         let key = NodeKey(version: version, path: path)
         branch.hashQuarters()
-        rows.append(key: { key.encode(into: &$0) }, value: branch.encoding, in: branch.bytes)
+        if let patch {
+            rows.append(key: { key.encode(into: &$0) }, value: { patch.encode(branch, into: &$0) })
+            rows.append(inNoRow: branch.bytes)
+            hasPatches = true
+        } else {
+            rows.append(key: { key.encode(into: &$0) }, value: branch.encoding, in: branch.bytes)
+        }
         paths.append(path)
+        ends.append(rows.bytes.count)
         return branch.hash
     }
 
@@ -50,7 +62,7 @@ public struct NodeList: Sendable {
         precondition(count == 0, "a tree of one leaf has no other node")
         rows.append(NodeKey(version: version, path: .empty).bytes, TreeNode.leaf(leaf).encoded())
         paths.append(.empty)
-        isLoneLeaf = true
+        ends.append(rows.bytes.count)
     }
 
     /// Makes room for a tree that changes everywhere as in its first sixteenth, and a little more.
@@ -66,6 +78,7 @@ public struct NodeList: Sendable {
         let order = paths.map { UInt64($0.count) << 57 }.sortedIndices()
         rows.arrange(order)
         paths = order.map { paths[$0] }
+        ends = order.map { ends[$0] }
         index = HashIndex(capacity: paths.count)
         for path in paths { index.append(path.quickHash) }
     }

@@ -8,6 +8,7 @@ public struct StateChanges: Sendable {
         let tree: TreeRoot
         /// With those that change nothing.
         let writes: WriteList
+        let mayPatch: Bool
     }
 
     /// The version that was made: the block's height.

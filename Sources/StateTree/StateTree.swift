@@ -11,8 +11,8 @@ import Cryptography
 ///
 /// Nodes are stored in steps of four binary levels (`TreeNode`) under the version that wrote them.
 /// An update reads each node that it touches once, writes it once at the new version, and lists the
-/// old one as stale. A branch always has two leaves or more below, so that a removal collapses
-/// upward.
+/// old one as stale, unless the new one is a patch on it. A branch always has two leaves or more
+/// below, so that a removal collapses upward.
 ///
 /// The design is that of "Jellyfish Merkle Tree" (Gao, Hu, Wu, 2021); kept otherwise here: leaves
 /// stand inside their branch instead of in nodes of their own.
@@ -25,11 +25,13 @@ public enum StateTree {
     /// The changes that `writes` make to the reader's state at `version`, which is above every
     /// version of the reader's nodes. Writes that change nothing are left out of the result.
     ///
+    /// - Parameter mayPatch: whether nodes may be a `TreePatch`, which release 0.1 cannot read.
     /// - Precondition: `writes` is sorted by key, each key once.
     public static func apply(
-        _ writes: [StateWrite], version: UInt64, over reader: some TreeReader
+        _ writes: [StateWrite], version: UInt64, over reader: some TreeReader,
+        mayPatch: Bool = false
     ) -> StateChanges {
-        apply(list: WriteList(writes), version: version, over: reader)
+        apply(list: WriteList(writes), version: version, over: reader, mayPatch: mayPatch)
     }
 
     /// The same for the writes of an `Overlay`.
@@ -37,9 +39,9 @@ public enum StateTree {
     /// - Parameter earlier: changes that are the result if they came of the same arguments.
     public static func apply(
         list writes: WriteList, version: UInt64, over reader: some TreeReader,
-        earlier: StateChanges? = nil
+        mayPatch: Bool = false, earlier: StateChanges? = nil
     ) -> StateChanges {
-        let origin = StateChanges.Origin(tree: reader.root, writes: writes)
+        let origin = StateChanges.Origin(tree: reader.root, writes: writes, mayPatch: mayPatch)
         if let earlier, earlier.version == version, earlier.origin == origin { return earlier }
         let bytes = writes.rows.bytes
         let changes = (0..<writes.count).map { place in
@@ -48,7 +50,7 @@ public enum StateTree {
                 key: keyHash(in: bytes, write.key),
                 value: write.value.map { valueHash(in: bytes, $0) }, write: place)
         }
-        let update = update(changes, version: version, over: reader)
+        let update = update(changes, version: version, over: reader, mayPatch: mayPatch)
         return StateChanges(
             version: version, writeList: writes.filtered(update.isEffective),
             nodeList: update.nodes, stale: update.stale, tree: update.root, origin: origin)
@@ -71,12 +73,14 @@ public enum StateTree {
 
     /// The same on hashes; `changes` may come in any order.
     static func update(
-        _ changes: [TreeChange], version: UInt64, over reader: some TreeReader
+        _ changes: [TreeChange], version: UInt64, over reader: some TreeReader,
+        mayPatch: Bool = false
     ) -> TreeUpdate {
         // The first words order nearly all, and the second sort then only compares neighbours.
         var sorted = changes.map { $0.key.words.w0.bigEndian }.sortedIndices().map { changes[$0] }
         sorted.sort { $0.key < $1.key }
-        var update = TreeUpdate(reader: reader, version: version, changes: sorted)
+        var update = TreeUpdate(
+            reader: reader, version: version, changes: sorted, mayPatch: mayPatch)
         update.run()
         update.nodes.close()
         return update
@@ -84,14 +88,10 @@ public enum StateTree {
 
     /// The node at `key`, which the tree above it names.
     static func load(_ key: NodeKey, from reader: some TreeReader) -> TreeNode {
-        guard let bytes = reader.node(key) else {
-            preconditionFailure("a node that the tree names is stored: \(key)")
+        guard let node = reader.decodedNode(key) else {
+            preconditionFailure("a node that the tree names is stored, and decodes: \(key)")
         }
-        do {
-            return try TreeNode(decoding: bytes)
-        } catch {
-            preconditionFailure("a stored node decodes: \(key) \(error)")
-        }
+        return node
     }
 }
 
@@ -109,15 +109,17 @@ struct TreeUpdate {
     private let reader: any TreeReader
     private let version: UInt64
     private let changes: [TreeChange]
+    private let mayPatch: Bool
     private(set) var isEffective: [Bool]
     var nodes: NodeList
     private(set) var stale: [NodeKey] = []
     private(set) var root: TreeRoot
 
-    init(reader: some TreeReader, version: UInt64, changes: [TreeChange]) {
+    init(reader: some TreeReader, version: UInt64, changes: [TreeChange], mayPatch: Bool) {
         self.reader = reader
         self.version = version
         self.changes = changes
+        self.mayPatch = mayPatch
         isEffective = [Bool](repeating: false, count: changes.count)
         nodes = NodeList(version: version, changeCount: changes.count)
         root = reader.root
@@ -168,20 +170,36 @@ struct TreeUpdate {
         case .leaf(let leaf):
             return rebuild(leaf, at: path, range)
         case .branch(_, let version):
-            let key = NodeKey(version: version, path: path)
-            var branch = load(key)
-            guard update(&branch, at: path, range) else { return child }
-            stale.append(key)
-            if let child = branch.collapsed { return child }
-            return finish(consume branch, at: path)
+            return update(branchAt: NodeKey(version: version, path: path), range) ?? child
         }
     }
 
-    private func load(_ key: NodeKey) -> TreeBranch {
-        guard let branch = TreeBranch(stored: reader.nodeWithHashes(key) ?? []) else {
-            preconditionFailure("a branch is stored where the tree names one: \(key)")
+    /// Nil if the branch stays as it is.
+    private mutating func update(branchAt key: NodeKey, _ range: Range<Int>) -> TreeChild? {
+        var (branch, base) = load(key)
+        guard update(&branch, at: key.path, range) else { return nil }
+        if base != key.version { stale.append(key) }
+        let isBusy = version - key.version <= TreePatch.restMax
+        if mayPatch, isBusy, let patch = TreePatch(of: branch, base: base) {
+            return .branch(
+                hash: nodes.append(consume branch, as: patch, at: key.path), version: version)
         }
-        return branch
+        stale.append(NodeKey(version: base, path: key.path))
+        if let child = branch.collapsed { return child }
+        return finish(consume branch, at: key.path)
+    }
+
+    /// - Returns: also the version of the last whole node at this path.
+    private func load(_ key: NodeKey) -> (branch: TreeBranch, base: UInt64) {
+        let bytes = reader.nodeWithHashes(key) ?? []
+        if let patch = TreePatch(startOf: bytes) {
+            if let branch = patch.branch(bytes, at: key.path, in: reader) {
+                return (branch, patch.base)
+            }
+        } else if let branch = TreeBranch(stored: consume bytes) {
+            return (branch, key.version)
+        }
+        preconditionFailure("a branch is stored where the tree names one: \(key)")
     }
 
     /// Updates the children that have changes; whether any of them is another now.

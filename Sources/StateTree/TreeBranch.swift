@@ -13,8 +13,11 @@ struct TreeBranch: Hashable, Sendable {
     /// The encoding, then the hashes of the quarters.
     private(set) var bytes: [UInt8]
     /// Bit i: place i is taken; and it is taken by a leaf.
-    private var taken = 0
-    private var leaves = 0
+    private(set) var taken = 0
+    private(set) var leaves = 0
+    /// Bit i: child i may differ from that of the last whole node. All do once a child is of
+    /// another kind.
+    private(set) var changed = 0
     /// Bit i: the bytes have the present hash of quarter i.
     private var hashed = 0
 
@@ -35,8 +38,9 @@ struct TreeBranch: Hashable, Sendable {
     }
 
     /// Of what `TreeReader.nodeWithHashes` gives; nil if that is no branch.
-    init?(stored: consuming [UInt8]) {
+    init?(stored: consuming [UInt8], changed: Int = 0) {
         bytes = stored
+        self.changed = changed
         guard bytes.count >= 4 else { return nil }
         (taken, leaves) = (Int(bytes[0]) | Int(bytes[1]) << 8, Int(bytes[2]) | Int(bytes[3]) << 8)
         guard isWellFormed else { return nil }
@@ -65,15 +69,12 @@ struct TreeBranch: Hashable, Sendable {
     subscript(place: Int) -> TreeChild {
         get {
             guard taken >> place & 1 == 1 else { return .empty }
-            let start = offset(of: place)
-            guard leaves >> place & 1 == 1 else {
-                return .branch(hash: digest(at: start), version: bytes[word: start + 32])
-            }
-            return .leaf(TreeLeaf(key: digest(at: start), value: digest(at: start + 32)))
+            return TreeChild(in: bytes, at: offset(of: place), isLeaf: leaves >> place & 1 == 1)
         }
         set {
             let start = offset(of: place)
             hashed &= ~(1 << (place / 4))
+            changed |= 1 << place
             switch newValue {
             case .empty: shape(place, isTaken: false, isLeaf: false)
             case .leaf(let leaf):
@@ -101,29 +102,30 @@ struct TreeBranch: Hashable, Sendable {
     }
 
     /// A branch takes 40 bytes of its parent, and a leaf 64.
+    static func byteCount(ofChildren places: Int, leaves: Int) -> Int {
+        40 * places.nonzeroBitCount + 24 * leaves.nonzeroBitCount
+    }
+
+    /// Where in the bytes a child is.
+    func range(of place: Int) -> Range<Int> { offset(of: place)..<offset(of: place + 1) }
+
     private func offset(of place: Int) -> Int {
         let before = 1 << place - 1
-        return 4 + 40 * (taken & before).nonzeroBitCount + 24 * (leaves & before).nonzeroBitCount
+        return 4 + Self.byteCount(ofChildren: taken & before, leaves: leaves & before)
     }
 
     /// Gives a place the room of another kind of child.
     private mutating func shape(_ place: Int, isTaken: Bool, isLeaf: Bool) {
         let bit = 1 << place
         guard isTaken != (taken & bit != 0) || isLeaf != (leaves & bit != 0) else { return }
-        let old = offset(of: place)..<offset(of: place + 1)
+        let old = range(of: place)
+        changed = 0xFFFF
         taken = isTaken ? taken | bit : taken & ~bit
         leaves = isLeaf ? leaves | bit : leaves & ~bit
         bytes.replaceSubrange(
             old, with: repeatElement(0, count: offset(of: place + 1) - old.lowerBound))
         (bytes[0], bytes[1]) = (UInt8(taken & 0xFF), UInt8(taken >> 8))
         (bytes[2], bytes[3]) = (UInt8(leaves & 0xFF), UInt8(leaves >> 8))
-    }
-
-    private func digest(at start: Int) -> Digest {
-        Digest(
-            words: Words32(
-                bytes[word: start], bytes[word: start + 8], bytes[word: start + 16],
-                bytes[word: start + 24]))
     }
 
     private mutating func put(_ digest: Digest, at start: Int) {
@@ -151,7 +153,7 @@ struct TreeBranch: Hashable, Sendable {
         guard taken & places != 0 else { return .empty }
         if width == 1 { return Subtree(self[first]) }
         if width == 4, hashed >> (first / 4) & 1 == 1 {
-            let hash = digest(at: offset(ofQuarter: first / 4))
+            let hash = bytes.digest(at: offset(ofQuarter: first / 4))
             guard hasOneLeafAtMost(among: places),
                 case .leaf(let leaf) = self[(taken & places).trailingZeroBitCount]
             else { return .node(hash) }
@@ -163,5 +165,25 @@ struct TreeBranch: Hashable, Sendable {
 
     private func offset(ofQuarter quarter: Int) -> Int {
         bytes.count - Self.hashesByteCount + 32 * quarter
+    }
+}
+
+extension TreeChild {
+    /// Of its encoding within a node.
+    init(in bytes: [UInt8], at start: Int, isLeaf: Bool) {
+        let first = bytes.digest(at: start)
+        self =
+            isLeaf
+            ? .leaf(TreeLeaf(key: first, value: bytes.digest(at: start + 32)))
+            : .branch(hash: first, version: bytes[word: start + 32])
+    }
+}
+
+extension [UInt8] {
+    fileprivate func digest(at start: Int) -> Digest {
+        Digest(
+            words: Words32(
+                self[word: start], self[word: start + 8], self[word: start + 16],
+                self[word: start + 24]))
     }
 }

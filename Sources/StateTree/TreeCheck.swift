@@ -60,9 +60,7 @@ extension StateTree {
         }
         while let (key, hash) = waiting.popLast() {
             count += 1
-            guard let bytes = reader.node(key), let node = try? TreeNode(decoding: bytes) else {
-                throw .missing(key)
-            }
+            guard let node = reader.decodedNode(key) else { throw .missing(key) }
             switch node {
             case .leaf(let leaf):
                 guard key.path == .empty, leaf.hash == hash else { throw .wrongHash(key) }

@@ -70,7 +70,8 @@ enum Subtree {
 /// Encoding: children u16 (bit i: place i is taken) ‖ leaves u16 (bit i: by a leaf), then for each
 /// taken place in order either key hash 32 ‖ value hash 32 of a leaf, or hash 32 ‖ version u64 of a
 /// branch. Leaves stand inside their branch, which halves the rows that a block writes and reads. A
-/// node without children is the lone leaf: key hash ‖ value hash.
+/// node without children is the lone leaf: key hash ‖ value hash. A branch may also be stored as a
+/// `TreePatch`.
 enum TreeNode: Hashable, Sendable, CanonicalCodable {
     case leaf(TreeLeaf)
     case branch(TreeBranch)

@@ -25,7 +25,7 @@ final class StateCache: Sendable {
 
     private struct NodeEntry: BitwiseCopyable {
         let version: UInt64
-        /// Of the node as it is stored; hashes may follow it.
+        /// Of the node as it is stored; what a `NodeList` has behind it may follow.
         let byteCount: Int
     }
 

@@ -137,12 +137,18 @@ public final class StateStore: Sendable {
     }
 
     /// Release 0.1 would take a row of several changes for an absent value. The format keeps it
-    /// out until the last such row is pruned, so that an operator can go back to it then.
+    /// out until the last such row is pruned, so that an operator can go back to it then. A
+    /// patch of the tree may stay for ever.
     private func noteFormat(after run: ChangeRun, oldest: UInt64, in batch: borrowing WriteBatch) {
+        let format = database.get(.meta, MetaKey.format.bytes)
+        guard format != bigEndian(UInt64(Database.format)) else { return }
         let key = MetaKey.sharedThrough.bytes
-        if run.versions.count > 1 {
-            batch.put(.meta, key, bigEndian(run.last.version))
+        if run.versions.contains(where: \.nodeList.hasPatches) {
+            batch.delete(.meta, key)
             batch.put(format: Database.format)
+        } else if run.versions.count > 1 {
+            batch.put(.meta, key, bigEndian(run.last.version))
+            batch.put(format: Database.sharedFormat)
         } else if let shared = database.get(.meta, key), bigEndian(shared[...]) <= oldest {
             batch.delete(.meta, key)
             batch.put(format: Database.firstFormat)

@@ -119,3 +119,16 @@ func digest(_ base: Digest, turning index: Int) -> Digest {
     bytes[index / 8] ^= 0x80 >> UInt8(index % 8)
     return Digest(bytes)
 }
+
+/// A tree with one node replaced or taken away.
+struct DamagedTree: TreeReader {
+    let base: MemoryState
+    let key: NodeKey
+    let bytes: [UInt8]?
+
+    var root: TreeRoot { base.root }
+
+    func node(_ key: NodeKey) -> [UInt8]? {
+        key == self.key ? bytes : base.node(key)
+    }
+}

@@ -17,29 +17,16 @@ import Testing
         #expect(try StateTree.checkNodes(of: state) == state.nodeCount)
     }
 
-    /// A tree with one node replaced or taken away.
-    private struct Damaged: TreeReader {
-        let base: MemoryState
-        let key: NodeKey
-        let bytes: [UInt8]?
-
-        var root: TreeRoot { base.root }
-
-        func node(_ key: NodeKey) -> [UInt8]? {
-            key == self.key ? bytes : base.node(key)
-        }
-    }
-
     @Test func `a damaged node is found wherever it is`() throws {
         let state = Self.state(count: 100)
         for key in reachableNodes(of: state) {
             #expect(throws: TreeFault.missing(key)) {
-                try StateTree.checkNodes(of: Damaged(base: state, key: key, bytes: nil))
+                try StateTree.checkNodes(of: DamagedTree(base: state, key: key, bytes: nil))
             }
             var bytes = try #require(state.node(key))
             bytes[10] ^= 1
             #expect(throws: TreeFault.wrongHash(key)) {
-                try StateTree.checkNodes(of: Damaged(base: state, key: key, bytes: bytes))
+                try StateTree.checkNodes(of: DamagedTree(base: state, key: key, bytes: bytes))
             }
         }
     }

@@ -290,6 +290,45 @@ import Testing
         #expect(unpackedHistory(of: store) == rows(.history, store))
     }
 
+    @Test func `patches outlive pruning, rollbacks and restarts, under the third format`() throws {
+        var random = XorShift(seed: 14)
+        var states = [MemoryState()]
+        let first = (0..<200).map { StateWrite(key: [1, 0, $0], value: []) }
+        commit(first, version: 0, to: try open())
+        states[0].apply(StateTree.apply(first, version: 0, over: MemoryState()))
+        for _ in 0..<6 {
+            let store = try open(retention: 6)
+            for _ in 0..<15 {
+                var state = states[states.count - 1]
+                let value = random.next(below: 8) == 0 ? nil : random.bytes(2)
+                let writes = [StateWrite(key: [1, 0, UInt8(random.next(below: 8))], value: value)]
+                let (version, snapshot) = (UInt64(states.count), try #require(store.snapshot()))
+                store.commit(
+                    StateTree.apply(writes, version: version, over: snapshot, mayPatch: true),
+                    sync: false)
+                state.apply(StateTree.apply(writes, version: version, over: state, mayPatch: true))
+                states.append(state)
+            }
+            states.removeLast(3)
+            try store.rollBack(to: Height(UInt64(states.count - 1)))
+            let snapshot = try #require(store.snapshot())
+            for version in snapshot.status.oldest...snapshot.status.version {
+                let past = try snapshot.past(Height(version))
+                #expect(past.root == states[Int(version)].root)
+                _ = try StateTree.checkNodes(of: past)
+            }
+        }
+        let store = try open(retention: 1)
+        for version in states.count..<states.count + 8 {
+            commit([], version: UInt64(version), to: store)
+        }
+        let found = try store.check()
+        let check = try #require(found)
+        #expect(rowCount(.nodes, store) == states.last?.nodeCount)
+        #expect(rowCount(.nodes, store) > check.nodeCount)
+        #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(3))
+    }
+
     @Test func `long values of one key are spread over rows, and each is found`() throws {
         let (store, key) = (try open(retention: 20), [1, 0, 9] as [UInt8])
         let lengths = [700, nil, 0, 700, 700, StateLimits.valueBytesMax, 1, nil, 2_048, 5]

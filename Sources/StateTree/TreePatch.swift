@@ -1,0 +1,79 @@
+import Codec
+
+/// A stored node that has only the children in which a branch differs from an earlier, whole node
+/// at its path: its base.
+///
+/// In a large tree a busy key changes one child of each branch above it, block after block, and the
+/// other fifteen would be most of what a node writes. No patch stands on another, so a reader needs
+/// two rows at most. The base is stale when the last patch on it is.
+///
+/// Encoding: 0 u16 ‖ places u16 (bit i: child i follows) ‖ leaves u16 (bit i: it is a leaf) ‖ the
+/// base's version u64, then those children as a `TreeNode` has them.
+struct TreePatch {
+    static let headByteCount = 14
+    /// A branch that has rested for longer is written whole: it will have left the caches before
+    /// its next change, and then cost two reads.
+    static let restMax: UInt64 = 64
+
+    let places: Int
+    let leaves: Int
+    let base: UInt64
+
+    /// Of what has changed in a branch; nil if that saves less than two thirds of its bytes.
+    init?(of branch: borrowing TreeBranch, base: UInt64) {
+        (places, leaves, self.base) = (branch.changed, branch.changed & branch.leaves, base)
+        guard places != 0, 3 * byteCount <= branch.encoding.count else { return nil }
+    }
+
+    /// Nil unless the bytes begin with a patch.
+    init?(startOf bytes: [UInt8]) {
+        guard bytes.count >= Self.headByteCount, bytes[0] == 0, bytes[1] == 0 else { return nil }
+        places = Int(bytes[2]) | Int(bytes[3]) << 8
+        leaves = Int(bytes[4]) | Int(bytes[5]) << 8
+        base = bytes[word: 6]
+        guard places != 0, bytes.count >= byteCount else { return nil }
+    }
+
+    var byteCount: Int {
+        Self.headByteCount + TreeBranch.byteCount(ofChildren: places, leaves: leaves)
+    }
+
+    func encode(_ branch: borrowing TreeBranch, into writer: inout ByteWriter) {
+        writer.write(UInt16(0), UInt16(places), UInt16(leaves), base)
+        for place in 0..<16 where places >> place & 1 == 1 {
+            writer.writeBytes(branch.bytes, in: branch.range(of: place))
+        }
+    }
+
+    /// The branch that it stands for; nil if its base is missing or does not fit it.
+    ///
+    /// - Parameter bytes: that begin with it. A `NodeList` has the branch behind it.
+    func branch(_ bytes: [UInt8], at path: TreePath, in reader: some TreeReader)
+        -> TreeBranch?
+    {
+        guard bytes.count == byteCount else {
+            return TreeBranch(stored: bytes.copy(byteCount..<bytes.count), changed: places)
+        }
+        let whole = reader.node(NodeKey(version: base, path: path))
+        guard var branch = TreeBranch(stored: whole ?? []),
+            places & ~branch.taken == 0, places & branch.leaves == leaves
+        else { return nil }
+        var start = Self.headByteCount
+        for place in 0..<16 where places >> place & 1 == 1 {
+            let isLeaf = leaves >> place & 1 == 1
+            branch[place] = TreeChild(in: bytes, at: start, isLeaf: isLeaf)
+            start += branch.range(of: place).count
+        }
+        return branch
+    }
+}
+
+extension TreeReader {
+    /// The node at `key`, whole; nil if it is missing or damaged.
+    func decodedNode(_ key: NodeKey) -> TreeNode? {
+        guard let bytes = node(key) else { return nil }
+        guard let patch = TreePatch(startOf: bytes) else { return try? TreeNode(decoding: bytes) }
+        guard bytes.count == patch.byteCount else { return nil }
+        return patch.branch(bytes, at: key.path, in: self).map { .branch($0) }
+    }
+}
