@@ -333,6 +333,10 @@ if !isChecked, Context.environment["ALTHING_CAMPAIGN"] != "1" {
     unoptimised.insert("Simulator")
 }
 
+// Other targets compile the code of these again for their own types. The rest is called too seldom
+// to be worth that time of the build.
+let inlined: Set = ["Chain", "Codec", "Cryptography", "Machine", "Mutants", "StateTree"]
+
 // Deliberate bugs for the mutation check are known in debug builds of the core alone.
 let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]
 
@@ -350,7 +354,7 @@ for target in package.targets where target.type != .system {
         // The optimiser would take longer over this code than the code runs, and a job of its own
         // for the module would expand every macro twice.
         target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
-    } else {
+    } else if inlined.contains(target.name) {
         // Generic code is specialised across targets: a decoder runs thirteen times faster.
         target.swiftSettings?.append(
             .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)))
