@@ -5,18 +5,18 @@ import Cryptography
 /// together is a `Decision`.
 public enum Action: CanonicalCodable, Hashable, Sendable {
     case transfer(to: Address, asset: AssetID, amount: Amount)
-    case submitProposal(ProposalDraft)
+    indirect case submitProposal(ProposalDraft)
     case addDeposit(proposal: ProposalID, amount: Amount)
-    case castBallot(BallotCast)
+    indirect case castBallot(BallotCast)
     case cancelProposal(ProposalID)
     case claimDeposit(ProposalID)
     case staking(StakingAction)
     /// Takes what is due of a stream.
     case claimStream(StreamID)
-    case representation(RepresentationAction)
+    indirect case representation(RepresentationAction)
     /// Tries once more to execute a decision whose execution failed.
     case executeProposal(ProposalID)
-    case signPetition(PetitionSignature)
+    indirect case signPetition(PetitionSignature)
     indirect case contract(ContractAction)
     case token(TokenAction)
     case account(AccountAction)

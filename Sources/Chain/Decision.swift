@@ -3,7 +3,7 @@ import Cryptography
 
 /// What a proposal decides, as a closed list of plain values: hashed, shown, voted on and executed
 /// as the same bytes. What the ledger does with each is in a file of its name there.
-public enum Decision: CanonicalCodable, Hashable, Sendable {
+public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
     case setParameter(ParameterChange)
     case spend(TreasurySpend)
     case stream(StreamPlan)
@@ -20,12 +20,12 @@ public enum Decision: CanonicalCodable, Hashable, Sendable {
     /// Drops the scheduled upgrade to a version before it is active.
     case cancelUpgrade(Digest)
     /// The treasury acts as an account would.
-    indirect case contract(ContractAction)
+    case contract(ContractAction)
     /// For so many milliseconds.
     case pauseContract(Address, duration: UInt64)
     case resumeContract(Address)
     /// What only an account asks for: it has a place on the wire, so that a refusal can name it.
-    indirect case misplaced(Action)
+    case misplaced(Action)
 
     /// Those of `Action` are below.
     static let tags: ClosedRange<UInt32> = 32...63

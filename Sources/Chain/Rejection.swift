@@ -3,7 +3,7 @@ import Cryptography
 /// Why a transaction is refused, or why one in a block failed.
 ///
 /// What is told of it, its code and the facts, is its `reason`.
-public enum Rejection: Error, Hashable, Sendable {
+public indirect enum Rejection: Error, Hashable, Sendable {
     // The transaction itself; one of these is never in a block.
     case oversized(bytes: UInt64, limit: UInt64)
     case wrongChain(expected: String, found: String)

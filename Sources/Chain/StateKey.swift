@@ -40,7 +40,7 @@ public enum StateKey: Hashable, Sendable {
     /// `Rights`.
     case rights(Address)
     /// `SessionRecord`.
-    case session(Address, AccountKey)
+    indirect case session(Address, AccountKey)
     /// `Presence`: an account whose planned or agreed signers are looked at from a time on.
     case rightsDue(Timestamp, Address)
 

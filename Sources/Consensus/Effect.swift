@@ -6,7 +6,7 @@ import Cryptography
 /// The engine itself holds back every send, signature and finalization until `durable` says that
 /// the records they rest on survive a crash (<doc:VoteDurability#What-is-durable-before-what>); so
 /// `persist` may be performed in the background and several may share one sync.
-public enum Effect: Sendable {
+public indirect enum Effect: Sendable {
     /// Append these records; after their sync give `durable(sequence)`. Records have consecutive
     /// sequence numbers, and `sequence` is that of the last.
     case persist([SafetyRecord], sequence: UInt64)
@@ -15,7 +15,7 @@ public enum Effect: Sendable {
     case send(Message, to: Recipients)
     /// Send the own block to every validator: the vote, the block (its body is the replica's; none
     /// in a re-proposal) and the certificates that justify its parent.
-    indirect case propose(Verified<Vote>, header: Header?, justification: [Verified<Certificate>])
+    case propose(Verified<Vote>, header: Header?, justification: [Verified<Certificate>])
     /// Send a block's body to the next leader, which seems not to have it
     /// (<doc:LatePeers#Giving-the-block-to-the-next-leader>).
     case pushBlock(Digest, to: UInt16)
@@ -24,14 +24,14 @@ public enum Effect: Sendable {
     case cancelTimer(TimerID)
 
     /// Build a block, execute it, store it durably; answered by `built` or `buildDeclined`.
-    indirect case build(BuildRequest)
+    case build(BuildRequest)
     /// A build that was asked for is not wanted any more.
     case cancelBuild(View)
     /// Store the body of a proposal durably; answered by `blockAvailable`.
     case storeBlock(Digest)
     /// Execute a block whose body the replica holds, and whose parent was executed or is committed;
     /// the time rule is not part of it. Answered by `executed`.
-    indirect case execute(ExecutionRequest)
+    case execute(ExecutionRequest)
     /// Answer with `timeReached` as soon as the wall clock plus the allowed drift has reached
     /// `timestamp`; a later request replaces an earlier one.
     case awaitTime(view: View, timestamp: Timestamp)
@@ -43,12 +43,12 @@ public enum Effect: Sendable {
     /// The final chain is far ahead: get, execute and commit the blocks up to this one by range;
     /// answered by `synced` or `syncFailed`. No vote is cast meanwhile. A new request replaces an
     /// older one.
-    indirect case syncRange(to: FinalizedHead, from: UInt16)
+    case syncRange(to: FinalizedHead, from: UInt16)
 
     /// These blocks are final: ascending heights, each once per run of the process, executed; the
     /// certificate is of the last.
     case finalized([Header], Verified<Certificate>)
-    indirect case report(Report)
+    case report(Report)
 }
 
 public enum Recipients: Hashable, Sendable {

@@ -6,9 +6,9 @@ import Cryptography
 ///
 /// Results of asynchronous work name the instance, view and block that they are about, so that a
 /// result that comes too late is dropped. Nothing here can trap the engine.
-public enum Input: Sendable {
+public indirect enum Input: Sendable {
     /// The first input, exactly once: what the disk holds.
-    indirect case start(Recovery)
+    case start(Recovery)
 
     /// No vote is cast before this moment: whether somebody else votes with the own key shows
     /// first. May come before `start`, and again.
@@ -27,18 +27,18 @@ public enum Input: Sendable {
     /// A certificate, full or partial; each justification of a proposal is given so too, before
     /// the proposal. `header` is the header of the named block, where the answer brought it. `from`
     /// is nil if who brought it has no seat: joiners and followers pass certificates on too.
-    indirect case certificate(Verified<Certificate>, header: Header?, from: UInt16?)
+    case certificate(Verified<Certificate>, header: Header?, from: UInt16?)
     /// The leader's proposal: its notarize vote, and the header whose hash the vote names (nil in a
     /// re-proposal). The replica holds the body, checked against the header's roots.
-    indirect case proposal(Verified<Vote>, header: Header?, from: UInt16)
+    case proposal(Verified<Vote>, header: Header?, from: UInt16)
 
     /// The answer to `build`: the block was executed and is stored durably.
-    indirect case built(instance: Digest, view: View, header: Header)
+    case built(instance: Digest, view: View, header: Header)
     /// The answer to `build` when nothing can be built; the slot is lost.
     case buildDeclined(instance: Digest, view: View)
     /// A block's body is here, matches its header and is stored durably: after `storeBlock`, or
     /// because it was fetched or pushed.
-    indirect case blockAvailable(Header)
+    case blockAvailable(Header)
     /// A peer does not have the block that it was asked for.
     case blockUnavailable(Digest, from: UInt16)
     /// A peer does not have the certificate that it was asked for.
@@ -64,7 +64,7 @@ public enum Input: Sendable {
     /// The committed state holds this final block durably: what lies below may be pruned.
     case committed(Height)
     /// The answer to `syncRange`: the committed state holds this final block durably.
-    indirect case synced(FinalizedHead)
+    case synced(FinalizedHead)
     /// The end of `syncRange` without success; the engine goes on as it is, and asks again.
     case syncFailed
 }

@@ -5,7 +5,7 @@ import Cryptography
 /// What must be durable before the engine acts in public (<doc:VoteDurability#Vote-log>): the
 /// payloads of the log's records. The framing (magic, sequence, check bound to the instance) is
 /// `Chain.LogFrame`.
-public enum SafetyRecord: Hashable, Sendable {
+public indirect enum SafetyRecord: Hashable, Sendable {
     /// A vote that is about to be signed: from its sync on it counts as cast.
     case ownVote(View, Statement)
     case certificate(Certificate)

@@ -21,7 +21,7 @@ public struct FinalBlock: Sendable {
 }
 
 /// Work for the keeper of blocks and states.
-public enum BlockJob: Sendable {
+public indirect enum BlockJob: Sendable {
     /// Make a block's bytes durable.
     case store(Block)
     /// The same without an answer, while the leader still checks its block. The `store` that
@@ -42,7 +42,7 @@ public enum BlockJob: Sendable {
 /// replayed range, or when there was no sync for long. Else the next block's sync covers it.
 /// The thread or simulation that runs it calls `sync` whenever `perform` says so.
 public struct BlockKeeper<Disk: Tables> {
-    public enum Output: Sendable {
+    public indirect enum Output: Sendable {
         case replica(ReplicaInput)
         /// The state after these blocks is here to read.
         case committed([FinalBlock], Disk.State)

@@ -6,7 +6,7 @@ import Mutants
 import Replica
 
 /// Work for the ledger, which runs beside the replica.
-public enum LedgerJob<Base> {
+public indirect enum LedgerJob<Base> {
     case execute(ExecutionRequest, Block)
     case build(BlockDraft)
     case commit([Header], Verified<Certificate>)

@@ -5,7 +5,7 @@ import Mutants
 import Replica
 
 /// Work for the keeper of votes.
-public enum VoteJob: Sendable {
+public indirect enum VoteJob: Sendable {
     case append([SafetyRecord], instance: Digest, sequence: UInt64)
     case sign(VoteIntent)
     /// The next epoch begins: its log is to be made before the replica hears of it. Of the
@@ -19,7 +19,7 @@ public enum VoteJob: Sendable {
 /// (<doc:VoteDurability#What-is-durable-before-what>). The shell that runs it, a thread or a
 /// simulation, calls `work` and `sync` in turns.
 public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
-    public enum Output: Sendable {
+    public indirect enum Output: Sendable {
         case replica(ReplicaInput)
         case failed(StorageError)
     }

@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 
 /// Why something that a node shows is not taken for true.
-public enum LightClientError: Error, Hashable, Sendable {
+public indirect enum LightClientError: Error, Hashable, Sendable {
     /// Nobody's fault: the client has to follow the epochs from this one on first.
     case needsEpochs(from: Epoch)
     /// The client has forgotten the validators of so old a block.

@@ -10,12 +10,12 @@ enum LoopInput: Sendable {
     /// loop has handled it, so that peers cannot fill the loop's mailbox faster than it is emptied.
     case replica(ReplicaInput, credit: InboxCredit? = nil)
     /// A peer's message, decoded.
-    indirect case message(PeerMessage, from: Peer, credit: InboxCredit)
+    case message(PeerMessage, from: Peer, credit: InboxCredit)
     /// A question of the API about the replica, as `ask` makes it. The loop calls exactly one of
     /// the two: `refuse` if it has ended.
     case question(answer: @Sendable (borrowing Replica) -> Void, refuse: @Sendable () -> Void)
     /// Work of a shell's own thread failed in a way that the process cannot go on from.
-    indirect case fatal(NodeFailure)
+    case fatal(NodeFailure)
     /// The block that this leader filled failed its own check, and an empty one took its place.
     case substituted(View)
     /// The chain goes on under rules that this program does not know.
@@ -47,7 +47,7 @@ extension Mailbox<LoopInput> {
 }
 
 /// Why a node stopped by itself.
-public enum NodeFailure: Error, Sendable, CustomStringConvertible {
+public indirect enum NodeFailure: Error, Sendable, CustomStringConvertible {
     /// More than a third of the power broke the protocol: two certificates exclude one another.
     case safetyHalt(SafetyHalt)
     /// This node's execution disagrees with the chain's.

@@ -4,7 +4,7 @@ import Consensus
 import Cryptography
 
 /// Everything that one node may say to another, and over which channel.
-public enum PeerMessage: Hashable, Sendable {
+public indirect enum PeerMessage: Hashable, Sendable {
     case vote(Vote)
     case certificate(Certificate)
     case proposal(BlockProposal)

@@ -9,7 +9,7 @@ public enum ReplicaEffect: Sendable {
     /// Append to the log of this instance; `durable` after the sync.
     case persist([SafetyRecord], instance: Digest, sequence: UInt64)
     case sign(VoteIntent)
-    indirect case send(PeerMessage, to: Destination)
+    case send(PeerMessage, to: Destination)
     case setTimer(ReplicaTimer, Instant)
     case cancelTimer(ReplicaTimer)
 
@@ -52,7 +52,7 @@ public enum Destination: Hashable, Sendable {
 }
 
 /// What the door is to check, cheap things first.
-public enum VerificationJob: Sendable {
+public indirect enum VerificationJob: Sendable {
     case vote(Vote)
     case certificates([Certificate], header: Header?)
     case proposal(BlockProposal)

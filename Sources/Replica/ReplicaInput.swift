@@ -41,9 +41,9 @@ public enum ReplicaInput: Sendable {
     /// by the old name.
     case renamed(Peer, to: Peer, remains: Bool)
     /// A decoded message, nothing in it verified.
-    indirect case received(PeerMessage, from: Peer)
+    case received(PeerMessage, from: Peer)
     /// The answers to `verify`; the instance is that of the job.
-    indirect case verified(VerifiedMessage, instance: Digest, from: Peer)
+    case verified(VerifiedMessage, instance: Digest, from: Peer)
     case verificationFailed(VerificationError, instance: Digest, from: Peer)
     /// A peer passed on a transaction with a wrong signature.
     case forgedTransaction(from: Peer)
@@ -78,7 +78,7 @@ public enum ReplicaInput: Sendable {
 }
 
 /// A message that passed the door.
-public enum VerifiedMessage: Sendable {
+public indirect enum VerifiedMessage: Sendable {
     case vote(Verified<Vote>)
     case certificates([Verified<Certificate>], header: Header?)
     /// The block is nil in a re-proposal. Its hash is the one that the vote names, and its body

@@ -6,7 +6,7 @@ import Terminal
 import Texts
 
 /// What a client must know of the chain before it shows an amount or signs.
-struct ChainInfo {
+final class ChainInfo: Sendable {
     let chainID: ChainID
     let genesisHash: Digest
     let kind: ChainKind
@@ -17,7 +17,7 @@ struct ChainInfo {
     /// For telling actions as a node would.
     let description: ChainDescription
 
-    init(_ client: Client) async throws {
+    convenience init(_ client: Client) async throws {
         try self.init(try await client.get(Routes.chain).value)
     }
 

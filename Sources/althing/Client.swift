@@ -9,21 +9,25 @@ import FoundationNetworking
 import Terminal
 
 /// Speaks to a node's API: one request, one JSON value or one error that the exit code tells.
-struct Client: Sendable {
+final class Client: Sendable {
     private let connection: NodeConnection
     /// Finds out what answers about the state should be; nil where the node's word is enough.
-    private var check: AnswerCheck?
+    private let check: AnswerCheck?
 
     /// - Parameters:
     ///   - patience: for how many seconds a node may be silent.
     ///   - check: nil to take the node's word.
     /// - Throws: `node.address` if the text is no address of an API.
-    init(base: String, patience: Int = 30, check: AnswerCheck? = nil) throws {
+    convenience init(base: String, patience: Int = 30, check: AnswerCheck? = nil) throws {
         guard let connection = NodeConnection(base, patience: patience) else {
             throw CommandError(
                 "node.address", "`\(base)` is not the address of a node's API",
                 hint: "write it as http://127.0.0.1:7070", exit: .usage)
         }
+        self.init(connection, check: check)
+    }
+
+    private init(_ connection: NodeConnection, check: AnswerCheck?) {
         self.connection = connection
         self.check = check
     }
@@ -35,11 +39,7 @@ struct Client: Sendable {
 
     /// The same node, whose word is taken: for what only it can know, such as transactions that
     /// wait.
-    var trusting: Client {
-        var client = self
-        client.check = nil
-        return client
-    }
+    var trusting: Client { Client(connection, check: nil) }
 
     /// Asks for what stands at a path.
     ///

@@ -7,7 +7,7 @@ import KeyTool
 import Terminal
 
 /// The flags of every command that asks a node.
-struct ClientOptions: ParsableArguments {
+final class ClientOptions: ParsableArguments {
     @Option(help: "The node's API, like http://127.0.0.1:7070; $ALTHING_NODE or the profile's.")
     var node: String?
 
@@ -83,7 +83,7 @@ enum WaitFor: String, CaseIterable, ExpressibleByArgument {
 }
 
 /// The flags of every command that sends a transaction.
-struct WriteOptions: ParsableArguments {
+final class WriteOptions: ParsableArguments {
     @OptionGroup var client: ClientOptions
 
     @Option(

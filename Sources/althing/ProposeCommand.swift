@@ -18,7 +18,7 @@ struct ProposeCommand: ParsableCommand {
         ])
 
     /// The flags of every kind.
-    struct Options: ParsableArguments {
+    final class Options: ParsableArguments {
         @Option(help: "At most 140 characters; if not given, made from the actions or the file's.")
         var title: String?
 

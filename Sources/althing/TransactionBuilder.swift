@@ -10,7 +10,7 @@ import Texts
 
 /// The way of a write (<doc:Commands#Sending-something>): build, dry run, show what and its highest
 /// fee, sign, submit, print the hash first, wait for finality; the exit code is the result.
-struct TransactionBuilder {
+final class TransactionBuilder {
     let options: WriteOptions
     /// Whether `-q` keeps the hash from standard output, because the command prints another id.
     let hasOtherID: Bool

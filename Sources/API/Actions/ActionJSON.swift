@@ -3,7 +3,7 @@ import Cryptography
 
 /// What an account asks for, or what a proposal decides: both are called actions here. The subjects
 /// do not show in JSON, where each action is one object with a `type`.
-public enum ActionJSON: Codable, Sendable {
+public indirect enum ActionJSON: Codable, Sendable {
     case account(AccountActionJSON)
     case rights(RightsActionJSON)
     case stake(StakeActionJSON)

@@ -3,7 +3,7 @@ import Cryptography
 
 /// What an account asks for about stake and validators; commissions are in basis points. Release
 /// 0.1 left out the proofs that the secrets of consensus keys are known.
-public enum StakeActionJSON: Codable, Sendable {
+public indirect enum StakeActionJSON: Codable, Sendable {
     case createValidator(
         consensusKey: PublicKey, proof: Nullable<Signature>, profile: ProfileJSON,
         commission: UInt16, selfBond: Amount)

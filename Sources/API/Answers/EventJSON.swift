@@ -32,7 +32,7 @@ public struct EventPageJSON: Codable, Sendable {
 }
 
 /// One thing that happened.
-public enum EventJSON: Codable, Sendable {
+public indirect enum EventJSON: Codable, Sendable {
     case transferred(from: AddressJSON, to: AddressJSON, asset: AssetID, amount: Amount)
 
     // Who may act for an account. Its guardians have all but the last two in their histories.

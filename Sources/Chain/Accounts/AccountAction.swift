@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// What changes who may act for an account (<doc:Accounts>).
-public enum AccountAction: CanonicalCodable, Hashable, Sendable {
+public indirect enum AccountAction: CanonicalCodable, Hashable, Sendable {
     /// Replaces signers and guardians, and ends all session keys.
     case setAuthority(Custody)
     /// Drops what is planned, and keeps an agreement of the guardians from taking effect.

@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// What an account does with an asset that needs no vote (<doc:Contracts#Tokens>).
-public enum TokenAction: CanonicalCodable, Hashable, Sendable {
+public indirect enum TokenAction: CanonicalCodable, Hashable, Sendable {
     /// The sender gets the first supply.
     case create(name: String, Asset, minter: Address?, supply: Amount)
     case mint(AssetID, Amount, to: Address)
@@ -73,7 +73,7 @@ public struct TokenRecord: CanonicalCodable, Hashable, Sendable {
 }
 
 /// What an account or a contract did to an asset.
-public enum TokenEvent: CanonicalCodable, Hashable, Sendable {
+public indirect enum TokenEvent: CanonicalCodable, Hashable, Sendable {
     case created(AssetID, Asset, creator: Address)
     case minted(AssetID, Amount, to: Address)
     case burned(AssetID, Amount, by: Address)

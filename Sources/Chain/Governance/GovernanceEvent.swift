@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// What happened to a proposal, or to what one decided.
-public enum GovernanceEvent: CanonicalCodable, Hashable, Sendable {
+public indirect enum GovernanceEvent: CanonicalCodable, Hashable, Sendable {
     case submitted(ProposalID, proposer: Address)
     case deposited(ProposalID, account: Address, amount: Amount)
     case statusChanged(ProposalID, ProposalStatus)

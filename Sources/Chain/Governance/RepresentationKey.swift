@@ -4,7 +4,7 @@ import Cryptography
 /// The part of the schema that representatives and counting are kept under; see `StateKey`.
 ///
 /// Heights are complemented, as in `StakingKey`.
-public enum RepresentationKey: Hashable, Sendable {
+public indirect enum RepresentationKey: Hashable, Sendable {
     /// `RepresentativeTable`; absent for an account that names none.
     case representatives(Address)
     /// `RepresentativeList`.

@@ -152,7 +152,7 @@ public struct ValidatorEdit: CanonicalCodable, Hashable, Sendable {
 
 /// What accounts do with stake. Every action acts on the sender's own stake, or on the validator
 /// whose operator the sender is.
-public enum StakingAction: CanonicalCodable, Hashable, Sendable {
+public indirect enum StakingAction: CanonicalCodable, Hashable, Sendable {
     case createValidator(ValidatorDraft)
     case editValidator(ValidatorEdit)
     case unjail

@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// What happened to stake and to validators.
-public enum StakingEvent: CanonicalCodable, Hashable, Sendable {
+public indirect enum StakingEvent: CanonicalCodable, Hashable, Sendable {
     case validatorCreated(validator: Address, consensusKey: PublicKey)
     case validatorEdited(validator: Address)
     case commissionAnnounced(validator: Address, rate: UInt16, notBefore: Timestamp)

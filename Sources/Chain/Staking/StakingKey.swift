@@ -10,25 +10,25 @@ public enum StakingKey: Hashable, Sendable {
     /// `ValidatorPool`.
     case pool(Address)
     /// `ShareRecord` in tokens.
-    case bucket(BucketID)
+    indirect case bucket(BucketID)
     /// `StakeLot`, by source, exit and destination.
-    case lot(LotID)
+    indirect case lot(LotID)
     /// `LotID`: a lot by the validator where it rests, and its exit.
-    case lotAt(LotID)
+    indirect case lotAt(LotID)
     /// `BucketID`: a bucket whose stake came from a lot, by the lot's origin.
-    case bucketOfOrigin(StakeOrigin, BucketID)
+    indirect case bucketOfOrigin(StakeOrigin, BucketID)
     /// `StakeAccount`.
     case account(Address)
     /// `StakePosition`.
-    case position(Address, StakeHolding)
+    indirect case position(Address, StakeHolding)
     /// `PositionTrace`.
-    case positionTrace(Address, StakePlace, Height)
+    indirect case positionTrace(Address, StakePlace, Height)
     /// `PositionTrace`.
-    case bucketTrace(Address, BucketID, Height)
+    indirect case bucketTrace(Address, BucketID, Height)
     /// `ShareRecord`.
     case poolTrace(Address, Height)
     /// `StakeLot`.
-    case lotTrace(LotID, Height)
+    indirect case lotTrace(LotID, Height)
     /// `Amount`: what all pools had.
     case bondedTrace(Height)
     /// `UInt64`: the last generation that was given.
@@ -44,7 +44,7 @@ public enum StakingKey: Hashable, Sendable {
     /// `EscrowID`: an escrow that a block looks at from a time on.
     case escrowDue(Timestamp, EscrowID)
     /// `EscrowPart`: what a record lost, or of a pool's loss what a lot in it lost.
-    case escrowPart(EscrowID, StakeHolding)
+    indirect case escrowPart(EscrowID, StakeHolding)
     /// `Amount`: what an account got back.
     case escrowClaim(EscrowID, Address)
     /// `ProposalID`: a proposal to return it that was submitted in time.

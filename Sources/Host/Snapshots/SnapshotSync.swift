@@ -32,7 +32,7 @@ public struct SnapshotSync<Disk: Files> {
         }
     }
 
-    public enum Input: Sendable {
+    public indirect enum Input: Sendable {
         case connected(PublicKey)
         case disconnected(PublicKey)
         case message(ChunkMessage, from: PublicKey)
@@ -40,7 +40,7 @@ public struct SnapshotSync<Disk: Files> {
         case tick(head: Height, Checkpoint?)
     }
 
-    public enum Output: Sendable {
+    public indirect enum Output: Sendable {
         case send(ChunkMessage, to: PublicKey)
         /// So many chunks of a final snapshot are here; all of them, when it is ready.
         case fetched(Int, of: SnapshotManifest)
@@ -86,7 +86,7 @@ public struct SnapshotSync<Disk: Files> {
     }
 
     /// Legal next: the one below, or `looking`; none after `ready`.
-    private enum Phase {
+    private indirect enum Phase {
         /// Since when there is an offer: others may be better.
         case looking(offeredSince: Instant?)
         case following(Following)

@@ -27,7 +27,7 @@ public final class FetchProgress: Sendable {
 /// The thread that fetches chunks and serves them (<doc:PeerMessages#Chunks>). Blocks are served by
 /// another one, so that nothing which agreement needs waits for a chunk.
 actor ChunkDesk {
-    enum Input: Sendable {
+    indirect enum Input: Sendable {
         case peer(SnapshotSync<SystemFiles>.Input, credit: InboxCredit?)
         /// A snapshot was made or removed.
         case shelfChanged

@@ -4,7 +4,7 @@ import Cryptography
 
 /// What endpoints of a scenario send each other. Signatures are not checked: only engines make
 /// votes here, and what is under test is what follows from them.
-enum TwinPacket: Sendable {
+indirect enum TwinPacket: Sendable {
     case vote(Verified<Vote>)
     case certificate(Verified<Certificate>, Header?)
     case proposal(Verified<Vote>, Header?, [Verified<Certificate>])

@@ -4,7 +4,7 @@ import Cryptography
 import Replica
 
 /// Something that will happen at a moment of virtual time.
-enum Occurrence: Sendable {
+indirect enum Occurrence: Sendable {
     // To a process: dropped if it ends before.
 
     /// Counts only while the timer is set to this moment of the node's clock.
