@@ -10,8 +10,8 @@ public struct StoredNode: Hashable, Sendable {
 /// The new tree nodes of one version, in a few pieces of memory as a `WriteList` is.
 public struct NodeList: Sendable {
     private let version: UInt64
-    /// As the database has them. In no row, a patch is followed by its whole branch, and a branch by
-    /// the hashes of its quarters.
+    /// As the database has them. Between the rows, a patch is followed by its whole branch, and a
+    /// branch by the hashes of its quarters.
     public private(set) var rows: RowList
     private var paths: [TreePath] = []
     /// Where each node ends in the rows' bytes, with what follows it.

@@ -48,7 +48,7 @@ public protocol TreeReader {
     func node(_ key: NodeKey) -> [UInt8]?
 
     /// The same for an update. A reader that still has the node as its `NodeList` had it gives it
-    /// with the hashes behind it, which the update then need not compute again.
+    /// with what follows it there, which the update then need not read and compute again.
     func nodeWithHashes(_ key: NodeKey) -> [UInt8]?
 
     var root: TreeRoot { get }

@@ -89,7 +89,7 @@ public enum StateTree {
     /// The node at `key`, which the tree above it names.
     static func load(_ key: NodeKey, from reader: some TreeReader) -> TreeNode {
         guard let node = reader.decodedNode(key) else {
-            preconditionFailure("a node that the tree names is stored, and decodes: \(key)")
+            preconditionFailure("a node that the tree names decodes, with its base if any: \(key)")
         }
         return node
     }

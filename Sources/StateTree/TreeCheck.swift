@@ -3,7 +3,7 @@ import Cryptography
 
 /// What is wrong with a stored tree.
 public enum TreeFault: Error, Equatable, Sendable {
-    /// A node that the one above it names is not stored, or is no node.
+    /// A node that the one above it names is not stored, is no node, or is a patch without a base.
     case missing(NodeKey)
     /// A node whose hash is not the one by which it is named.
     case wrongHash(NodeKey)

@@ -19,10 +19,13 @@ struct TreePatch {
     let leaves: Int
     let base: UInt64
 
-    /// Of what has changed in a branch; nil if that saves less than two thirds of its bytes.
+    /// Of what has changed in a branch; nil if a child is of another kind now, or if it saves less
+    /// than two thirds of the bytes.
     init?(of branch: borrowing TreeBranch, base: UInt64) {
         (places, leaves, self.base) = (branch.changed, branch.changed & branch.leaves, base)
-        guard places != 0, 3 * byteCount <= branch.encoding.count else { return nil }
+        guard places != 0, places != 0xFFFF, 3 * byteCount <= branch.encoding.count else {
+            return nil
+        }
     }
 
     /// Nil unless the bytes begin with a patch.

@@ -329,6 +329,27 @@ import Testing
         #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(3))
     }
 
+    @Test func `a patch among versions that are committed together sets the format for good`()
+        throws
+    {
+        let store = try open(retention: 2)
+        let first = (0..<200).map { StateWrite(key: [1, 0, $0], value: []) }
+        var state = commitTogether([first, []], to: store)[2]
+        #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(2))
+        for versions in [3...6, 7...8, 9...9, 10...10, 11...11] as [ClosedRange<UInt8>] {
+            let run = versions.map { version in
+                let changes = StateTree.apply(
+                    [StateWrite(key: [1, 0, version], value: [1])], version: UInt64(version),
+                    over: state, mayPatch: (4...5).contains(version))
+                state.apply(changes)
+                return changes
+            }
+            store.commit(run, sync: false)
+            #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(3))
+            #expect(try store.check()?.status.tree == state.root)
+        }
+    }
+
     @Test func `long values of one key are spread over rows, and each is found`() throws {
         let (store, key) = (try open(retention: 20), [1, 0, 9] as [UInt8])
         let lengths = [700, nil, 0, 700, 700, StateLimits.valueBytesMax, 1, nil, 2_048, 5]

@@ -132,7 +132,7 @@ public enum ParameterID: CaseIterable, Hashable, Sendable {
         }
     }
 
-    /// By raw value: how many general parameters have a lower one. Each transaction reads several.
+    /// By raw value: how many general parameters have a lower one, and so stand before it.
     private static let generalIndices =
         (0...GeneralParameter.allCases.reduce(0) { max($0, $1.rawValue) })
         .map { value in GeneralParameter.allCases.count { $0.rawValue < value } }
