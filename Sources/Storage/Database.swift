@@ -156,10 +156,25 @@ public final class Database: @unchecked Sendable {
 
     private var isEmpty: Bool {
         Column.allCases.allSatisfy { column in
-            // No key begins with so many bytes of 255.
-            var rows = self.rows(column, from: [], to: [UInt8](repeating: 255, count: 1_024))
+            var rows = allRows(column)
             return rows.next() == nil
         }
+    }
+
+    /// Reads every row, so that RocksDB holds it against its checksum.
+    ///
+    /// - Returns: what RocksDB says of the first damage; nil if there is none.
+    public func damage(in columns: [Column] = Column.allCases) -> String? {
+        for column in columns {
+            var rows = allRows(column)
+            if let failure = rows.readToEnd() { return failure }
+        }
+        return nil
+    }
+
+    private func allRows(_ column: Column) -> RowIterator {
+        // No key begins with so many bytes of 255.
+        rows(column, from: [], to: [UInt8](repeating: 255, count: 1_024))
     }
 
     func columnHandle(_ column: Column) -> OpaquePointer {

@@ -73,7 +73,7 @@ public struct RowIterator: ~Copyable {
         }
         isStarted = true
         guard unsafe rocksdb_iter_valid(handle) != 0 else {
-            reportFailure()
+            if let failure { database.failure.fail("read", database.path, failure) }
             return nil
         }
         var count = 0
@@ -83,13 +83,18 @@ public struct RowIterator: ~Copyable {
         return unsafe (key, copyBytes(valueStart, count))
     }
 
+    /// Reads the rest of the rows, and returns a failure instead of ending the process.
+    mutating func readToEnd() -> String? {
+        // Safe because the iterator moves only while it stands on a row.
+        while unsafe rocksdb_iter_valid(handle) != 0 { unsafe rocksdb_iter_next(handle) }
+        return failure
+    }
+
     /// An iterator that stands nowhere is at the end of its rows, or could not read them.
-    private func reportFailure() {
+    private var failure: String? {
         var message: UnsafeMutablePointer<CChar>?
         // Safe because the handle lives as long as this.
         unsafe rocksdb_iter_get_error(handle, &message)
-        if let text = unsafe takeMessage(&message) {
-            database.failure.fail("read", database.path, text)
-        }
+        return unsafe takeMessage(&message)
     }
 }

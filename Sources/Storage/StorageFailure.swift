@@ -38,6 +38,11 @@ public struct StorageFailureHandler: Sendable {
         _exit(exitCode)
     }
 
+    /// The same for a copy by hard links, whose damage the operator must mend in the original.
+    public func naming(_ original: String) -> StorageFailureHandler {
+        StorageFailureHandler { fail($0.operation, original, $0.cause) }
+    }
+
     func fail(_ operation: String, _ path: String, _ cause: String) -> Never {
         body(StorageFailure(operation: operation, path: path, cause: cause))
     }

@@ -136,6 +136,31 @@ import Testing
         }
     }
 
+    @Test(arguments: Column.allCases.filter { $0 != .meta })
+    func `damage in the middle of a column is told, and the process goes on`(column: Column) throws
+    {
+        let path = directory.path("db")
+        try Database(path: path).emptyLog()
+        let before = try directory.names("db")
+        do {
+            let database = try Database(path: path)
+            let batch = WriteBatch(database)
+            for number in 0..<20_000 as Range<UInt64> {
+                batch.put(column, bigEndian(number), bigEndian(number &* 0x9E37_79B9_7F4A_7C15))
+            }
+            database.write(batch, sync: true)
+            database.emptyLog()
+            #expect(database.damage() == nil)
+        }
+        let table = try #require(
+            directory.names("db").first { $0.hasSuffix(".sst") && !before.contains($0) })
+        var bytes = try directory.bytes("db/\(table)")
+        bytes[bytes.count / 2] ^= 1
+        try directory.write(bytes, to: "db/\(table)")
+        let damage = try Database(path: path).damage()
+        #expect(damage?.contains(table) == true)
+    }
+
     /// A database with two tables, and rows that are in its log alone.
     private func tables() throws -> [String] {
         for byte in [1, 2] as [UInt8] {

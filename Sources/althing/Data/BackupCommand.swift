@@ -187,12 +187,20 @@ struct BackupCommand: ParsableCommand {
         /// Reads all of the database before it is the home's.
         private func check(_ path: String, of backup: NodeHome) throws {
             do {
-                let blocks = BlockStore(
-                    NodeTables(database: try Database(path: path, createIfMissing: false)))
+                let database = try Database(path: path, createIfMissing: false)
+                if let damage = database.damage() {
+                    throw StorageError.corrupt(path: backup.path, detail: damage)
+                }
+                let blocks = BlockStore(NodeTables(database: database))
                 _ = try blocks.tables.state()?.check()
                 _ = try blocks.checkBlocks(of: try GenesisFile.read(backup.genesis))
             } catch {
                 try? FileManager.default.removeItem(atPath: path)
+                if case StorageError.newerFormat = error {
+                    throw CommandError(
+                        "backup.newer", "a newer release has written the backup's database",
+                        hint: "install that, and repeat the command", exit: .storage)
+                }
                 throw CommandError(
                     "backup.damaged", "the backup's database is damaged: \(error)",
                     hint: "all else is brought back; take another backup, or start without it "

@@ -66,6 +66,7 @@ struct DatabaseCommand: ParsableCommand {
         func run() throws {
             let home = try StoredHome(options.files)
             let (state, count) = try home.read { blocks, state in
+                try home.checkRows(blocks)
                 do {
                     return (try state.check(), try blocks.checkBlocks(of: home.genesis))
                 } catch {
@@ -125,6 +126,8 @@ struct DatabaseCommand: ParsableCommand {
             let before = bytes(below: home.folder.database)
             let snapshot = home.folder.snapshots.all().last?.manifest.height
             let (first, lowest) = try home.change { blocks, _ in
+                // RocksDB tells its caller nothing of damage that a merge meets.
+                try home.checkRows(blocks)
                 let first = blocks.lowest
                 let pruner = BlockPruner(blocks, keeping: retention, home.settings.schedule)
                 while pruner.step(oldestSnapshot: snapshot) {}
@@ -172,6 +175,7 @@ struct DatabaseCommand: ParsableCommand {
             let home = try StoredHome(options.files)
             let height = try home.change { store, state in
                 let height = state.height.lowered(by: blocks)
+                try home.checkRows(store, in: [.meta, .history, .stale])
                 try home.rollBack(store, state, to: height)
                 return height
             }

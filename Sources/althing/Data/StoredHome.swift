@@ -68,7 +68,8 @@ struct StoredHome {
         _ path: String, _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
     ) throws -> Result {
         try mapped {
-            let database = try Database(path: path, createIfMissing: false)
+            let database = try Database(
+                path: path, createIfMissing: false, failure: .exit.naming(folder.database))
             let blocks = BlockStore(NodeTables(database: database))
             guard let found = blocks.genesisHash, let state = blocks.tables.state() else {
                 throw noData
@@ -89,6 +90,14 @@ struct StoredHome {
         } catch let error as StorageError {
             throw StartCommandError.of(.storage(error), home: files)
         }
+    }
+
+    /// Finds damage in rows that no hash covers, or before a command has changed anything.
+    func checkRows(_ blocks: BlockStore<NodeTables>, in columns: [Column] = Column.allCases) throws
+    {
+        guard let damage = blocks.tables.database.damage(in: columns) else { return }
+        let detail = damage.replacing(blocks.tables.database.path + "/", with: "")
+        throw StorageError.corrupt(path: folder.database, detail: detail)
     }
 
     /// Makes the state of an earlier block the newest.
