@@ -18,7 +18,7 @@ extension AccessParts {
         let last = min(blocks.lastFinalization?.height ?? .genesis, newest)
         let height = height ?? last
         let lowest = blocks.lowest
-        guard height == .genesis || height.advanced(by: 1) >= lowest else {
+        guard height == .genesis || height >= lowest || blocks.proof(of: height) != nil else {
             throw .pruned(oldest: max(lowest, Height(snapshot.status.oldest)))
         }
         guard height <= last, let proof = blocks.proof(of: height) else {
