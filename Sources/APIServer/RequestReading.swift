@@ -58,6 +58,21 @@ extension Request {
     var query: Query { Query(uri.queryParameters.map { (String($0.key), String($0.value)) }) }
 }
 
+extension ByteBuffer {
+    /// A body of text, which programs on Windows save with a byte order mark, and often in UTF-16.
+    var text: String {
+        var rest = self
+        guard let mark: UInt16 = rest.readInteger(), mark == 0xFEFF || mark == 0xFFFE else {
+            return String(String(buffer: self).trimmingPrefix("\u{FEFF}"))
+        }
+        var units: [UInt16] = []
+        while let unit: UInt16 = rest.readInteger(endianness: mark == 0xFEFF ? .big : .little) {
+            units.append(unit)
+        }
+        return String(decoding: units, as: UTF16.self)
+    }
+}
+
 /// The parameters after the question mark.
 struct Query {
     private let values: [(name: String, value: String)]

@@ -147,6 +147,14 @@ struct BuildRouteTests {
         }
     }
 
+    @Test(arguments: ["", #"{"sender":"#, "{'sender':1}"])
+    func `broken JSON is not blamed on a number`(_ intent: String) async throws {
+        try await withServer(FakeChain()) { client in
+            let answer = try await build(client, intent)
+            #expect(answer.string("detail") == "it cannot be read as JSON")
+        }
+    }
+
     private static func proposal(_ action: String, title: String = "A") -> String {
         #"{"sender":"\#(alice)","actions":[{"type":"submitProposal","title":"\#(title)","#
             + #""body":"","actions":[\#(action)],"conditions":[],"deposit":"10000000"}]}"#

@@ -27,6 +27,24 @@ struct TransactionRoutesTests {
         }
     }
 
+    @Test func `digits are taken as Windows saves them, and without their type get a hint`()
+        async throws
+    {
+        let chain = FakeChain()
+        try await withServer(chain) { client in
+            let transaction = chain.transfer()
+            let digits = Array((transaction.encoded().hex + "\r\n").utf8)
+            let little: [UInt8] = [0xFF, 0xFE] + digits.flatMap { [$0, 0] }
+            let big: [UInt8] = [0xFE, 0xFF] + digits.flatMap { [0, $0] }
+            for body in [[0xEF, 0xBB, 0xBF] + digits, little, big] {
+                let taken = try await client.post("/v1/txs", body, type: "text/plain")
+                #expect(taken.string("hash") == transaction.id.hex)
+                let refused = try await client.post("/v1/txs", body)
+                #expect(refused.string("hint")?.contains("text/plain") == true)
+            }
+        }
+    }
+
     @Test(arguments: ["text/plain", "TEXT/Plain; charset=UTF-8"])
     func `a transaction in hexadecimal digits is taken`(type: String) async throws {
         let chain = FakeChain()
@@ -226,6 +244,15 @@ struct TransactionRoutesTests {
             chain.makeBlock()
             let again = try await client.post("/v1/txs/batch", transactions)
             #expect(again.int("accepted") == 1)
+        }
+    }
+
+    @Test func `a batch that cannot be read names the transaction`() async throws {
+        let chain = FakeChain()
+        try await withServer(chain) { client in
+            let bytes = batch([chain.transfer(), chain.transfer()]).dropLast()
+            let answer = try await client.post("/v1/txs/batch", Array(bytes))
+            #expect(answer.string("detail")?.contains("from index 1 on") == true)
         }
     }
 

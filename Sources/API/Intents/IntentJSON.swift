@@ -136,7 +136,9 @@ extension AnyJSON {
         guard depth(of: bytes) <= depthMax else {
             throw IntentProblem("", "there are too many objects within one another")
         }
-        let written: AnyJSON = try readIntent(bytes)
+        guard let written: AnyJSON = try? readIntent(bytes) else {
+            throw IntentProblem("", "it cannot be read as JSON")
+        }
         guard case .object(let fields) = written else {
             throw IntentProblem("", "an object is expected")
         }

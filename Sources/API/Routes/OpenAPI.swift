@@ -71,18 +71,20 @@ public enum OpenAPI {
         }
         let problems = Dictionary(
             grouping: ProblemKind.ofAnyRequest + route.problems, by: \.status)
+        let plain = book.schema(of: ProblemJSON.self)
         for (status, kinds) in problems where responses[String(status)] == nil {
             let codes = kinds.map { $0.code == "*" ? "a code of pool or ledger" : "`\($0.code)`" }
-            responses[String(status)] = problem(codes.joined(separator: ", "), book)
+            let schema = route.isOfState && status == 404 ? book.withProof(plain) : plain
+            responses[String(status)] = problem(codes.joined(separator: ", "), schema)
         }
-        responses["default"] = problem("Any other problem.", book)
+        responses["default"] = problem("Any other problem.", plain)
         return responses
     }
 
-    private static func problem(_ description: String, _ book: SchemaBook) -> AnyJSON {
+    private static func problem(_ description: String, _ schema: AnyJSON) -> AnyJSON {
         [
             "description": .text(description),
-            "content": ["application/problem+json": ["schema": book.schema(of: ProblemJSON.self)]],
+            "content": ["application/problem+json": ["schema": schema]],
         ]
     }
 }

@@ -105,9 +105,16 @@ public struct AnswerDescription: Sendable {
 
     fileprivate var withProof: AnswerDescription {
         AnswerDescription(status: status, mediaType: mediaType) { [schema] book in
-            let proof: AnyJSON = ["proof": book.schema(of: ProofJSON.self)]
-            return ["allOf": [schema(book), ["type": "object", "properties": proof]]]
+            book.withProof(schema(book))
         }
+    }
+}
+
+extension SchemaBook {
+    /// The schema of an answer that may carry its proof.
+    func withProof(_ answer: AnyJSON) -> AnyJSON {
+        let proof: AnyJSON = ["proof": schema(of: ProofJSON.self)]
+        return ["allOf": [answer, ["type": "object", "properties": proof]]]
     }
 }
 

@@ -163,7 +163,7 @@ extension Handlers {
             limit: isText ? 2 * limit + 2 : limit, within: bodyTime, context)
         do {
             guard isText else { return try decode(body) }
-            let text = String(buffer: body).trimmingPrefix { $0.isWhitespace }
+            let text = body.text.trimmingPrefix { $0.isWhitespace }
             let digits = text.prefix { !$0.isWhitespace }
             guard let bytes = [UInt8](hex: String(digits)) else {
                 throw Problem(
@@ -172,7 +172,11 @@ extension Handlers {
             }
             return try SignedTransaction(decoding: bytes)
         } catch let error as DecodeError {
-            throw Problem(malformed: "a signed transaction", .malformedTransaction, error)
+            var problem = Problem(malformed: "a signed transaction", .malformedTransaction, error)
+            if !isText, [UInt8](hex: String(body.text.prefix(32)))?.count == 16 {
+                problem.hint = "Send hexadecimal digits with Content-Type: text/plain."
+            }
+            throw problem
         }
     }
 
@@ -210,13 +214,7 @@ extension Handlers {
     ) async throws -> Response {
         let body = try await request.collectBody(
             limit: Handlers.batchBytesMax, within: bodyTime, context)
-        let transactions: [SignedTransaction]
-        do {
-            transactions = try decodeBatch(body)
-        } catch {
-            throw Problem(
-                malformed: "a list of signed transactions", .malformedBatch, error)
-        }
+        let transactions = try decodeBatch(body)
         gate.countSubmitted(transactions.count)
         let refusals = await refusals(of: transactions)
         guard refusals.contains(where: { $0 != nil }) else {
@@ -232,12 +230,22 @@ extension Handlers {
         return jsonResponse(BatchJSON(results))
     }
 
-    private func decodeBatch(_ body: ByteBuffer) throws(DecodeError) -> [SignedTransaction] {
+    private func decodeBatch(_ body: ByteBuffer) throws(Problem) -> [SignedTransaction] {
         var reader = ByteReader(body.readableBytesSpan)
-        // The smallest transaction has more than 100 bytes.
-        let transactions: [SignedTransaction] = try reader.readList(
-            limit: Handlers.batchBytesMax / 100, minimumElementSize: 100)
-        try reader.finish()
+        var transactions: [SignedTransaction] = []
+        var count = 0
+        do {
+            // The smallest transaction has more than 100 bytes.
+            count = try reader.readLength(
+                limit: Handlers.batchBytesMax / 100, minimumElementSize: 100)
+            transactions.reserveCapacity(count)
+            for _ in 0..<count { transactions.append(try SignedTransaction(from: &reader)) }
+            try reader.finish()
+        } catch {
+            let place = transactions.count < count ? " from index \(transactions.count) on" : ""
+            throw Problem(
+                malformed: "a list of signed transactions" + place, .malformedBatch, error)
+        }
         return transactions
     }
 }
