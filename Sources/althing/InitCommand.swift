@@ -35,6 +35,8 @@ struct InitCommand: ParsableCommand {
     @Flag(name: .shortAndLong, help: "Print nothing.")
     var quiet = false
 
+    private static let newHomeHint = "only a new home takes published keys: give another --home"
+
     func run() throws {
         let node = NodeHome(home)
         let isNew = !node.exists(node.configuration)
@@ -48,6 +50,11 @@ struct InitCommand: ParsableCommand {
         }
         // Everything is read and checked before anything is written.
         let chain = try genesis.map { try GenesisFile.readChecked($0) }
+        guard isNew || validator == nil else {
+            throw CommandError(
+                "home.no_published_key", "\(node.path) has keys of its own; nothing was changed",
+                hint: Self.newHomeHint, exit: .notFound)
+        }
         let published = try isNew ? publishedKeys(chain) : nil
         let seat = try seat(of: published)
         let settings = try settings(
@@ -70,9 +77,14 @@ struct InitCommand: ParsableCommand {
             made.remove()
             throw error
         }
-        if let published, !quiet {
+        guard !quiet else { return }
+        if let published {
             Console.note("The keys are public, from \(published.file): for tests only.")
+            if validator == nil, published.validators.count > 1 {
+                Console.note("They are the first validator's; --validator names another.")
+            }
         }
+        if !isNew { noteWhatStayed(in: node, chain) }
         report(node, chain)
     }
 
@@ -80,9 +92,10 @@ struct InitCommand: ParsableCommand {
     private func hasGenesis(_ node: NodeHome) throws -> CommandError {
         let own = try GenesisFile.read(node.genesis).hash
         guard let genesis, try GenesisFile.readChecked(genesis).hash != own else {
+            let start = Shell.command(["node", "start", "--home", node.path])
             return CommandError(
                 "home.has_genesis", "\(node.genesis) is there already; nothing was changed",
-                hint: "start the node: " + Shell.command(["node", "start", "--home", node.path]),
+                hint: validator == nil ? "start the node: " + start : Self.newHomeHint,
                 exit: .refused)
         }
         return CommandError(
@@ -165,8 +178,21 @@ struct InitCommand: ParsableCommand {
         }
     }
 
+    /// A home that was there takes the genesis alone, and its operator may have expected more.
+    private func noteWhatStayed(in node: NodeHome, _ chain: Genesis?) {
+        if (try? publishedKeys(chain)) != nil {
+            Console.note("The home keeps its keys; " + Self.newHomeHint + ".")
+        }
+        let settings = try? node.settings()
+        for (flag, key, value) in options.given where settings?.value(of: key) != value {
+            Console.note(
+                "warning: \(flag) is for a new home; to change this one: "
+                    + Shell.command(["node", "config", "set", key, value, "--home", node.path]))
+        }
+    }
+
     private func report(_ node: NodeHome, _ chain: Genesis?) {
-        guard !quiet, let network = try? node.readKey(.network).publicKey,
+        guard let network = try? node.readKey(.network).publicKey,
             let consensus = try? node.readKey(.consensus).publicKey
         else { return }
         Console.write("home     \(node.path)")
@@ -174,6 +200,11 @@ struct InitCommand: ParsableCommand {
         Console.write("signer   \(consensus)")
         if let chain {
             Console.write("genesis  \(chain.hash)")
+            let moniker =
+                chain.continuation?.seats.first { $0.validator.key == consensus }?.moniker
+                ?? chain.validators.first { $0.consensusKey == consensus }?.moniker
+            let role = moniker.map { "the validator \(printable($0))" }
+            Console.write("role     \(role ?? "a follower: the genesis does not name this signer")")
             Console.write("start    " + Shell.command(["node", "start", "--home", node.path]))
         }
     }
