@@ -113,7 +113,7 @@ public struct StrictReader {
 }
 
 /// The word of `words` that is closest to `word`, if one is close: at most a third of the letters
-/// differ.
+/// differ, or only the section before a dot is left out.
 public func nearest(to word: String, in words: [String]) -> String? {
     let letters = Array(word.lowercased())
     guard letters.count <= 64 else { return nil }
@@ -124,7 +124,9 @@ public func nearest(to word: String, in words: [String]) -> String? {
             best = (candidate, distance)
         }
     }
-    guard let best, best.distance <= max(1, (letters.count + 1) / 3) else { return nil }
+    guard let best, best.distance <= max(1, (letters.count + 1) / 3) else {
+        return words.first { $0.lowercased().hasSuffix("." + word.lowercased()) }
+    }
     return best.word
 }
 

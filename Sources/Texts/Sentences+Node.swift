@@ -46,7 +46,7 @@ extension Sentences {
         tx.dropped cause=missingSequence
             The node has let go of the transaction: sequence {sequence}, which goes before it, is
             missing.
-            - Send the same transaction again; it happens once, however often it is sent.
+            - Send the missing one, then the same transaction again; each happens once.
         tx.dropped cause=outbid
             The node has let go of the transaction: its pool was full, and others went before it.
             - Send the same transaction again; it happens once, however often it is sent.

@@ -321,7 +321,7 @@ public enum Sentences {
             - Ask one of the depositors to add to theirs.
         gov.nothing_to_claim
             There is nothing to claim from proposal {proposal}.
-            - Deposits are claimed once, when the proposal allows it.
+            - Each depositor claims once, after the vote; the proposal shows what is left.
         gov.unknown_proposal
             There is no proposal {proposal}.
             - See the list of proposals.
@@ -493,7 +493,7 @@ public enum Sentences {
             - Correct the window.
         gov.upgrade_active
             The chain follows this version already.
-            - Name another version.
+            - Nothing is to be decided until a newer release brings the next version.
         gov.upgrade_scheduled
             The upgrade to {version} is scheduled already.
             - Wait until it is active or dropped, or propose to cancel it.

@@ -172,8 +172,15 @@ struct GovernanceCommand: ParsableCommand {
         @OptionGroup var options: WriteOptions
 
         func run() async throws {
-            try await TransactionBuilder(options).send(
-                [.claimDeposit(ProposalID(id))], summary: "claim the deposit of proposal \(id)")
+            let builder = try await TransactionBuilder(options)
+            try await builder.send(
+                [.claimDeposit(ProposalID(id))], summary: "claim the deposit of proposal \(id)",
+                details: { simulation in
+                    simulation.events.compactMap { event in
+                        guard case .depositClaimed(_, _, let amount) = event else { return nil }
+                        return "  comes back   \(builder.chain.text(amount))"
+                    }
+                })
         }
     }
 }

@@ -45,10 +45,10 @@ import Testing
     @Test(
         arguments: [
             ("transfer", nil), ("vot", "vote"), ("Vote", "vote"), ("depsit", "deposit"),
-            ("statsu", "status"), ("x", nil),
+            ("statsu", "status"), ("x", nil), ("quorum", "governance.quorum"), ("rum", nil),
         ] as [(String, String?)])
     func `only a near word is suggested`(_ word: String, _ expected: String?) {
-        let words = ["vote", "status", "deposit"]
+        let words = ["vote", "status", "deposit", "governance.quorum"]
         #expect(nearest(to: word, in: words) == expected)
     }
 }
