@@ -69,7 +69,7 @@ public struct BlockExecutor<Base: StateReader> {
         self.instance = instance
         self.committed = committed
         self.base = base
-        self.past = past
+        self.past = Mutant.isActive(.forgetsCommitted) ? [] : past
         self.signatures = signatures
         self.election = election
         self.software = software

@@ -94,6 +94,8 @@ public enum Mutant: String, CaseIterable, Sendable {
     case refundsFailures
     /// Blocks are executed on the committed state instead of their parent's.
     case executesOnStaleState
+    /// After a restart, blocks that were committed above the last finalization are unknown.
+    case forgetsCommitted
     /// The log's records are read without their checks.
     case ignoresLogChecks
     /// A torn tail is no log at all.

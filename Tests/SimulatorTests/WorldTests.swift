@@ -53,8 +53,8 @@ import Testing
         #expect(cuts > 100)
     }
 
-    /// Seeds that broke a rule once: 6 and 25 by a crash between two commits of one certificate.
-    @Test(arguments: [6, 25] as [UInt64])
+    /// A node crashes between two commits of one certificate; these fail with `forgetsCommitted`.
+    @Test(arguments: [22, 25, 37] as [UInt64])
     func `a seed that once failed holds`(seed: UInt64) {
         let outcome = World(Swarm.plan(seed: seed)).run()
         #expect(outcome.violations.isEmpty, "\(outcome.violations)")

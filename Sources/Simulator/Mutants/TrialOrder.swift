@@ -18,6 +18,7 @@ extension Trial {
         case .refundsFailures: "failures"
         case .promisesBeforeSync, .prunesTooEarly: "unsynced"
         case .skipsBoundarySync: "S22"
+        case .forgetsCommitted: "swarm"
         case .forgetsShelf: "lost log"
         case .buildsAboveBoundary, .reproposesOther, .takesOtherEpochs, .givesNoHints,
             .executesOnStaleState:
