@@ -60,6 +60,23 @@ import Testing
         #expect(one.builds[2].timestamp == one.builds[1].timestamp.advanced(by: milliseconds))
     }
 
+    @Test(arguments: [true, false])
+    func `a slow empty block over open transactions has a whole interval too`(isTransfer: Bool)
+        throws
+    {
+        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
+        one.give(.start(blocks: []))
+        one.wait(milliseconds: 500)
+        one.isFinalityLost = true
+        one.storeMilliseconds = 90
+        let transaction = try MempoolTests.transaction(
+            1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
+        one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        for _ in 0..<30 where one.builds.count < 4 { one.wait() }
+        try #require(one.builds.map(\.candidates.count) == [0, 1, 0, 0])
+        #expect(one.builds[3].timestamp == one.builds[2].timestamp.advanced(by: 190))
+    }
+
     @Test(arguments: [false, true])
     func `a long pause lets two blocks come early, and no third`(isFinalityLost: Bool) throws {
         let times = try blocks(for: [5, 10, 15, 110], isFinalityLost: isFinalityLost)
