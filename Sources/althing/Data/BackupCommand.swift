@@ -109,6 +109,11 @@ struct BackupCommand: ParsableCommand {
                     "size    \(sizeText(bytes: size))",
                 ]
             }
+            guard height != nil else { return }
+            options.output.note([
+                "The database was copied unread. Check it before an older backup goes:",
+                "  " + Shell.command(["db", "check", "--home", target.path]),
+            ])
         }
 
         /// - Returns: the height of the database, if there is one.
