@@ -56,6 +56,13 @@ struct KeyGroups {
                 "from.missing", "which key signs?", hint: "give --from the name of a key",
                 exit: .usage)
         }
+        for name in names where name == "validators" || name == "accounts" {
+            guard try !keystore.names().contains(name), (try? keystore.account(name)) == nil
+            else { continue }
+            throw CommandError(
+                "keys.not_found", "there is no key \(name)", hint: "did you mean `@\(name)`?",
+                exit: .notFound)
+        }
         var seen: Set<String> = []
         return names.filter { seen.insert($0).inserted }
     }

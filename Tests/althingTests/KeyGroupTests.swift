@@ -40,6 +40,16 @@ import Testing
         #expect(unknown?.code == "group.unknown")
     }
 
+    @Test func `a group without its sign is suggested, unless a key has that name`() throws {
+        let (keystore, folder) = try keystore(["accounts", "validator1"])
+        defer { withExtendedLifetime(folder) {} }
+        let error = #expect(throws: CommandError.self) {
+            _ = try KeyGroups.unknown.names(in: "validators", in: keystore)
+        }
+        #expect(error?.hint == "did you mean `@validators`?")
+        #expect(try KeyGroups.unknown.names(in: "accounts", in: keystore) == ["accounts"])
+    }
+
     @Test(arguments: ["", ","])
     func `a list without a name is refused`(list: String) throws {
         let (keystore, folder) = try keystore(["olga"])
