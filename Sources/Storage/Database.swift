@@ -135,20 +135,25 @@ public final class Database: @unchecked Sendable {
         return .io(path: path, detail: text)
     }
 
+    /// The format that a release must know to open this database; nil if its record is damaged.
+    public var recordedFormat: UInt32? {
+        guard let bytes = get(.meta, MetaKey.format.bytes), bytes.count == 8 else { return nil }
+        return UInt32(truncatingIfNeeded: bigEndian(bytes[...]))
+    }
+
     /// A database without any row is a new one, also if the first start ended before it recorded
     /// the format.
     private func checkFormat() throws(StorageError) {
-        let recorded = get(.meta, MetaKey.format.bytes)
+        let recorded = recordedFormat
         if recorded == nil, isEmpty {
             let batch = WriteBatch(self)
             batch.put(format: Self.firstFormat)
             write(batch, sync: true)
             return
         }
-        guard let bytes = recorded, bytes.count == 8 else {
+        guard let found = recorded else {
             throw .corrupt(path: path, detail: "the format is not recorded")
         }
-        let found = UInt32(truncatingIfNeeded: bigEndian(bytes[...]))
         guard found <= Self.format else {
             throw .newerFormat(path: path, found: found, supported: Self.format)
         }

@@ -140,8 +140,7 @@ public final class StateStore: Sendable {
     /// out until the last such row is pruned, so that an operator can go back to it then. A
     /// patch of the tree may stay for ever.
     private func noteFormat(after run: ChangeRun, oldest: UInt64, in batch: borrowing WriteBatch) {
-        let format = database.get(.meta, MetaKey.format.bytes)
-        guard format != bigEndian(UInt64(Database.format)) else { return }
+        guard database.recordedFormat != Database.format else { return }
         let key = MetaKey.sharedThrough.bytes
         if run.versions.contains(where: \.nodeList.hasPatches) {
             batch.delete(.meta, key)

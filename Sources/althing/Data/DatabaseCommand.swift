@@ -24,9 +24,13 @@ struct DatabaseCommand: ParsableCommand {
 
         func run() throws {
             let home = try StoredHome(options.files)
-            let (lowest, last, status, sizes) = try home.read { blocks, state in
+            let (lowest, last, states, sizes, format) = try home.read { blocks, state in
                 let sizes = Column.allCases.map { ("\($0)", blocks.tables.database.size(of: $0)) }
-                return (blocks.lowest, blocks.last?.height ?? state.height, state.status, sizes)
+                return (
+                    blocks.lowest, blocks.last?.height ?? state.height,
+                    home.oldestState(blocks, state)...state.height, sizes,
+                    blocks.tables.database.recordedFormat ?? Database.format
+                )
             }
             let keep = home.settings.retention.rawValue
             let total = bytes(below: home.files.data)
@@ -37,17 +41,17 @@ struct DatabaseCommand: ParsableCommand {
                     name, .object(["bytes": .number(size.bytes), "rows": .number(size.rows)]))
             }
             let json = JSON.object([
-                "keep": .string(keep), "height": .string("\(status.height)"),
-                "oldestBlock": .string("\(lowest)"), "oldestState": .string("\(status.oldest)"),
+                "keep": .string(keep), "height": .string("\(states.upperBound)"),
+                "oldestBlock": .string("\(lowest)"), "oldestState": .string("\(states.lowerBound)"),
                 "bytes": .number(total), "snapshotBytes": .number(snapshots),
-                "columns": .object(columns),
+                "format": .number(format), "columns": .object(columns),
             ])
             options.output.show(json, id: "\(total)") {
                 let rows = sizes.map { [$0, sizeText(bytes: $1.bytes), "\($1.rows)"] }
                 return [
-                    "keep       \(keep)",
+                    "format     \(format)", "keep       \(keep)",
                     "blocks     " + (lowest <= last ? "\(lowest) to \(last)" : "none yet"),
-                    "states     \(status.oldest) to \(status.height)",
+                    "states     \(states.lowerBound) to \(states.upperBound)",
                     "disk       \(sizeText(bytes: total)), of which snapshots "
                         + sizeText(bytes: snapshots), "",
                 ] + TextTable(["column", "size", "rows, about"], rows: rows).lines

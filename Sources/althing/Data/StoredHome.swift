@@ -100,17 +100,22 @@ struct StoredHome {
         throw StorageError.corrupt(path: folder.database, detail: detail)
     }
 
+    /// A node can use an old state only as long as it keeps that state's block.
+    func oldestState(_ blocks: BlockStore<NodeTables>, _ state: Snapshot) -> Height {
+        min(max(Height(state.status.oldest), blocks.lowest, genesis.height), state.height)
+    }
+
     /// Makes the state of an earlier block the newest.
     func rollBack(_ blocks: BlockStore<NodeTables>, _ state: Snapshot, to height: Height) throws {
-        let oldest = max(Height(state.status.oldest), blocks.lowest, genesis.height)
+        let oldest = oldestState(blocks, state)
         let lacksBlocks =
             blocks.lowest > max(Height(state.status.oldest), genesis.height.advanced(by: 1))
-        guard height >= min(oldest, state.height), height <= state.height,
+        guard height >= oldest, height <= state.height,
             (try? blocks.tables.rollBack(to: height)) != nil
         else {
             throw CommandError(
                 "state.not_kept", "the state after block \(height) is not kept here",
-                hint: "the home has those from \(min(oldest, state.height)) to \(state.height)"
+                hint: "the home has those from \(oldest) to \(state.height)"
                     + (lacksBlocks ? "; it has no blocks to go with older ones" : ""),
                 exit: .notFound)
         }
