@@ -23,6 +23,19 @@ import Testing
         return one.builds.filter { !$0.candidates.isEmpty }.map { $0.timestamp.value - start }
     }
 
+    /// A leader that has just got a transaction, stores a block in 90 ms and finalizes none.
+    private func slowLeader(isTransfer: Bool) throws -> OneValidator {
+        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
+        one.give(.start(blocks: []))
+        one.wait(milliseconds: 500)
+        one.isFinalityLost = true
+        one.storeMilliseconds = 90
+        let transaction = try MempoolTests.transaction(
+            1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
+        one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        return one
+    }
+
     @Test func `a late block does not delay those after it`() throws {
         #expect(try blocks(for: [100, 290, 300, 400, 500]) == [100, 290, 300, 400, 500])
     }
@@ -45,14 +58,7 @@ import Testing
     func `a slow block of transfers has a whole interval to become final before an empty one`(
         isTransfer: Bool, becomesFinal: Bool, milliseconds: UInt64
     ) throws {
-        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
-        one.give(.start(blocks: []))
-        one.wait(milliseconds: 500)
-        one.isFinalityLost = true
-        one.storeMilliseconds = 90
-        let transaction = try MempoolTests.transaction(
-            1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
-        one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        var one = try slowLeader(isTransfer: isTransfer)
         one.wait(milliseconds: 150)
         if becomesFinal { one.finishVotes() }
         for _ in 0..<20 where one.builds.count < 3 { one.wait() }
@@ -64,14 +70,7 @@ import Testing
     func `a slow empty block over open transactions has a whole interval too`(isTransfer: Bool)
         throws
     {
-        var one = try OneValidator(blockInterval: 100, idleInterval: 1_000)
-        one.give(.start(blocks: []))
-        one.wait(milliseconds: 500)
-        one.isFinalityLost = true
-        one.storeMilliseconds = 90
-        let transaction = try MempoolTests.transaction(
-            1, 0, further: isTransfer ? [] : [.cancelProposal(ProposalID(1))])
-        one.give(.transaction(transaction, MempoolTests.facts(), ticket: nil))
+        var one = try slowLeader(isTransfer: isTransfer)
         for _ in 0..<30 where one.builds.count < 4 { one.wait() }
         try #require(one.builds.map(\.candidates.count) == [0, 1, 0, 0])
         #expect(one.builds[3].timestamp == one.builds[2].timestamp.advanced(by: 190))
