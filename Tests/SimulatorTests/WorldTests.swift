@@ -53,8 +53,9 @@ import Testing
         #expect(cuts > 100)
     }
 
-    /// A node crashes between two commits of one certificate; these fail with `forgetsCommitted`.
-    @Test(arguments: [22, 25, 37] as [UInt64])
+    /// In all but 6 a node crashes between two commits of one certificate, so that they fail with
+    /// the mutant `forgetsCommitted`.
+    @Test(arguments: [6, 22, 25, 37] as [UInt64])
     func `a seed that once failed holds`(seed: UInt64) {
         let outcome = World(Swarm.plan(seed: seed)).run()
         #expect(outcome.violations.isEmpty, "\(outcome.violations)")
