@@ -139,8 +139,18 @@ final class TestNode {
     /// - Throws: with the end of the log if the process ended though nobody ended it.
     func checkRunning() throws {
         guard let ending else { return }
-        let end = try log().split(separator: "\n").suffix(6).joined(separator: "\n    ")
+        let end = try lastWords().joined(separator: "\n    ")
         throw Failure("\(name) \(ending), unasked:\n    \(end)\n")
+    }
+
+    /// The runtime reports a crash with all threads and registers, which would hide both the last
+    /// lines of the node and the thread that crashed.
+    private func lastWords() throws -> ArraySlice<Substring> {
+        let lines = try log().split(separator: "\n")
+        guard let report = lines.lastIndex(where: { $0.hasPrefix("*** Signal") }),
+            let thread = lines[report...].firstIndex(where: { $0.hasSuffix(" crashed:") })
+        else { return lines.suffix(6) }
+        return lines[..<report].suffix(6) + lines[report...].prefix(2) + lines[thread...].prefix(16)
     }
 
     // MARK: Questions
