@@ -96,6 +96,8 @@ public enum Mutant: String, CaseIterable, Sendable {
     case executesOnStaleState
     /// After a restart, blocks that were committed above the last finalization are unknown.
     case forgetsCommitted
+    /// A block that a range has passed becomes the last final one when the engine tells of it.
+    case takesFinalityTwice
     /// The log's records are read without their checks.
     case ignoresLogChecks
     /// A torn tail is no log at all.

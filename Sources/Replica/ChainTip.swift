@@ -42,6 +42,7 @@ struct ChainTip: Sendable {
         if header.height > committed.height { committed = header.summary }
         guard committed.height > finalized.height else { return false }
         finalized = committed
+        gasLimit = header.gasLimit
         pace = Pace(after: committed)
         return true
     }

@@ -61,6 +61,9 @@ extension Replica {
             offerToExceed: mempool.offerToExceed, compact: compact.counts)
     }
 
+    /// Of the last final block that this node has executed. It never falls.
+    public var finalizedHeight: Height { finalized.height }
+
     public var usage: EngineUsage { tenure.engine.usage }
 
     /// A transaction that waits for a block, or for the disk to write its block.

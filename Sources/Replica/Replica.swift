@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Consensus
 import Cryptography
+import Mutants
 import OrderedCollections
 
 /// One node as a value: agreement, the transactions that wait, the blocks that are not final yet,
@@ -396,13 +397,14 @@ public struct Replica: Sendable {
     ) {
         guard !headers.isEmpty else { return }
         look(at: headers, into: &effects)
-        for header in headers {
-            tip.finalize(header, intervalMilliseconds: tenure.blockIntervalMilliseconds)
-        }
         compact.removeAll(through: certificate.value.view)
         isWorkStale = true
         effects.append(.commit(headers, certificate))
-        for header in headers {
+        // The engine tells of final blocks once its log is synced, and a range does not wait for
+        // that: it may have brought these blocks and later ones meanwhile.
+        for header in headers
+        where header.height > finalized.height || Mutant.isActive(.takesFinalityTwice) {
+            tip.finalize(header, intervalMilliseconds: tenure.blockIntervalMilliseconds)
             let body = tree[header.hash]?.block.body ?? BlockBody(transactions: [])
             settle(body, height: header.height)
         }

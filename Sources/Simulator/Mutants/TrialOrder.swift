@@ -19,6 +19,7 @@ extension Trial {
         case .promisesBeforeSync, .prunesTooEarly: "unsynced"
         case .skipsBoundarySync: "S22"
         case .forgetsCommitted: "swarm"
+        case .takesFinalityTwice: "stalled"
         case .forgetsShelf: "lost log"
         case .buildsAboveBoundary, .reproposesOther, .takesOtherEpochs, .givesNoHints,
             .executesOnStaleState:

@@ -113,6 +113,11 @@ final class ReplicaNetwork {
         return true
     }
 
+    /// Time passes while all processes stand still, so that their timers are overdue.
+    func pause(milliseconds: UInt64) {
+        now = now.advanced(byMilliseconds: milliseconds)
+    }
+
     // MARK: Links
 
     func start(_ numbers: [Int]) {

@@ -1,8 +1,9 @@
 import Chain
 import Codec
-import Consensus
 import Cryptography
+import Testing
 
+@testable import Consensus
 @testable import Replica
 
 /// One node of a `ReplicaNetwork`: a replica, and a shell that does at once what it asks for.
@@ -52,6 +53,9 @@ final class TestNode {
     /// What the builder adds to the time of its blocks, in milliseconds.
     var builtAhead: UInt64 = 0
     var isBoundaryHeld = false
+    /// Which results of the shell wait for `release`, as those of a thread that stands still.
+    var holds: (ReplicaInput) -> Bool = { _ in false }
+    private(set) var held: [ReplicaInput] = []
     /// At a start the disk says which blocks it has, and nobody reads them.
     var losesBodies = false
     private var heldStart: EpochStart?
@@ -77,6 +81,14 @@ final class TestNode {
 
     /// The height that the replica builds and syncs from.
     var committedHeight: Height? { replica?.committed.height }
+
+    var finalizedHeight: Height? { replica?.finalizedHeight }
+
+    /// Whom the engine keeps from leading.
+    var excludedSeats: [UInt16] {
+        guard let engine = replica?.tenure.engine else { return [] }
+        return (0..<UInt16(engine.validators.count)).filter(engine.signers.isExcluded)
+    }
 
     /// How much evidence waits for a block.
     var waitingEvidence: Int { replica?.pool.count ?? 0 }
@@ -192,6 +204,7 @@ final class TestNode {
     // MARK: The shell
 
     private func later(_ input: ReplicaInput) {
+        guard !holds(input) else { return held.append(input) }
         network.schedule(input, for: number)
     }
 
@@ -199,6 +212,7 @@ final class TestNode {
         switch effect {
         case .persist(let records, let instance, let sequence):
             var log = logs[instance] ?? ([], 0)
+            #expect(sequence == log.sequence + UInt64(records.count), "a log has no gap")
             log.records += records
             log.sequence = sequence
             logs[instance] = log
@@ -269,6 +283,13 @@ final class TestNode {
     private func begin(_ start: EpochStart) {
         epochs.append(start.instance.epoch)
         later(.epochBegan(start))
+    }
+
+    /// The replica hears at once of all that was held.
+    func release() {
+        let inputs = held
+        (held, holds) = ([], { _ in false })
+        inputs.forEach(give)
     }
 
     /// The disk is done after all.

@@ -1,0 +1,43 @@
+import Chain
+import Consensus
+import Testing
+
+@testable import Replica
+
+/// A follower fetches ranges while one of its threads stands still.
+@Suite struct LateResultsTests {
+    private static let validators = [0, 1, 2, 3]
+    private let network = ReplicaNetwork(count: 5, length: 60) { _ in validators }
+    private var node: TestNode { network.nodes[4] }
+
+    init() {
+        network.start(Self.validators)
+    }
+
+    private func reach(_ height: UInt64) throws {
+        try #require(network.run { network.nodes[0].height >= height })
+    }
+
+    private func leave() {
+        network.partition([4], Self.validators)
+        network.run(milliseconds: 1)
+    }
+
+    @Test func `a log that is synced after a range does not set the node back`() throws {
+        node.holds = { if case .durable = $0 { true } else { false } }
+        node.isBoundaryHeld = true
+        network.start([4])
+        try reach(5)
+        // The engine holds final blocks back until its log is synced.
+        try #require(node.hasStored(network.nodes[0].chain[0].hash) && node.height == 0)
+        leave()
+        try reach(62)
+        network.heal()
+        try #require(network.run { node.finalizedHeight == Height(60) })
+
+        node.release()
+        try #require(node.finalizedHeight == Height(60))
+        node.releaseBoundary()
+        #expect(network.run(milliseconds: 2_000) { node.height >= 70 })
+    }
+}
