@@ -75,6 +75,7 @@ extension Replica {
         if tip.replay(through: last.header) { isWorkStale = true }
         tree.prune(through: committed.height)
         range.pipeline.executed(through: last.header.height)
+        followUp(at: now, into: &effects)
         askRange(at: now, into: &effects)
     }
 

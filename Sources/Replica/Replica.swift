@@ -64,6 +64,8 @@ public struct Replica: Sendable {
     var isWorkStale = false
     /// Inputs for the engine that its own effects have caused.
     var followUps: [Input] = []
+    /// Whether the effects of an input for the engine are being performed.
+    private var isStepping = false
 
     /// - Parameters:
     ///   - epoch: the one that builds on the committed block.
@@ -199,6 +201,15 @@ public struct Replica: Sendable {
         _ input: Input, at now: Moment, into effects: inout [ReplicaEffect]
     ) {
         followUps.append(input)
+        followUp(at: now, into: &effects)
+    }
+
+    /// Hands the engine the inputs that wait. One that an effect causes waits for the other effects
+    /// of that step, or its records and timers would overtake theirs.
+    mutating func followUp(at now: Moment, into effects: inout [ReplicaEffect]) {
+        guard !isStepping else { return }
+        isStepping = true
+        defer { isStepping = false }
         var asked: [Effect] = []
         while !followUps.isEmpty {
             let next = followUps.removeFirst()

@@ -76,6 +76,17 @@ import Testing
         #expect(block.body.evidence.allSatisfy { reporters.contains($0.reporter) })
     }
 
+    /// What waited for a later step might reach the next epoch, whose seats have other numbers.
+    @Test func `the engine hears at once whom a late range convicts`() throws {
+        let network = Self.network()
+        network.partition([4], [0, 1, 2, 3])
+        let votes = Self.pair(of: 3, in: try #require(network.nodes[0].instance), view: View(1))
+        network.inject(.evidence(try #require(Evidence(votes[0], votes[1]))), from: 1, to: 0)
+        try #require(network.run { !Self.blocks(network).isEmpty })
+        network.nodes[4].give(.replayed(network.nodes[0].chain))
+        #expect(network.nodes[4].excludedSeats == [votes[0].signer])
+    }
+
     @Test func `a pair is told on once`() throws {
         let network = Self.network()
         let instance = try #require(network.nodes[0].instance)

@@ -40,4 +40,25 @@ import Testing
         node.releaseBoundary()
         #expect(network.run(milliseconds: 2_000) { node.height >= 70 })
     }
+
+    @Test func `a sync that finds nothing left to fetch keeps the log in order`() throws {
+        try reach(40)
+        node.holds = { if case .replayed = $0 { true } else { false } }
+        network.start([4])
+        try #require(network.run { node.height >= 39 })
+        leave()
+        try #require(node.facts?.isSyncing == false)
+        node.release()
+
+        // The engine records the next certificate in the step in which it asks for a sync again.
+        node.holds = { if case .verified = $0 { true } else { false } }
+        network.delay = { _, to, message in
+            if to == 4, case .certificateResponse = message { nil } else { 10 }
+        }
+        network.heal()
+        try #require(network.run(milliseconds: 500) { !node.held.isEmpty })
+        network.pause(milliseconds: Timing.replyInterval)
+        node.release()
+        #expect(network.run(milliseconds: 5_000) { node.height >= 50 })
+    }
 }
