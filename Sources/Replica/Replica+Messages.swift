@@ -16,8 +16,9 @@ extension Replica {
         _ peer: Peer, at now: Moment, into effects: inout [ReplicaEffect]
     ) {
         peers.remove(peer.key)
-        // No answer of it can come any more; what came is at work.
-        if range.askedPeer == peer.key { rangeFailed(at: now, into: &effects) }
+        // No answer of it can come any more. One that is being checked may return under another
+        // name, since the shell tells only of the new names of those who are connected.
+        if range.servingPeer == peer.key { rangeFailed(at: now, into: &effects) }
     }
 
     /// What was held and asked for goes with the connection.

@@ -61,4 +61,17 @@ import Testing
         node.release()
         #expect(network.run(milliseconds: 5_000) { node.height >= 50 })
     }
+
+    /// The check then comes back under a name that the replica has not asked, if the validator that
+    /// served has taken another network key.
+    @Test func `a sync does not wait for the check of a range whose server has gone`() throws {
+        try reach(40)
+        node.holds = { if case .verified(.range, _, _) = $0 { true } else { false } }
+        network.start([4])
+        try #require(network.run { !node.held.isEmpty })
+        node.holds = { _ in false }
+        leave()
+        network.heal()
+        #expect(network.run(milliseconds: 3_000) { node.height >= 40 })
+    }
 }
