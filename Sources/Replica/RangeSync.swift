@@ -107,6 +107,12 @@ struct RangeSync: Sendable {
         state = .asking(target: target, peer: peer, Question(request: request, time: now))
     }
 
+    /// The answer is of no use any more, and the same peer is to be asked anew.
+    mutating func withdrawQuestion() {
+        guard case .asking(let target, let peer, _) = state else { return }
+        state = .asking(target: target, peer: peer, nil)
+    }
+
     /// Whether blocks of so many bytes are what an honest server sends: all that was asked for or
     /// about as much as a range holds, in time (<doc:LatePeers#Range-sync>).
     private func isGood(_ question: Question, blocks: Int, bytes: Int, at now: Instant) -> Bool {

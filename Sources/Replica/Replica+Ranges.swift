@@ -39,10 +39,16 @@ extension Replica {
         let parent = range.pipeline.end(above: committed)
         let first = parent.height.advanced(by: 1)
         let count = request.last.value - request.first.value + 1
-        guard response.first == first, request.first == first, !response.blocks.isEmpty,
+        guard response.first == request.first, !response.blocks.isEmpty,
             response.finalization != nil, UInt64(response.blocks.count) <= count
         else {
             return rangeFailed(at: now, into: &effects)
+        }
+        guard request.first == first else {
+            // This node has committed blocks since it asked, which is no fault of the peer.
+            range.withdrawQuestion()
+            effects.append(.cancelTimer(.range))
+            return askRange(at: now, into: &effects)
         }
         range.beginWork(
             blocks: response.blocks.count,

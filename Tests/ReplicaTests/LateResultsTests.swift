@@ -74,4 +74,23 @@ import Testing
         network.heal()
         #expect(network.run(milliseconds: 3_000) { node.height >= 40 })
     }
+
+    @Test func `a server is not left because the own disk has passed the question`() throws {
+        node.holds = { if case .committed = $0 { true } else { false } }
+        network.start([4])
+        try reach(5)
+        leave()
+        try #require(!node.held.isEmpty)
+        try reach(45)
+        var asked: [Int] = []
+        network.delay = { from, to, message in
+            if from == 4, case .rangeRequest = message { asked.append(to) }
+            return 10
+        }
+        network.heal()
+        try #require(network.run { !asked.isEmpty })
+        node.release()
+        #expect(network.run(milliseconds: 500) { node.height >= 44 })
+        #expect(Set(asked).count == 1)
+    }
 }
