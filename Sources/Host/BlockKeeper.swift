@@ -30,6 +30,8 @@ public indirect enum BlockJob: Sendable {
     /// Make the state after consecutive final blocks the newest, in one write. The last block of an
     /// epoch comes alone.
     case commit([FinalBlock], mustSync: Bool)
+    /// A range was proven by the finalization of a later block, which is to be kept with that one.
+    case expect(FinalizedHead)
     /// Follows the commits of a replayed range.
     case replayed([Block])
     /// Follows the commit of an epoch's last block.
@@ -78,6 +80,9 @@ public struct BlockKeeper<Disk: Tables> {
     private var waiting = Waiting.none
     /// The last block that was stored ahead, until a commit may have deleted it.
     private var ahead: BlockSummary?
+    /// The lowest finalization whose block is still to come. A node whose ranges never end where
+    /// its server has a finalization would else keep none, and could prove those blocks to nobody.
+    private var expected: FinalizedHead?
     /// No undecided block on the disk is below this height.
     private var undecidedFrom = Height.genesis
 
@@ -114,6 +119,12 @@ public struct BlockKeeper<Disk: Tables> {
             guard let last = new.last else { return false }
             commit(new, through: last.block.header, into: &outputs)
             return mustSync || now > lastSync.advanced(byMilliseconds: Self.syncMilliseconds)
+        case .expect(let proof):
+            let height = proof.header.height
+            if height > head.height, height < expected?.header.height ?? Height(.max) {
+                expected = proof
+            }
+            return false
         case .replayed(let blocks):
             // The end of a range counts as durable, also where another way had committed it before
             // and no sync has followed yet.
@@ -200,7 +211,9 @@ public struct BlockKeeper<Disk: Tables> {
             height: height, hash: hash, receipts: final.execution.encodedReceipts,
             undecidedFrom: undecidedFrom, in: &writes)
         undecidedFrom = height.advanced(by: 1)
-        if let certificate = final.certificate {
+        let proof = expected?.header.height == height ? expected.take() : nil
+        let earlier = proof?.header.hash == hash ? proof?.certificate.value : nil
+        if let certificate = final.certificate ?? earlier {
             blocks.putFinalization(certificate.encoded(), height: height, in: &writes)
         }
         for (account, key) in block.body.signersOfLanes {

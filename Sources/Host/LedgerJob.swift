@@ -114,6 +114,7 @@ extension BlockExecutor {
         // The end of a range counts as durable.
         send(.disk(.commit(run, mustSync: failure == nil)))
         if let failure { return send(failure) }
+        if head.header.height != final.last?.header.height { send(.disk(.expect(head))) }
         for job in [.replayed(final)] + end(with: final.last?.header) { send(.disk(job)) }
     }
 }

@@ -24,7 +24,7 @@ import Testing
             let transfer = Action.transfer(to: recipient, asset: .native, amount: Amount(7))
             try source.makeBlock(
                 of: number % 5 == 0 ? [] : [(number % 3, transfer), (3, transfer)],
-                isSigned: number == 16)
+                isSigned: number % 8 == 0)
             let hash = try #require(source.blocks.hash(at: source.head))
             blocks.append(try #require(source.blocks.block(hash)))
         }
@@ -45,10 +45,12 @@ import Testing
         var executor = BlockExecutor(
             genesisHash: genesis.hash, instance: instance, committed: genesis.summary,
             base: late.state, signatures: ToySignature.check, election: .byStake)
-        let head = try #require(source.blocks.finalizedHead(at: Height(16)))
         var jobs = stored.map { BlockJob.store($0) }
         var divergent: [Height] = []
         for range in ranges {
+            let last = try #require(range.last).header.height
+            let proof = try #require(source.blocks.finalization(from: last))
+            let head = try #require(source.blocks.finalizedHead(at: proof.height))
             executor.perform(
                 .replay(range, head: head), execute: { $0.execute($1) { .restored($0) } },
                 shouldStop: { false },
@@ -82,6 +84,14 @@ import Testing
             #expect(Self.rows(column, of: late) == Self.rows(column, of: source), "\(column)")
         }
         #expect(late.indexRows.count < source.indexRows.count / 2)
+    }
+
+    @Test func `a finalization beyond its range is kept when a later range brings its block`()
+        throws
+    {
+        _ = try replay([Array(blocks[..<3]), Array(blocks[3..<6]), Array(blocks[6..<12])])
+        #expect(late.blocks.lastFinalization?.height == Height(8))
+        #expect(late.blocks.proof(of: Height(2))?.descendants.count == 6)
     }
 
     /// All rows, with one for each place of an account: which of them share a row depends on the

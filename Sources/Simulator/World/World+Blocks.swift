@@ -48,7 +48,7 @@ extension World {
         case .store(let stored), .storeAhead(let stored):
             reach(block, by: node, with: stored.header.height)
         case .commit: reach(state, by: node)
-        case .replayed, .endEpoch: false
+        case .expect, .replayed, .endEpoch: false
         }
     }
 
