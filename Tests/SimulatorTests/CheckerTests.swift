@@ -130,6 +130,15 @@ import Testing
         #expect(checker.violations.map(\.rule) == ["X2", "I18"])
     }
 
+    @Test func `I18 a final height that falls is found`() {
+        var checker = checker()
+        checker.moved(from: Height(4), to: Height(4), by: 0)
+        checker.moved(from: Height(4), to: Height(9), by: 0)
+        #expect(checker.violations.isEmpty)
+        checker.moved(from: Height(9), to: Height(8), by: 0)
+        #expect(checker.violations.map(\.rule) == ["I18"])
+    }
+
     @Test func `X6 another state, and a state that a crash lost, are found`() {
         var checker = checker()
         let header = header(height: 1, view: 1)

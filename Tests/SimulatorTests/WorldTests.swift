@@ -57,7 +57,10 @@ import Testing
     /// the mutant `forgetsCommitted`.
     @Test(arguments: [6, 22, 25, 37] as [UInt64])
     func `a seed that once failed holds`(seed: UInt64) {
-        let outcome = World(Swarm.plan(seed: seed)).run()
+        var plan = Swarm.plan(seed: seed)
+        // They failed without stalls, which would lead them past their fault.
+        plan.faults.removeAll { $0.name == "stalls" }
+        let outcome = World(plan).run()
         #expect(outcome.violations.isEmpty, "\(outcome.violations)")
     }
 

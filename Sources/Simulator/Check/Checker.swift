@@ -19,7 +19,8 @@ struct Checker: Sendable {
     /// Nodes whose execution is made to differ.
     private let divergent: Set<Int>
 
-    /// One for each instance that any node began.
+    /// Every instance that any node began, and the votes of the newest ones.
+    private var instances: [Epoch: Digest] = [:]
     private var books: [VoteBook] = []
     /// X1: what became final at a height.
     private var finals: [Height: Final] = [:]
@@ -72,12 +73,13 @@ struct Checker: Sendable {
     /// A node begins an instance: all nodes begin the same one for an epoch, with the set that the
     /// simulator's own election chose.
     mutating func begun(_ instance: Instance, by node: Int) {
-        if let book = books.last(where: { $0.epoch == instance.epoch }) {
-            if book.instance != instance.id {
+        if let known = instances[instance.epoch] {
+            if known != instance.id {
                 fail("X1", "node \(node) begins another instance of epoch \(instance.epoch)")
             }
             return
         }
+        instances[instance.epoch] = instance.id
         let expected = seating.expectedSeats(of: instance.epoch)
         var seats: [Seating.Seat] = []
         for validator in instance.validators.validators {
@@ -238,6 +240,12 @@ struct Checker: Sendable {
         guard height > highest else { return }
         highest = height
         forget()
+    }
+
+    /// I18: what one input did to the last final height of a replica.
+    mutating func moved(from before: Height, to after: Height, by node: Int) {
+        guard after < before else { return }
+        fail("I18", "node \(node) goes back from the final height \(before) to \(after)")
     }
 
     /// Long runs stay small.

@@ -93,9 +93,15 @@ public struct Trial: Sendable {
         return World(plan).run().violations
     }
 
-    /// Whole nodes in situations of one kind each: a second or less.
+    /// A range overtakes the engine in about one seed of four. These begin with such a seed, since
+    /// each takes seconds.
+    private static let stalled = Trial("stalled", seeds: 4) { seed, revision in
+        named("stalled", seeds: 1).run(14 + seed, revision: revision)
+    }
+
+    /// Whole nodes in situations of one kind each: most take a second or less.
     static let directed: [Trial] = [
-        flawedBlocks, lostLog, named("unsynced", seeds: 2),
+        flawedBlocks, lostLog, named("unsynced", seeds: 2), stalled,
         named("failures", seeds: 2), named("slow", seeds: 2), named("S21", seeds: 2),
         named("hailstorm", seeds: 6), named("away", seeds: 6), named("S02", seeds: 1),
         named("S08", seeds: 1), named("S17", seeds: 2), named("S33", seeds: 1),

@@ -34,6 +34,8 @@ final class SimulatedNode {
     /// Whether its process stands still, and what happened to it meanwhile.
     var isPaused = false
     var held: [ScheduledEvent] = []
+    /// Until when the fault `stalls` holds each part up.
+    var stallEnds: [StalledPart: UInt64] = [:]
     /// Counts the processes, so that what one had begun does not reach the next.
     var incarnation: UInt64 = 0
     /// Milliseconds that the wall clock is ahead, and how fast both clocks run.

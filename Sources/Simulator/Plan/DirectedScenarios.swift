@@ -1,7 +1,9 @@
 /// Situations that expose one rule each, where in a mixture of faults other rules would make up for
 /// it: what the mutation check goes through beside the swarm.
 extension ScenarioTable {
-    static let directed: [Scenario] = [hailstorm, unsynced, awayForEpochs, failures, slowNetwork]
+    static let directed: [Scenario] = [
+        hailstorm, unsynced, awayForEpochs, stalled, failures, slowNetwork,
+    ]
 
     static let hailstorm = Scenario(
         "hailstorm", "Power cuts in quick succession, while syncs are slow and messages get lost."
@@ -50,6 +52,24 @@ extension ScenarioTable {
         ]
         plan.milliseconds = 20_000
         return plan
+    }
+
+    static let stalled = Scenario(
+        "stalled", "Threads stand still one by one, while their nodes catch up by ranges."
+    ) { random, setting in
+        var plan = WorldPlan(seed: setting.seed, validators: setting.validators ?? 4)
+        (plan.latency, plan.blockInterval, plan.milliseconds) = (2, 20, 8_000)
+        plan.followers = 3
+        plan.load = WorldPlan.Load(perSecondThousandths: 4_000)
+        plan.epochs = WorldPlan.Epochs(length: random.pick([8, 12, 16]), seats: plan.validators)
+        // The chain has to go on meanwhile, so only the followers and one validator stall.
+        plan.faults = (plan.validators - 1..<plan.nodes).map {
+            .stalls(node: $0, millisecondsMax: random.pick([200, 500, 1_000]))
+        }
+        plan.faults.append(.jitter(random.within(1...20)))
+        return plan
+    } judge: { outcome, judge in
+        judge.require(outcome.nodes.contains { $0.rangesReplayed > 0 }, "nobody fetched a range")
     }
 
     static let failures = Scenario(

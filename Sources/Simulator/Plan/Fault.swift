@@ -48,6 +48,8 @@ public enum Fault: Hashable, Sendable {
     case lostSigner(node: Int, from: UInt64)
     /// Everything that a node computes takes so many times longer.
     case slowNode(node: Int, factor: UInt64)
+    /// Now and then the process of a node, or one of its threads, stands still for up to so long.
+    case stalls(node: Int, millisecondsMax: UInt64)
 
     /// A validator takes another network key.
     case newNetworkKey(node: Int, at: UInt64)
@@ -85,6 +87,7 @@ public enum Fault: Hashable, Sendable {
         case .lostLog: "lost-log"
         case .lostSigner: "lost-signer"
         case .slowNode: "slow-node"
+        case .stalls: "stalls"
         case .newNetworkKey: "new-key"
         case .smallDisk: "small-disk"
         case .jumps: "jumps"
@@ -99,7 +102,7 @@ public enum Fault: Hashable, Sendable {
         case .clockStep(let node, _, _), .crash(let node, _, _), .crashAt(_, let node, _),
             .dead(let node, _), .lostLog(let node), .lostSigner(let node, _),
             .slowNode(let node, _), .newNetworkKey(let node, _), .smallDisk(let node, _),
-            .jumps(let node):
+            .jumps(let node), .stalls(let node, _):
             [node]
         case .scripted(let fault): fault.nodes
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .partition, .clockSkew,

@@ -21,6 +21,7 @@ public enum Swarm {
         drawKeys(of: &plan)
         drawDisks(of: &plan)
         drawJump(of: &plan)
+        drawStalls(of: &plan)
         return plan
     }
 
@@ -143,6 +144,15 @@ public enum Swarm {
             .crash(node: node, at: at, downMilliseconds: random.within(15_000...45_000)),
             .jumps(node: node),
         ]
+    }
+
+    private static func drawStalls(of plan: inout WorldPlan) {
+        var random = SeededRandom(seed: plan.seed, purpose: "stall lengths")
+        guard random.chance(250) else { return }
+        for node in 0..<plan.nodes where random.chance(400) {
+            let most: UInt64 = random.pick([100, 1_000, 5_000, 15_000])
+            plan.faults.append(.stalls(node: node, millisecondsMax: most))
+        }
     }
 
     private static func drawFaults(of plan: inout WorldPlan, _ random: inout SeededRandom) {

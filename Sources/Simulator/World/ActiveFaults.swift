@@ -4,6 +4,8 @@ struct ActiveFaults: Sendable {
     var crashesPerMinuteThousandths: UInt64 = 0
     /// Milliseconds.
     var slowSync: UInt64 = 0
+    /// By member: its longest stall, in milliseconds.
+    var stalls: [Int: UInt64] = [:]
     /// Per million.
     var syncErrors: UInt64 = 0
     var readErrors: UInt64 = 0
@@ -26,6 +28,7 @@ struct ActiveFaults: Sendable {
             case .partitions(let most): partitionsMax = most
             case .crashes(let rate): crashesPerMinuteThousandths = rate
             case .slowSyncs(let most): slowSync = most
+            case .stalls(let node, let most): stalls[node] = most
             case .syncErrors(let rate): syncErrors = rate
             case .readErrors(let rate): readErrors = rate
             case .clockSkew(let most): clockSkew = most
@@ -49,6 +52,7 @@ struct ActiveFaults: Sendable {
         partitionsMax = 0
         crashesPerMinuteThousandths = 0
         slowSync = 0
+        stalls = [:]
         syncErrors = 0
         readErrors = 0
         lostLogs = []

@@ -34,6 +34,7 @@ indirect enum Occurrence: Sendable {
 
     case crash(downMilliseconds: UInt64?)
     case randomCrash
+    case stall
     case restart
     case clockStep(milliseconds: Int64)
     case newNetworkKey
@@ -53,7 +54,7 @@ indirect enum Occurrence: Sendable {
 }
 
 struct ScheduledEvent: Sendable {
-    let time: UInt64
+    var time: UInt64
     /// Breaks ties in the order of scheduling.
     let order: UInt64
     let endpoint: Int

@@ -11,6 +11,7 @@ extension World {
         for node in nodes {
             startClock(of: node)
             scheduleRandomCrash(of: node)
+            scheduleStall(of: node)
             if node.adversary != nil { scheduleTick(of: node) }
         }
         if faults.partitionsMax > 0 { scheduleRepartition() }
@@ -43,7 +44,7 @@ extension World {
         case .scripted(let fault): startScript(fault)
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .lastingCut, .clockSkew,
             .clockDrift, .crashes, .crashAt, .slowSyncs, .syncErrors, .readErrors, .lostLog,
-            .lostSigner, .smallDisk, .jumps:
+            .lostSigner, .stalls, .smallDisk, .jumps:
             return
         }
     }

@@ -24,6 +24,7 @@ public final class World {
         var clients: SeededRandom
         var adversaries: SeededRandom
         var chores: SeededRandom
+        var stalls: SeededRandom
 
         init(seed: UInt64) {
             machines = SeededRandom(seed: seed, purpose: "machines")
@@ -32,6 +33,7 @@ public final class World {
             clients = SeededRandom(seed: seed, purpose: "clients")
             adversaries = SeededRandom(seed: seed, purpose: "adversaries")
             chores = SeededRandom(seed: seed, purpose: "chores")
+            stalls = SeededRandom(seed: seed, purpose: "stalls")
         }
     }
 
@@ -140,12 +142,17 @@ public final class World {
     }
 
     private func step() {
-        guard let event = queue.removeFirst() else { return }
+        guard var event = queue.removeFirst() else { return }
         now = max(now, event.time)
         let node = nodes[event.endpoint]
         if let incarnation = event.incarnation {
             guard node.isUp, node.incarnation == incarnation else { return }
             guard !node.isPaused else { return node.held.append(event) }
+            if let end = stallEnd(for: event.occurrence, at: node) {
+                // The event keeps its number, and so its place among the others that wait.
+                event.time = end
+                return queue.insert(event)
+            }
         }
         events += 1
         trace.mix(event.time)
@@ -205,6 +212,7 @@ public final class World {
         case .silence(let other, let connection): endSilent(connection, of: node, to: other)
         case .crash(let down): crash(node, downMilliseconds: down)
         case .randomCrash: crashAtRandom(node)
+        case .stall: stall(node)
         case .restart: restart(node)
         case .clockStep(let milliseconds): node.skew += milliseconds
         case .newNetworkKey: renewKey(of: node)
@@ -236,7 +244,9 @@ public final class World {
         trace.note("\(now / 1_000_000) \(node.endpoint) < \(Describe.text(input))")
         var effects: [ReplicaEffect] = []
         swap(&effects, &self.effects)
+        let height = node.replica.finalizedHeight
         node.replica.handle(input, at: node.moment(now), into: &effects)
+        checker.moved(from: height, to: node.replica.finalizedHeight, by: node.member)
         trace.mix(UInt64(effects.count))
         if !input.mayCauseMany {
             checker.asked(

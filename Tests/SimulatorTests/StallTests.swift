@@ -1,0 +1,35 @@
+import Mutants
+import Testing
+
+@testable import Simulator
+
+/// Nodes whose threads overtake each other.
+@Suite struct StallTests {
+    private static func brokenRules() throws -> [String] {
+        try #require(Trial.named("stalled")).run(1).map(\.rule)
+    }
+
+    @Test func `nodes whose threads stand still one by one keep all rules`() throws {
+        #expect(try Self.brokenRules() == [])
+    }
+
+    #if MUTANTS
+        @Test func `stalls let a range overtake what the engine tells`() async {
+            await #expect(processExitsWith: .success) {
+                Mutant.active = .takesFinalityTwice
+                let rules = try StallTests.brokenRules()
+                #expect(rules.first == "I18")
+            }
+        }
+    #endif
+
+    @Test func `a node is not blamed for certificates whose votes the checker has forgotten`() {
+        var plan = WorldPlan(seed: 1, validators: 1)
+        (plan.followers, plan.latency, plan.blockInterval, plan.milliseconds) = (1, 2, 20, 12_000)
+        plan.epochs = WorldPlan.Epochs(length: 8, seats: 1)
+        plan.faults = [.crash(node: 1, at: 500, downMilliseconds: nil)]
+        let outcome = World(plan).run()
+        #expect(outcome.epochs > 40)
+        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
+    }
+}
