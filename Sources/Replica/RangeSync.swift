@@ -30,6 +30,9 @@ struct RangeSync: Sendable {
 
     /// How long a peer has for one range (<doc:LatePeers#Range-sync>).
     static let timeoutMilliseconds: UInt64 = 5_000
+    /// How long the check of a range is awaited. Its result is known by the name of its server, and
+    /// a validator that changes its keys meanwhile can make it return under another.
+    static let checkMilliseconds: UInt64 = 60_000
     /// The least that a server must send (<doc:LatePeers#Range-sync>).
     static let bytesPerSecondMin: UInt64 = 128 * 1024
     /// What a range takes before its first byte comes: the way there and back, and the reading. It

@@ -277,6 +277,7 @@ extension Replica {
             else { return }
             look(at: blocks.map(\.header), into: &effects)
             look(at: [head.certificate], into: &effects)
+            effects.append(.cancelTimer(.range))
             effects.append(.replay(blocks, head: head))
             range.pipeline.execute(through: last.header.summary)
             range.advance(of: peers.keys)

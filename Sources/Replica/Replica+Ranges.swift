@@ -53,7 +53,8 @@ extension Replica {
         range.beginWork(
             blocks: response.blocks.count,
             bytes: response.blocks.reduce(0) { $0 + $1.count }, at: now.monotonic)
-        effects.append(.cancelTimer(.range))
+        let deadline = now.monotonic.advanced(byMilliseconds: RangeSync.checkMilliseconds)
+        effects.append(.setTimer(.range, deadline))
         effects.append(
             .verify(.range(response, first: first, parent: parent.hash), in: instance, from: peer))
     }

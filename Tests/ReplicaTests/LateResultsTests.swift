@@ -62,16 +62,25 @@ import Testing
         #expect(network.run(milliseconds: 5_000) { node.height >= 50 })
     }
 
-    /// The check then comes back under a name that the replica has not asked, if the validator that
-    /// served has taken another network key.
-    @Test func `a sync does not wait for the check of a range whose server has gone`() throws {
+    @Test(arguments: [true, false])
+    func `a sync goes on whose checked range returns under another name`(serverLeaves: Bool) throws
+    {
         try reach(40)
         node.holds = { if case .verified(.range, _, _) = $0 { true } else { false } }
         network.start([4])
         try #require(network.run { !node.held.isEmpty })
         node.holds = { _ in false }
-        leave()
-        network.heal()
+        if serverLeaves { leave() }
+        for case .verified(let range, let instance, _) in node.held {
+            let other = Peer(key: ReplicaNetwork.networkKey(9))
+            node.give(.verified(range, instance: instance, from: other))
+        }
+        try #require(node.height == 0)
+        if serverLeaves {
+            network.heal()
+        } else {
+            network.pause(milliseconds: RangeSync.checkMilliseconds)
+        }
         #expect(network.run(milliseconds: 3_000) { node.height >= 40 })
     }
 
