@@ -78,6 +78,7 @@ extension World {
                         "node \(node.member) begins epoch \(next.start.instance.epoch) on a state "
                             + "that a crash would take")
                 }
+                node.chores?.boundary = node.published
                 // The next epoch knows each seat by the key that it has now.
                 schedule(.newKeys([:]), to: node, after: 0)
                 var start = next.start
@@ -114,7 +115,6 @@ extension World {
             note(final, root: isLast ? state.root.hash : final.execution.changes.root, by: node)
         }
         checkSupply(of: node, since: before)
-        if header.height == node.instance.boundary { node.chores?.boundary = state }
         if faults.renewsKeys { learnKeys(of: node) }
         enqueue(.committed(header.summary, state), at: node)
     }
