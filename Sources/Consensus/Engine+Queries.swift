@@ -20,6 +20,9 @@ extension Engine {
             requests: resolver.count)
     }
 
+    /// How many effects wait for a sync of the log.
+    public var waitingEffects: Int { outbox.waitingCount }
+
     public var currentView: View { current }
     public var lastFinalizedView: View { finality.lastView }
     /// The last final block whose bodies are all here; nil while that is the instance's base.

@@ -66,6 +66,8 @@ extension Replica {
 
     public var usage: EngineUsage { tenure.engine.usage }
 
+    public var waitingEffects: Int { tenure.engine.waitingEffects }
+
     /// A transaction that waits for a block, or for the disk to write its block.
     public func waitingTransaction(_ id: Digest) -> SignedTransaction? {
         mempool.transaction(id)

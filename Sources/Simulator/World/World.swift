@@ -244,13 +244,14 @@ public final class World {
         trace.note("\(now / 1_000_000) \(node.endpoint) < \(Describe.text(input))")
         var effects: [ReplicaEffect] = []
         swap(&effects, &self.effects)
-        let height = node.replica.finalizedHeight
+        let (height, waiting) = (node.replica.finalizedHeight, node.replica.waitingEffects)
         node.replica.handle(input, at: node.moment(now), into: &effects)
         checker.moved(from: height, to: node.replica.finalizedHeight, by: node.member)
         trace.mix(UInt64(effects.count))
         if !input.mayCauseMany {
-            checker.asked(
-                effects.count, validators: node.instance.validators.count, by: node.member)
+            // An effect counts for the step that causes it, not for the sync that lets it out.
+            let caused = effects.count + node.replica.waitingEffects - waiting
+            checker.asked(caused, validators: node.instance.validators.count, by: node.member)
         }
         let incarnation = node.incarnation
         for effect in effects {
