@@ -14,7 +14,8 @@ enum DiskScenarios {
         let network = try await trial.network()
         let node = network.node(4)
         let others = network.others(than: node)
-        try await Tool.mount.run("-t", "tmpfs", "-o", "size=96m", "tmpfs", node.data)
+        // The database reserves some 36 MiB, and the second start needs 64 MiB beside them.
+        try await Tool.mount.run("-t", "tmpfs", "-o", "size=128m", "tmpfs", node.data)
         try await network.startAll()
         let transfers = Transfers(network)
         let facts = try await transfers.flow {
