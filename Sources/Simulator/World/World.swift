@@ -249,9 +249,10 @@ public final class World {
         checker.moved(from: height, to: node.replica.finalizedHeight, by: node.member)
         trace.mix(UInt64(effects.count))
         if !input.mayCauseMany {
-            // An effect counts for the step that causes it, not for the sync that lets it out.
             let caused = effects.count + node.replica.waitingEffects - waiting
-            checker.asked(caused, validators: node.instance.validators.count, by: node.member)
+            // Only a node that has stalled may let out at once what many steps have caused.
+            let count = node.stallEnds.isEmpty ? max(caused, effects.count) : caused
+            checker.asked(count, validators: node.instance.validators.count, by: node.member)
         }
         let incarnation = node.incarnation
         for effect in effects {
