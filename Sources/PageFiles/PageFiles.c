@@ -80,6 +80,9 @@ static const struct PageFile files[] = {
     {"js/node.js", (const unsigned char[]){
 #embed "www/js/node.js" suffix(, 0)
     }},
+    {"js/numbers.js", (const unsigned char[]){
+#embed "www/js/numbers.js" suffix(, 0)
+    }},
     {"js/pages/account.js", (const unsigned char[]){
 #embed "www/js/pages/account.js" suffix(, 0)
     }},

@@ -140,7 +140,10 @@ def stake(browser, net):
     browser.wait("validators signed block", "footer")
     browser.press("Validators")
     browser.wait("What follows")
-    browser.fill("How much", "2000")
+    browser.fill("How much", "2,000")
+    browser.press("Review my stake")
+    browser.wait_for_mistake("is ambiguous. Write 2000 if")
+    browser.replace("How much", "2000,00")
     browser.press("Review my stake")
     browser.wait("You stake 2,000 ALT")
     sign(browser, "Your stake is there")
@@ -273,10 +276,12 @@ def type_arguments(browser, net, pool):
 
     choose(pool, "quote")
     browser.fill("Asset", "native")
-    for slip in "1.5", "0.0000001alt", "+1h2h", "2027-02-31", str(2**64):
+    for slip, mistake in (("1.5", "Use a whole number"), ("0.0000001alt", "at most 6 decimal"),
+                          ("10.0", "does not fit"), ("+1h2h", "not a valid number"),
+                          ("2027-02-31", "does not fit"), (str(2**64), "too large")):
         browser.replace("Amount (u64)", slip)
         browser.press("Review the call")
-        browser.wait_for_mistake("This does not fit. Base units, an amount like")
+        browser.wait_for_mistake(mistake)
     browser.replace("Amount (u64)", "10alt")
     browser.press("Review the call")
     browser.wait("“asset”\n0\n\nYou typed “native”.")

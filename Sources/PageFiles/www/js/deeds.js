@@ -6,23 +6,35 @@ import { caveat, held } from './documents.js';
 import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
-  parseAmount, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
+  quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
   who, whoText, written } from './kit.js';
 import { intents, likeness } from './intents.js';
+import { NumberError, parseInteger, parsePositiveAmount } from './numbers.js';
 import { learnKeys } from './rights.js';
 import { plan } from './transaction.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
 
+/** Links bypass the forms, so their numbers are validated here too. */
+function parseQuery(name, text, parse, unit) {
+  try {
+    return parse(text ?? '', unit);
+  } catch (error) {
+    if (!(error instanceof NumberError)) throw error;
+    throw pageProblem(name, `The ${name} in this link is invalid.`, error.message);
+  }
+}
+
 // MARK: Payments and contracts
 
-export async function send({ to = '', amount: text = '', asset = 0, memo }) {
+export async function send({ to = '', amount: text, asset: id = '0', memo }) {
   if (!addressBytes(to, chain.prefix)) {
     throw pageProblem('address', `“${to}” is no address of this chain.`,
       'One letter may be wrong. Copy it again.');
   }
+  const asset = parseQuery('asset', id, parseInteger);
   const unit = await unitOf(Number(asset));
-  const amount = amountFrom({ amount: text }, unit);
+  const amount = parseQuery('amount', text, parsePositiveAmount, unit);
   const { exists, authority } = await get(`accounts/${to}`);
   return {
     back: ['send', 'Back to the form'], title: `You send ${inUnits(amount, unit)}`,
@@ -93,16 +105,15 @@ export async function rights() {
 // MARK: Stake
 
 const place = ({ validator, origin, originEpoch }) =>
-  ({ validator, ...(origin && { origin: { validator: origin, exitEpoch: originEpoch } }) });
+  ({ validator, ...(origin && { origin: { validator: origin,
+    exitEpoch: parseQuery('epoch', originEpoch, parseInteger) } }) });
 /** As the command line names a validator. */
 const named = (validator) => quoted(monikers.get(validator) ?? validator);
 const sumOf = (amount) => (amount === 'all' ? amount : chain.typed(amount));
 
-function amountFrom({ amount }, { decimals } = chain) {
+function amountFrom({ amount }) {
   if (amount === 'all' || amount == null) return 'all';
-  const units = parseAmount(amount, decimals);
-  if (!units) throw pageProblem('amount', `“${amount}” is no amount.`, 'Write it like 12.5.');
-  return units;
+  return parseQuery('amount', amount, parsePositiveAmount, chain);
 }
 
 /** What a fault costs, and when stake that leaves now is free. */
@@ -117,7 +128,7 @@ async function risks(validator) {
 }
 
 export async function delegate({ validator, amount: text }) {
-  const amount = amountFrom({ amount: text ?? '' });
+  const amount = parseQuery('amount', text, parsePositiveAmount, chain);
   const { free, counts, risk } = await risks(validator);
   return {
     back: ['validators', 'Back to the validators'],
@@ -146,10 +157,11 @@ export async function leave(query) {
 
 async function putBack(query) {
   const { validator, epoch } = query;
+  const exitEpoch = parseQuery('epoch', epoch, parseInteger);
   return {
     title: 'You put stake back', lead: html`to ${who(validator)}.`,
     terms: [['It earns and votes', 'again from now on']],
-    action: { type: 'cancelUnbonding', validator, exitEpoch: epoch,
+    action: { type: 'cancelUnbonding', validator, exitEpoch,
       origin: place(query).origin, amount: amountFrom(query) },
     command: `stake cancel ${named(validator)} all`, done: 'Your stake is back',
   };
@@ -263,7 +275,8 @@ export const petition = about('signPetition', ({ id, petitions }, { kind }) => (
 export async function represent({ topic, account = '', weight = '' }) {
   const hasSome = lentFor(await getMine('/representatives'), topic).length;
   const chosen = account.split(',').filter(Boolean).map((each, index) =>
-    ({ account: each, weight: Number(weight.split(',')[index]) }));
+    ({ account: each,
+      weight: Number(parseQuery('weight', weight.split(',')[index], parseInteger)) }));
   const names = chosen.map((each) => `${each.account}=${each.weight / 100}%`).join(' ');
   return {
     title: chosen.length ? 'You choose who votes for you' : 'Nobody votes for you any more',

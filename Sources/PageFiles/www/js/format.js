@@ -25,14 +25,6 @@ export function rounded(amount, decimals, isUp) {
   return exact(((value + (isUp ? step - 1n : 0n)) / step) * step, decimals);
 }
 
-/** @returns base units as a text of digits; null if somebody wrote no amount. */
-export function parseAmount(text, decimals) {
-  const [, digits = '', rest = ''] = /^(\d[\d, ]*)?(?:\.(\d*))?$/.exec(text.trim()) ?? [];
-  if (rest.length > decimals) return null;
-  const units = BigInt(digits.replace(/[, ]/g, '') + rest.padEnd(decimals, '0'));
-  return units > 0n && units < 1n << 64n ? String(units) : null;
-}
-
 /** A part of a whole, both of them whole numbers of any size, with one place behind the point. */
 export const percent = (part, whole) =>
   `${BigInt(whole) && exact((BigInt(part) * 1000n) / BigInt(whole), 1)}%`;

@@ -2,7 +2,9 @@
 // path of a field, such as `0.payments.1.amount`, is the name of its input.
 
 import { addressBytes, addressNamed, button, capital, chain, field as line, html, pageProblem,
-  parseAmount, select, utf8 } from './kit.js';
+  select, utf8 } from './kit.js';
+import { NumberError, inputText, parseAmount, parseDuration, parseInteger, parseRatio }
+  from './numbers.js';
 
 export class Mistake extends Error {
   constructor(name, message) {
@@ -17,20 +19,13 @@ export function unused(name, address, place) {
   throw new Mistake(place, 'Another address has this name.');
 }
 
-const lengths = [86_400_000, 3_600_000, 60_000, 1_000, 1];
-
-/** Each unit once, the greatest first: `1h2h` is a slip. */
-export function parseDuration(text) {
-  const sum = /^(?=.)(\d+ *d *)?(\d+ *h *)?(\d+ *m *)?(\d+ *s *)?(\d+ *ms)?$/.exec(text)?.slice(1)
-    .reduce((total, part = '0', index) => total + parseInt(part) * lengths[index], 0);
-  return Number.isSafeInteger(sum) ? sum : null;
-}
-
-function parseRatio(text) {
-  const [, above, below] = /^(\d+) *\/ *([1-9]\d*)$/.exec(text) ?? [];
-  if (above) return { numerator: Number(above), denominator: Number(below) };
-  const [, whole, rest = ''] = /^(\d+)(?:\.(\d{1,4}))? *%$/.exec(text) ?? [];
-  return whole && { numerator: Number(whole + rest), denominator: 100 * 10 ** rest.length };
+/** Parses the input called `name`, and reports an invalid number at that input. */
+export function parseField(typed, name, parse, options) {
+  try {
+    return parse((typed.get(name) ?? '').trim(), options);
+  } catch (error) {
+    throw error instanceof NumberError ? new Mistake(name, error.message) : error;
+  }
 }
 
 const matching = (pattern) => (text) => pattern.exec(text.toLowerCase())?.[0];
@@ -45,14 +40,13 @@ const types = {
     ? addressNamed(text).toLowerCase() : null),
     'This is no address of this chain, and no name that this page knows.'],
   asset: [(text) => Number(text || 0)],
-  integer: [matching(/^\d+$/), 'Write a whole number.'],
+  integer: [parseInteger],
   hash: [matching(/^[0-9a-f]{64}$/), 'Write 64 hexadecimal digits.'],
   bytes: [matching(/^([0-9a-f]{2})*$/), 'Write bytes like 00ff.'],
   symbol: [matching(/^[a-z][a-z\d]{1,11}$/), 'Write 2 to 12 letters or digits, like gold.'],
   duration: [parseDuration, 'Write it like 2h or 3d.'],
   ratio: [parseRatio, 'Write it like 12% or 1/3.'],
-  amount: [(text, { decimals = chain.decimals }) => (text === '0' ? text
-    : parseAmount(text.replace(/ *[a-z]+$/i, ''), decimals)), 'Write an amount like 12.5.'],
+  amount: [(text, { unit = chain }) => parseAmount(text, unit)],
   time: [(text) => new Date(text).getTime() || null, 'Choose a day and a time.'],
 };
 
@@ -60,11 +54,13 @@ function readScalar(field, typed, path) {
   const text = (typed.get(path) ?? '').trim();
   if (!text && !field.required) return field.type === 'asset' ? 0 : undefined;
   const [parse, complaint] = types[field.name === 'arguments' ? 'bytes' : field.type] ?? types.text;
-  const value = parse(text, field);
+  const value = parseField(typed, path, parse, field);
   if (value == null) throw new Mistake(path, complaint);
   if (field.min != null && ['integer', 'amount', 'duration'].includes(field.type)
     && (BigInt(value) < BigInt(field.min) || BigInt(value) > BigInt(field.max))) {
-    throw new Mistake(path, `From ${field.min} to ${field.max}.`);
+    const bound = (limit) => (field.type === 'amount' ? inputText(limit, field.unit.decimals)
+      : `${limit}${field.type === 'duration' ? 'ms' : ''}`);
+    throw new Mistake(path, `Enter a value from ${bound(field.min)} to ${bound(field.max)}.`);
   }
   return value;
 }
@@ -81,24 +77,29 @@ const indices = (typed, path) => [...new Set([...typed.keys()]
   .filter((name) => name.startsWith(`${path}.`))
   .map((name) => Number(name.slice(path.length + 1).split('.')[0])))];
 
-export function read(fields, typed, path, assets, ofParent) {
+/** The asset that a group's amounts are in, if the group defines or selects one. */
+function unitIn(fields, typed, path, assets) {
+  const decimals = fields.find(({ name }) => name === 'decimals');
+  if (decimals) {
+    return { symbol: typed.get(`${path}.symbol`).trim(),
+      decimals: Number(readScalar(decimals, typed, `${path}.decimals`)) };
+  }
+  return assets.find(({ asset }) => String(asset) === typed.get(`${path}.asset`));
+}
+
+export function read(fields, typed, path, assets, parentUnit = chain) {
   if (fields.some(({ type }) => type === 'parameter')) return readParameter(typed, path);
-  const asset = Number(typed.get(`${path}.asset`) || 0);
-  // Who creates an asset says how its amounts are written.
-  const own = typed.get(`${path}.decimals`);
-  const decimals = own ? Number(own)
-    : ofParent ?? assets.find((each) => each.asset === asset)?.decimals;
+  const unit = unitIn(fields, typed, path, assets) ?? parentUnit;
   const values = {};
   for (const field of fields) {
     const { name, type } = field;
     const place = `${path}.${name}`;
     if (type === 'list') {
       values[name] = indices(typed, place).map((index) =>
-        read(field.fields, typed, `${place}.${index}`, assets, own && Number(own)));
-    } else if (type === 'object') values[name] = read(field.fields, typed, place, assets);
+        read(field.fields, typed, `${place}.${index}`, assets, unit));
+    } else if (type === 'object') values[name] = read(field.fields, typed, place, assets, unit);
     else {
-      values[type === 'time' ? `${name}Ms` : name] = readScalar({ ...field, decimals }, typed,
-        place);
+      values[type === 'time' ? `${name}Ms` : name] = readScalar({ ...field, unit }, typed, place);
     }
   }
   if (values.kind === 'linear') values.cliffMs ??= values.startMs;
@@ -115,7 +116,8 @@ export const reading = (act) => async (typed, { elements }) => {
     if (!(mistake instanceof Mistake)) throw mistake;
     const input = elements[mistake.name];
     input.setCustomValidity(mistake.message);
-    input.oninput = () => input.setCustomValidity('');
+    // The fix may be in another field, such as the asset of an amount.
+    input.form.oninput = () => input.setCustomValidity('');
     input.reportValidity();
   }
 };

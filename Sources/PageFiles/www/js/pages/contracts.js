@@ -1,9 +1,10 @@
 // All contracts; and one, with a form for each method that it describes.
 
 import { Mistake, Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, get,
-  handOver, heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, more, parseAmount,
-  parseDuration, part, post, proven, read, reading, section, select, small, sure, table, terms,
+  handOver, heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, more,
+  part, post, proven, read, reading, section, select, small, sure, table, terms,
   trouble, unitOf, valueText, who, whoText } from '../kit.js';
+import { inputText, parseAmount, parseDuration, parseInteger, splitAmount } from '../numbers.js';
 
 export const load = ({ query }) => get('contracts', Object.fromEntries(query));
 
@@ -82,23 +83,28 @@ export async function loadOne({ id, recall }) {
 
 /** The node finds the number; that it has this symbol is checked. */
 async function assetFrom(text) {
+  if (/^\d/.test(text)) return BigInt(parseInteger(text));
   const symbol = text.toLowerCase();
   if (symbol === 'native') return 0;
   const { asset } = await get(`assets/${encodeURIComponent(symbol)}`);
   return (await unitOf(asset)).symbol.toLowerCase() === symbol ? asset : null;
 }
 
-/** As the command line reads it: a time, a span, or an amount with its unit. */
+/** A u64 argument: an integer, a time, a duration, or an amount with its unit. */
 async function numberFrom(text) {
   const span = text === 'now' ? 0 : parseDuration(text.replace(/^\+/, ''));
-  if (span != null) return /^\d/.test(text) ? span : span + (await get('status')).timeMs;
+  if (span != null) return /^(\+|now)/.test(text) ? span + (await get('status')).timeMs : span;
   const [, day] = /^(\d{4}-\d\d-\d\d)(T[\d:.]+Z)?$/.exec(text) ?? [];
   // Browsers take 31 February for a day in March.
   if (day) return new Date(text).toJSON()?.startsWith(day) ? Date.parse(text) : null;
-  const [, amount, symbol] = /^([\d.]+) *([a-z][\w-]*)$/i.exec(text) ?? [];
-  const asset = symbol && await assetFrom(symbol);
-  if (asset == null) return null;
-  return Number(amount) === 0 ? 0 : parseAmount(amount, (await unitOf(asset)).decimals);
+  const [, symbol] = splitAmount(text);
+  if (!symbol) {
+    // `10.0` probably means tokens, but a number without a symbol is in base units.
+    const units = parseInteger(text);
+    return BigInt(text.replace(/\D/g, '')) === BigInt(units) ? units : null;
+  }
+  const asset = await assetFrom(symbol);
+  return asset == null ? null : parseAmount(text, { ...await unitOf(asset), symbol });
 }
 
 const types = {
@@ -122,7 +128,7 @@ async function settled(field, index) {
   const text = field.value;
   const refuse = ({ message }) => { throw new Mistake(`0.${index}`, `${message} ${hint}`); };
   if (!parse) return field;
-  const value = /^\d+$/.test(text) ? BigInt(text) : await parse(text).catch(refuse);
+  const value = await parse(text).catch(refuse);
   if (value == null || value < 0 || value >= 2n ** 64n) refuse({ message: 'This does not fit.' });
   return { ...field, text, value: String(value) };
 }
@@ -147,7 +153,8 @@ function methodForm({ data: { contract: { address, code }, assets }, state, redr
       .catch((failure) => ({ failure }));
     return redraw();
   });
-  const typed = { '0.depositMax': chain.exact(1000 * chain.parameter('contracts.byteDeposit')) };
+  const deposit = 1000n * BigInt(chain.parameter('contracts.byteDeposit'));
+  const typed = { '0.depositMax': `${inputText(deposit, chain.decimals)} ${chain.symbol}` };
   return [form(act, 'Review the call', html`${inputs(fields, '0',
     { typed, assets, redraw, counts: state })}<button class="button plain" name="ask">Only
     ask</button> `),

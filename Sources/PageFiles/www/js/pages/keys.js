@@ -129,7 +129,7 @@ const forms = {
       { name: 'daily', type: 'list', min: 0, max: 4,
         description: `the most that leaves in a day, with fees and stake in ${chain.symbol}`,
         fields: [{ name: 'asset', type: 'asset' }, must('amount', 'amount')] }],
-    first: () => ({ lasts: '30d', daily: [{ amount: '0.1' }] }),
+    first: () => ({ lasts: '30d', daily: [{ amount: chain.decimals ? '0.1' : '1' }] }),
     async deed({ key: text, lasts, daily }, { account }, typed) {
       const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
       if (!may[0]) throw new Mistake('0.key', 'Choose below what it may do.');

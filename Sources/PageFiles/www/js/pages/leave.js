@@ -1,7 +1,8 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
-import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, select, time, times,
-  whoText } from '../kit.js';
+import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, parseField, reading,
+  select, time, times, whoText } from '../kit.js';
+import { parsePositiveAmount } from '../numbers.js';
 
 export const load = ({ data }) => data ?? gather(
   { validators: learnValidators(), free: get('staking').then(({ exit }) => exit.free.atMs) });
@@ -20,7 +21,12 @@ export function view(page) {
   const isMove = section === 'move';
   const from = query.get('validator');
   const name = whoText(from);
-  const review = (typed) => goTo(`do/${section}`, [...query, ...typed].filter(([, text]) => text));
+  const review = reading((typed) => {
+    if (!['', 'all'].includes(typed.get('amount'))) {
+      parseField(typed, 'amount', parsePositiveAmount, chain);
+    }
+    goTo(`do/${section}`, [...query, ...typed].filter(([, text]) => text));
+  });
   const others = validators.filter(({ operator, status }) =>
     operator !== from && status === 'active');
   return asking(isMove ? 'Move stake' : 'Take stake back', html`from ${bdi(name)}.`, review, [

@@ -1,16 +1,20 @@
 // A form to send tokens.
 
-import { addressNamed, asking, field, getMine, goTo, inUnits, select } from '../kit.js';
+import { addressNamed, asking, chain, field, getMine, goTo, inUnits, parseField, reading, select }
+  from '../kit.js';
+import { parsePositiveAmount } from '../numbers.js';
 
 export const load = () => getMine();
 
 export function view({ data: account, query }) {
   const assets = account?.balances.map((each) =>
     [each.asset, `${inUnits(each.amount, each)} that are free`]) ?? [];
-  const review = (typed) => {
+  const review = reading((typed) => {
+    const unit = account?.balances.find(({ asset }) => String(asset) === typed.get('asset'));
+    parseField(typed, 'amount', parsePositiveAmount, unit ?? chain);
     typed.set('to', addressNamed(typed.get('to')));
     goTo('do/send', typed);
-  };
+  });
   return asking('Send', '', review, [
     field({ name: 'to', label: 'To', required: true, value: query.get('to'),
       hint: 'An address, or a name that this page knows' }),

@@ -3,8 +3,9 @@
 
 import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get,
   getMine, goTo, heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono,
-  nativeOf, note, numbered, paragraphs, part, percent, proven, quiet, section, select, small, soft,
-  sure, table, terminal, terms, time, times } from '../kit.js';
+  nativeOf, note, numbered, paragraphs, parseField, part, percent, proven, quiet, reading, section,
+  select, small, soft, sure, table, terminal, terms, time, times } from '../kit.js';
+import { parsePositiveAmount } from '../numbers.js';
 import { ballots } from './account.js';
 
 const epochsShown = 30;
@@ -117,8 +118,12 @@ function stakeForm({ data: { staking, free }, state, set }, rows) {
     ?? rows.find(({ status }) => status === 'active') ?? rows[0];
   if (!chosen) return '';
   const choose = ({ target }) => set({ chosen: target.value });
+  const review = reading((typed) => {
+    parseField(typed, 'amount', parsePositiveAmount, chain);
+    goTo('do/delegate', typed);
+  });
   return html`<div class="two">${section('stake', html`Stake with
-    ${bdi(chosen.moniker)}`, form((typed) => goTo('do/delegate', typed), 'Review my stake',
+    ${bdi(chosen.moniker)}`, form(review, 'Review my stake',
       html`<div class="thirds halves">${select('validator', 'Validator',
         rows.map(({ operator, moniker }) => [operator, moniker]), chosen.operator, choose)}
         ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
