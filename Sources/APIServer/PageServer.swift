@@ -5,6 +5,9 @@ import UnixSignals
 
 /// Serves the page from this program to a browser on this machine, in front of a node anywhere: the
 /// page asks its own origin, and what it asks goes on to the node.
+///
+/// The node is untrusted. Browsers store the wallet's keys per origin, so any script that the node
+/// could run at this origin could sign with them.
 public struct PageServer: Sendable {
     public struct Question: Sendable {
         public let method: String
@@ -32,9 +35,11 @@ public struct PageServer: Sendable {
 
     /// Of a batch of transactions.
     private static let bodyBytesMax = 8 << 20
-    private static let keptHeaders = [
-        "content-type", "cache-control", "etag", "retry-after", "content-disposition",
-        "x-content-type-options", "content-security-policy",
+    private static let keptHeaders = ["cache-control", "etag", "retry-after"]
+    private static let binaryType = "application/octet-stream"
+    /// The API's media types. A browser runs none of them as a document or a script.
+    private static let relayedTypes = [
+        "application/json", "application/problem+json", "text/event-stream", binaryType,
     ]
 
     private let port: Int
@@ -73,7 +78,10 @@ public struct PageServer: Sendable {
         guard parts.count > 1, parts[0] == "v1", [.get, .post].contains(request.method) else {
             return PageRoutes.answer(request) ?? Response(status: .notFound)
         }
-        return try await forward(request)
+        var response = try await forward(request)
+        response.headers[.contentSecurityPolicy] = "sandbox; default-src 'none'"
+        response.headers[.xContentTypeOptions] = "nosniff"
+        return response
     }
 
     private func forward(_ request: Request) async throws -> Response {
@@ -89,17 +97,33 @@ public struct PageServer: Sendable {
             // The page knows by this status that the node is gone.
             return Response(status: .badGateway)
         }
-        var response = Response(
-            status: HTTPResponse.Status(code: answer.status),
+        return PageServer.relay(answer)
+    }
+
+    private static func relay(_ answer: Answer) -> Response {
+        let declaredType = answer.headers["content-type"]?.prefix { !"; ".contains($0) }
+        // Send our own spelling: browsers read "application/json;, text/html" as HTML.
+        let type = relayedTypes.first { $0 == declaredType?.lowercased() }
+        let isError = (400..<600).contains(answer.status)
+        guard isError || (200..<300).contains(answer.status) && type != nil else {
+            return Response(status: .badGateway)
+        }
+        let status = HTTPResponse.Status(code: answer.status)
+        var headers = HTTPFields()
+        for name in keptHeaders {
+            if let value = answer.headers[name] { headers.set(name, to: value) }
+        }
+        // A proxy's HTML error page keeps its status and loses its body.
+        guard let type else { return Response(status: status, headers: headers) }
+        headers[.contentType] = type
+        if type == binaryType { headers[.contentDisposition] = "attachment" }
+        return Response(
+            status: status, headers: headers,
             body: ResponseBody { writer in
                 for try await part in answer.body {
                     try await writer.write(ByteBuffer(bytes: part))
                 }
                 try await writer.finish(nil)
             })
-        for name in PageServer.keptHeaders {
-            if let value = answer.headers[name] { response.headers.set(name, to: value) }
-        }
-        return response
     }
 }

@@ -9,6 +9,7 @@ import contextlib
 import json
 import os
 import pathlib
+import random
 import re
 import shutil
 import signal
@@ -194,7 +195,7 @@ def decide(browser, net, value):
 def read_document(browser, net, folder):
     """A document is saved as it was proposed, and a voter is told where the node lacks it."""
     file = folder / "budget.csv"
-    file.write_bytes(os.urandom(600_000))
+    file.write_bytes(random.Random(1).randbytes(600_000))
     proposal = net.run("gov", "propose", "param", "gov.spendSmallDelay=8s", "--attach", file,
                        "--from", "alice", "-q")
     browser.driver.execute_cdp_cmd(

@@ -29,6 +29,21 @@ final class NodeForwarder: Sendable {
         request.httpMethod = question.method
         if question.method != "GET" { request.httpBody = Data(question.body) }
         request.setValue(question.contentType, forHTTPHeaderField: "Content-Type")
+        return try await send(request)
+    }
+
+    /// The URL to which the node redirects requests, if it does.
+    func redirectTarget() async -> String? {
+        let path = "/v1/chain"
+        guard let url = URL(string: base + path),
+            let answer = try? await send(URLRequest(url: url)), (300..<400).contains(answer.status),
+            let location = answer.headers["location"],
+            let target = URL(string: location, relativeTo: url)?.absoluteString
+        else { return nil }
+        return target.hasSuffix(path) ? String(target.dropLast(path.count)) : target
+    }
+
+    private func send(_ request: URLRequest) async throws -> PageServer.Answer {
         if let plain = PlainRequest(request) { return try await NodeForwarder.whole(plain) }
         return try await receiver.receive(session.dataTask(with: request))
     }
@@ -57,7 +72,8 @@ extension PageServer.Answer {
 private final class AnswerReceiver: NSObject, URLSessionDataDelegate, Sendable {
     private struct Open {
         var head: CheckedContinuation<PageServer.Answer, any Error>?
-        let stream: AsyncThrowingStream<[UInt8], any Error>
+        /// Released with the head, so that a response that nobody reads cancels its request.
+        var stream: AsyncThrowingStream<[UInt8], any Error>?
         let body: AsyncThrowingStream<[UInt8], any Error>.Continuation
     }
 
@@ -83,12 +99,25 @@ private final class AnswerReceiver: NSObject, URLSessionDataDelegate, Sendable {
         let found = open.withLock { all in
             let found = all[dataTask.taskIdentifier]
             all[dataTask.taskIdentifier]?.head = nil
+            all[dataTask.taskIdentifier]?.stream = nil
             return found
         }
-        if let found {
-            found.head?.resume(returning: PageServer.Answer(response, body: found.stream))
-        }
         completionHandler(.allow)
+        if let head = found?.head, let stream = found?.stream {
+            head.resume(returning: PageServer.Answer(response, body: stream))
+        }
+    }
+
+    /// Following a redirect would let the node send requests to other services on this machine.
+    func urlSession(
+        _ session: URLSession, task: URLSessionTask,
+        willPerformHTTPRedirection response: HTTPURLResponse, newRequest request: URLRequest,
+        completionHandler: @escaping (URLRequest?) -> Void
+    ) {
+        let body = AsyncThrowingStream<[UInt8], any Error> { $0.finish() }
+        let found = open.withLock { $0.removeValue(forKey: task.taskIdentifier) }
+        completionHandler(nil)
+        found?.head?.resume(returning: PageServer.Answer(response, body: body))
     }
 
     func urlSession(_ session: URLSession, dataTask: URLSessionDataTask, didReceive data: Data) {

@@ -33,8 +33,14 @@ struct OpenCommand: AsyncParsableCommand {
 
     func run() async throws {
         let node = try options.client().trusting
-        let chain = try await node.get(Routes.chain).chainID
         let forwarder = NodeForwarder(node)
+        if let target = await forwarder.redirectTarget() {
+            throw CommandError(
+                "page.redirect",
+                "the node redirects to \(printable(target)); the web wallet follows no redirects",
+                hint: "if you trust that URL, pass it to --node", exit: .refused)
+        }
+        let chain = try await node.get(Routes.chain).chainID
         let address =
             "http://localhost:\(port)/" + (options.checkpoint.map { "?checkpoint=\($0)" } ?? "")
         let server = PageServer(port: port, ask: forwarder.ask) { [noBrowser] in
