@@ -31,6 +31,7 @@ let package = Package(
             name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
         .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
+        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(name: "CPrefetch"),
 
         // The pure core: no I/O, no clock, no chance, no tasks, no Foundation.
@@ -110,7 +111,7 @@ let package = Package(
             name: "APIServer",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-                "PageFiles", "Discovery", "Sockets",
+                "PageFiles", "Discovery", "Sockets", "CZlib",
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -195,7 +196,9 @@ let package = Package(
             resources: [.copy("Scenarios")]),
         .testTarget(
             name: "LedgerTests",
-            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger"]),
+            dependencies: [
+                "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger",
+            ]),
         .testTarget(
             name: "ReplicaTests",
             dependencies: ["Codec", "Cryptography", "Chain", "Consensus", "Replica"]),
@@ -316,22 +319,10 @@ if isFuzzer {
             linkerSettings: [.unsafeFlags(sanitizers + ["-use-ld=lld"])]))
 }
 
-// For a whole run of Tools/test: one optimised build serves the tests and the real validators of
-// .ci/run. The tests compute for minutes instead of half an hour, and nothing is compiled twice.
+// Tools/test builds in release mode with testability and assertions, so one build serves both the
+// unit tests and the end-to-end stages of .ci/run. This build is never shipped.
 let isChecked = Context.environment["ALTHING_CHECKED"] == "1"
 let asserting: Set = ["Consensus", "Node"]
-// Command lines spend their time in other targets, or waiting.
-let unhurried: Set = ["Harness", "faults", "benchmark"]
-
-// A new clone should see its first block soon, and the optimiser would keep it waiting for these.
-// No block passes through them, and the time of an answer is that of Foundation's encoder.
-var unoptimised: Set = [
-    "althing", "AlthingClient", "API", "ContractKit", "GenesisTool", "KeyTool", "Terminal",
-]
-// The program simulates a few minutes of a devnet; the tests and campaigns simulate days.
-if !isChecked, Context.environment["ALTHING_CAMPAIGN"] != "1" {
-    unoptimised.insert("Simulator")
-}
 
 // Other targets compile the code of these again for their own types. The rest is called too seldom
 // to be worth that time of the build.
@@ -349,18 +340,18 @@ for target in package.targets where target.type != .system {
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
         .enableExperimentalFeature("Lifetimes"),
     ]
-    let isUnhurried = target.isTest || unhurried.contains(target.name)
-    if unoptimised.contains(target.name) || isChecked && isUnhurried {
-        // The optimiser would take longer over this code than the code runs, and a job of its own
-        // for the module would expand every macro twice.
-        target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
-    } else if inlined.contains(target.name) {
+    if inlined.contains(target.name) {
         // Generic code is specialised across targets: a decoder runs thirteen times faster.
         target.swiftSettings?.append(
             .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)))
     }
     if isChecked {
         target.swiftSettings?.append(.unsafeFlags(["-enable-testing"]))
+    }
+    if isChecked, target.type != .regular {
+        // Tests and command parsing take longer to optimise than to run. Emitting the module in a
+        // separate job would expand every macro twice.
+        target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
     }
     if isChecked, asserting.contains(target.name) {
         target.swiftSettings?.append(.unsafeFlags(["-assert-config", "Debug"]))

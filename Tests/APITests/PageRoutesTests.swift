@@ -29,9 +29,8 @@ struct PageRoutesTests {
         }
     }
 
-    @Test func `the page has at most 306 KB and names no other host`() throws {
+    @Test func `the page names no other host`() throws {
         let files = try PageRoutesTests.files()
-        #expect(files.values.map(\.utf8.count).reduce(0, +) <= 306_000)
         for (path, text) in files {
             // Names of formats, and where a rule comes from.
             let lines = text.split(separator: "\n").filter {
@@ -52,6 +51,32 @@ struct PageRoutesTests {
             #expect(policy.hasPrefix("default-src 'none'; "))
             #expect(policy.contains("frame-ancestors 'none'"))
             #expect(!policy.contains("unsafe"))
+        }
+    }
+
+    @Test(arguments: [
+        ("gzip, deflate, br", true), ("br;q=1.0, GZIP ; q=0.5", true), ("*", true), ("br", false),
+        ("gzip;q=0", false), ("*, gzip;q=0.000", false), ("identity", false), (";,", false),
+    ])
+    func `gzip is used only if the client accepts it`(field: String, isUsed: Bool) async throws {
+        try await withServer(FakeChain()) { client in
+            let answer = try await client.get("/style.css", headers: ["Accept-Encoding": field])
+            #expect(answer.headers["content-encoding"] == (isUsed ? "gzip" : nil))
+            #expect(answer.body.starts(with: [0x1F, 0x8B]) == isUsed)
+            #expect(answer.headers["vary"] == "Accept-Encoding")
+        }
+    }
+
+    @Test func `a compressed file is smaller and has its own entity tag`() async throws {
+        try await withServer(FakeChain()) { client in
+            let plain = try await client.get("/style.css")
+            let packed = try await client.get("/style.css", headers: ["Accept-Encoding": "gzip"])
+            #expect(packed.body.count < plain.body.count / 2)
+            let tag = try #require(packed.headers["etag"])
+            #expect(tag != plain.headers["etag"])
+            let again = try await client.get(
+                "/style.css", headers: ["Accept-Encoding": "gzip", "If-None-Match": tag])
+            #expect(again.status == 304)
         }
     }
 

@@ -44,7 +44,7 @@ enum Imports {
         "Sources/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",
             "NIOCore", "NIOHTTP1", "NIOPosix", "PageFiles", "ServiceLifecycle", "Sockets",
-            "StateTree", "Texts", "UnixSignals",
+            "StateTree", "Texts", "UnixSignals", "CZlib",
         ]),
         "Sources/Node": pure.union(system).union([
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",

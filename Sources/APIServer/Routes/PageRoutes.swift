@@ -28,11 +28,21 @@ struct PageRoutes {
         return files
     }()
 
+    /// Compressed once, so that requests cost no CPU time. Each has its own entity tag.
+    private static let gzipFiles = files.compactMapValues {
+        Gzip.compress($0.bytes).map(KeptBytes.init)
+    }
+
     /// Nil unless the request asks for a file of the page.
     static func answer(_ request: Request) -> Response? {
         let path = "/" + PathPattern.parts(of: request.uri.path).joined(separator: "/")
         guard [.get, .head].contains(request.method), let file = files[path] else { return nil }
-        var response = request.answer(file, type: mediaType(of: path), keeping: .whileUnchanged)
+        let acceptsGzip = Gzip.isAccepted(by: request.headers[values: .acceptEncoding])
+        let compressed = acceptsGzip ? gzipFiles[path] : nil
+        var response = request.answer(
+            compressed ?? file, type: mediaType(of: path), keeping: .whileUnchanged)
+        if compressed != nil, response.status == .ok { response.headers[.contentEncoding] = "gzip" }
+        response.headers[.vary] = "Accept-Encoding"
         response.headers[.contentSecurityPolicy] = policy
         response.headers[.xContentTypeOptions] = "nosniff"
         response.headers.set("Referrer-Policy", to: "no-referrer")
