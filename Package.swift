@@ -178,6 +178,12 @@ let package = Package(
             ],
             path: "Tools/benchmark"),
 
+        // Shared by the ledger's tests and its fuzz target.
+        .target(
+            name: "LedgerFixtures",
+            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Ledger"],
+            path: "Tests/LedgerFixtures"),
+
         // One test target per target.
         .testTarget(name: "CodecTests", dependencies: ["Codec"]),
         .testTarget(name: "MachineTests", dependencies: ["Machine"]),
@@ -197,7 +203,7 @@ let package = Package(
         .testTarget(
             name: "LedgerTests",
             dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger",
+                "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LedgerFixtures",
             ]),
         .testTarget(
             name: "ReplicaTests",
@@ -302,7 +308,7 @@ var fuzzed: [Target.Dependency] {
     [
         "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Consensus", "Ledger", "Replica",
         "Host", "LightClient", "Networking", "Storage", "Terminal", "KeyTool", "GenesisTool",
-        "Machine", "Discovery", .product(name: "NIOCore", package: "swift-nio"),
+        "Machine", "Discovery", "LedgerFixtures", .product(name: "NIOCore", package: "swift-nio"),
     ]
 }
 

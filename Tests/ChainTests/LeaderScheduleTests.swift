@@ -16,7 +16,7 @@ import Testing
     }
 
     private static func leaders(
-        _ powers: [UInt64], views: UInt64, seed: Digest = seed, revision: Revision = .two
+        _ powers: [UInt64], views: UInt64, seed: Digest = seed, revision: Revision = .newest
     ) throws -> [UInt16] {
         var schedule = LeaderSchedule(seed: seed, validators: try set(powers), revision: revision)
         return (1...views).map { schedule.leader(of: View($0)) }

@@ -104,8 +104,9 @@ import Testing
     @Test func `P20 the engine itself asks for ancestors, and executes each block once`() throws {
         try start("D", "leader=29000 advance=60000")
         #expect(
-            try run("certificate A,B,C notarize 3 h3 from=A", "wait 200").contains(
-                "fetch h3 from A"))
+            try run("certificate A,B,C notarize 3 h3 from=A", "wait 200").contains {
+                $0.hasPrefix("fetch h3 from")
+            })
         // What is executed next must not wait for something that nobody asked for.
         let asked = try run("available h3", "wait 200")
         #expect(asked.contains { $0.hasPrefix("fetch h1 from") })

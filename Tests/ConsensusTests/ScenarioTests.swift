@@ -29,7 +29,7 @@ import Testing
             .appendingPathComponent(name)
         let text = try String(
             contentsOf: isRegenerating ? source : copy, encoding: .utf8)
-        let runner = ScenarioRunner()
+        let runner = ScenarioRunner(revision: .one)
         var result: [String] = []
         for block in Script(text).blocks {
             result += block.head
@@ -62,7 +62,7 @@ extension ScenarioTests {
     func `a script gives the same effects where turns follow the power`(name: String) throws {
         let folder = try #require(Bundle.module.url(forResource: "Scenarios", withExtension: nil))
         let text = try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8)
-        let runner = ScenarioRunner(revision: .two)
+        let runner = ScenarioRunner()
         for block in Script(text).blocks where !block.commands.isEmpty {
             let output = try runner.run(block.commands)
                 .flatMap { $0.split(separator: "\n").map(String.init) }

@@ -36,7 +36,7 @@ struct StoredGenesis {
         return Instance(
             chainID: cast.genesis.chainID, epoch: Epoch(epoch), base: base,
             validators: instance.validators, boundary: Height(16 * epoch + 16),
-            previousSeed: epoch == 0 ? nil : cast.genesisHash)
+            previousSeed: epoch == 0 ? nil : cast.genesisHash, revision: .newest)
     }
 
     /// A certificate that one validator has signed.

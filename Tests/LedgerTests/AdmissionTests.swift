@@ -37,17 +37,17 @@ import Testing
                 == .expired(validUntil: Height(0), height: Height(1)))
     }
 
-    @Test func `other lanes may not be valid for more than 20,000 heights`() {
+    @Test(arguments: Revision.allCases)
+    func `only lane 0 may be valid indefinitely`(revision: Revision) {
+        let chain = TestChain(TestChain.genesis(revision: revision))
+        let limit = Height(revision == .one ? 20_001 : 2_000_001)
+        var transaction = chain.transfer(lane: 1)
+        transaction.validUntil = limit
+        #expect(chain.rejection(transaction) == nil)
+        transaction.validUntil = limit.advanced(by: 1)
         #expect(
-            rejection {
-                $0.lane = 1
-                $0.validUntil = Height(20_001)
-            } == nil)
-        #expect(
-            rejection {
-                $0.lane = 1
-                $0.validUntil = Height(20_002)
-            } == .validityTooLong(validUntil: Height(20_002), limit: Height(20_001)))
+            chain.rejection(transaction)
+                == .validityTooLong(validUntil: transaction.validUntil, limit: limit))
         #expect(rejection { $0.validUntil = Height(.max) } == nil)
     }
 
@@ -130,8 +130,7 @@ import Testing
     @Test func `the gas limit lies between what the transaction needs and the block`() {
         #expect(rejection { $0.gasLimit = 0 } == .gasLimitZero)
         let signed = chain.signed(chain.transfer())
-        let needed = GasSchedule.intrinsic(
-            signed.transaction, byteCount: signed.encodedByteCount, signatureCount: 1)
+        let needed = chain.minimumGas(of: signed)
         #expect(
             rejection { $0.gasLimit = needed - 1 }
                 == .gasLimitTooLow(limit: needed - 1, needed: needed))

@@ -12,7 +12,7 @@ import Testing
     /// 4 M gas at the floor of a thousandth.
     private static let least: UInt64 = 4_000
 
-    private func chain(_ revision: Revision = .two) -> TestChain {
+    private func chain(_ revision: Revision = .newest) -> TestChain {
         TestChain(TestChain.genesis(revision: revision))
     }
 

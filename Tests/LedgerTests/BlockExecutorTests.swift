@@ -13,7 +13,7 @@ import Testing
         var world: EpochWorld
         var random: SeededGenerator
 
-        init(seed: UInt64) throws {
+        init(seed: UInt64, revision: Revision = .newest) throws {
             random = SeededGenerator(seed: seed)
             let election = Election { facts in
                 let start = Int(facts.epoch.value)
@@ -23,7 +23,9 @@ import Testing
                         power: UInt64(10 + index))
                 }
             }
-            world = try EpochWorld(validators: 7, epochLength: 3, election: election) {
+            world = try EpochWorld(
+                validators: 7, epochLength: 3, election: election, revision: revision
+            ) {
                 try $0.set("staking.unbonding", to: .integer(120_000))
             }
         }
@@ -95,7 +97,8 @@ import Testing
     /// With the greatest header it is a block of the greatest length: one that can still be given
     /// to those who ask for it.
     @Test func `SEC-20 a body of the greatest length is valid, one byte more is not`() throws {
-        let world = try EpochWorld()
+        // Since version 2 bytes use gas, and the gas limit is reached first.
+        let world = try EpochWorld(revision: .one)
         let empty = try world.built(world.job()).block
         func block(last: Int) throws -> Block {
             let sizes = [Int](repeating: 48 * 1024, count: 10) + [last]
@@ -245,12 +248,15 @@ import Testing
         #expect(executor.build(job(on: b2, view: 6), shouldStop: { false }) == nil)
     }
 
-    @Test func `SEC-17 S43 the same history gives the same root in every process`() throws {
+    @Test(arguments: [Revision.one, .two])
+    func `SEC-17 S43 the same history gives the same root in every process`(revision: Revision)
+        throws
+    {
         // Dictionaries and sets are seeded anew in every process: a root that was recorded shows
         // that no order of theirs got into the state.
         var roots: [Digest] = []
         for _ in 0..<2 {
-            var walk = try Walk(seed: 43)
+            var walk = try Walk(seed: 43, revision: revision)
             for _ in 0..<40 {
                 _ = try walk.step()
             }
@@ -258,9 +264,11 @@ import Testing
             #expect(walk.world.head.height == Height(40))
         }
         #expect(roots[0] == roots[1])
-        #expect(roots[0].hex == BlockExecutorTests.recordedRoot)
+        #expect(roots[0].hex == BlockExecutorTests.recordedRoot[revision])
     }
 
-    private static let recordedRoot =
-        "2d37108e0b8a792fda81bb15bc05eff9f4b4d1489529dc6ff925259a0b6be362"
+    private static let recordedRoot: [Revision: String] = [
+        .one: "2d37108e0b8a792fda81bb15bc05eff9f4b4d1489529dc6ff925259a0b6be362",
+        .two: "da7f135eea7cd2ca9c8f3b5ecd5e7eef0f01c0c71d32022b5e98c9b0d84b308a",
+    ]
 }

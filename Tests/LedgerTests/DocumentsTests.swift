@@ -4,6 +4,7 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 private func document(_ name: String = "budget.csv", _ length: UInt64 = 5 << 20) -> Document {
     Document(name: name, length: UInt32(length), root: Digest(.documentLeaf, Array(name.utf8)))
@@ -13,7 +14,7 @@ private func document(_ name: String = "budget.csv", _ length: UInt64 = 5 << 20)
     /// What a text needs on a development chain; as much is added by 10 MiB.
     private static let base: UInt64 = 10_000_000
 
-    private var world = GovernanceWorld(revision: .two)
+    private var world = GovernanceWorld(revision: .newest)
 
     private static func action(_ documents: [Document], deposit: UInt64) -> Action {
         let draft = ProposalDraft(title: "T", body: "", decisions: [], deposit: Amount(deposit))
@@ -40,7 +41,7 @@ private func document(_ name: String = "budget.csv", _ length: UInt64 = 5 << 20)
 
     @Test func `no block of version 1 has the action`() throws {
         let action = Self.action([document()], deposit: Self.base)
-        let (old, new) = (try ContractWorld(revision: .one), try ContractWorld(revision: .two))
+        let (old, new) = (try ContractWorld(revision: .one), try ContractWorld(revision: .newest))
         let signers = [TestChain.alice, ContractWorld.payer]
         #expect(old.chain.rejection(old.transaction([action]), by: signers) == .needsRevision(.two))
         #expect(new.chain.rejection(new.transaction([action]), by: signers) == nil)

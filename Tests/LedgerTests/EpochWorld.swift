@@ -25,7 +25,7 @@ struct EpochWorld {
 
     init(
         validators count: Int = 4, epochLength: UInt64 = 4, election: Election = .standing,
-        bond: UInt64 = 1_000_000_000, commission: UInt16 = 0, revision: Revision = .one,
+        bond: UInt64 = 1_000_000_000, commission: UInt16 = 0, revision: Revision = .newest,
         kind: ChainKind = .development, edit: (inout Parameters) throws -> Void = { _ in }
     ) throws {
         var parameters = Parameters(kind: kind)

@@ -144,7 +144,8 @@ import Testing
             PauseTable.Entry(
                 module: .transfers, until: Timestamp(5), proposal: ProposalID(1)))
         let rules = Rules(
-            facts: world.rules.facts, parameters: world.rules.parameters, pauses: table)
+            facts: world.rules.facts, parameters: world.rules.parameters, pauses: table,
+            revision: world.rules.revision)
         func transaction(_ actions: [Action]) -> Transaction {
             Transaction(
                 chainID: world.rules.facts.chainID, sender: world.voters[0], sequence: 0,

@@ -12,7 +12,10 @@ import Testing
         let genesis = chain.genesis
         let state = chain.state
         #expect(Queries.chainFacts(over: state) == genesis.facts)
-        #expect(Queries.parameters(over: state) == genesis.parameters)
+        // The state also lists the parameters that the genesis leaves at their defaults.
+        var parameters = genesis.parameters
+        parameters.revision = .two
+        #expect(Queries.parameters(over: state) == parameters)
         #expect(Queries.asset(.native, over: state) == genesis.nativeAsset)
         #expect(Queries.supply(over: state) == genesis.supply)
         #expect(

@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test func `under revision one anybody adds to a deposit what is missing`() throws {
-        var world = GovernanceWorld()
+        var world = GovernanceWorld(revision: .one)
         let id = try world.submit(deposit: Amount(2_000_000))
         let least = Self.required / 64
         #expect(

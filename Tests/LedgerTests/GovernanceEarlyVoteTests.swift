@@ -11,7 +11,7 @@ import Testing
     private static let warmUp = 30 * Milliseconds.second
     private static let escrow = EscrowID(1)
 
-    private func world(revision: Revision = .two) throws -> GovernanceWorld {
+    private func world(revision: Revision = .newest) throws -> GovernanceWorld {
         var parameters = Parameters.development
         try parameters.set("staking.warmUp", to: .integer(Self.warmUp))
         return GovernanceWorld(
@@ -183,7 +183,7 @@ import Testing
         #expect(parameters.validate().isEmpty)
         #expect(parameters.warmUp > Staking.escrowPeriod(.development))
         var world = GovernanceWorld(
-            powers: [400_000, 300_000, 200_000, 100_000], parameters: parameters, revision: .two)
+            powers: [400_000, 300_000, 200_000, 100_000], parameters: parameters, revision: .newest)
         func release() { Staking.releaseEscrows(world.block, rules: world.rules, in: &world.state) }
         world.advance()
         slash(&world)

@@ -13,7 +13,7 @@ import Testing
 
     /// Votes on texts take a day, and two of them may be open.
     private func world(
-        places: UInt64 = 2, powers: [UInt64] = [40, 30, 20, 10], revision: Revision = .two
+        places: UInt64 = 2, powers: [UInt64] = [40, 30, 20, 10], revision: Revision = .newest
     ) throws -> GovernanceWorld {
         var parameters = Parameters.development
         try parameters.set("gov.textPlaces", to: .integer(places))

@@ -24,7 +24,7 @@ struct GovernanceWorld {
     ///   - revision: whose rules hold from the genesis on.
     init(
         powers: [UInt64] = [40, 30, 20, 10], treasury: UInt64 = 1_000_000_000,
-        parameters: Parameters = .development, revision: Revision = .one
+        parameters: Parameters = .development, revision: Revision = .newest
     ) {
         voters = powers.indices.map { GovernanceWorld.address(UInt8($0)) }
         block = BlockContext(

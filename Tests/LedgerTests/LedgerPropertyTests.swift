@@ -45,10 +45,12 @@ import Testing
         return chain.signed(transaction, by: signers)
     }
 
-    @Test(arguments: 1...8 as ClosedRange<UInt64>)
-    func `what is built is what executes, and no token appears or goes`(seed: UInt64) throws {
+    @Test(arguments: 1...8 as ClosedRange<UInt64>, Revision.allCases)
+    func `what is built is what executes, and no token appears or goes`(
+        seed: UInt64, revision: Revision
+    ) throws {
         var random = SeededGenerator(seed: seed)
-        var chain = TestChain()
+        var chain = TestChain(TestChain.genesis(revision: revision))
         let supply = Queries.supply(over: chain.state)
         var executedCount = 0
         var failedCount = 0
@@ -88,15 +90,17 @@ import Testing
         #expect(droppedCount > 20)
     }
 
-    @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `independent transactions give the same state in any order`(seed: UInt64) throws {
+    @Test(arguments: 1...4 as ClosedRange<UInt64>, Revision.allCases)
+    func `independent transactions give the same state in any order`(
+        seed: UInt64, revision: Revision
+    ) throws {
         var random = SeededGenerator(seed: seed)
-        let chain = TestChain()
+        let chain = TestChain(TestChain.genesis(revision: revision))
         var transactions = TestChain.people.map { person in
             chain.signed(
                 chain.transfer(
                     from: person, to: TestChain.nobody.address,
-                    amount: UInt64(person.number) * 10), by: [person])
+                    amount: UInt64(person.number) * 10_000), by: [person])
         }
         let first = try chain.execute(transactions)
         transactions.shuffle(using: &random)

@@ -37,9 +37,11 @@ import Testing
             execution.outcome.receiptsRoot == Receipt.root(of: [receipt], blockEvents: []))
     }
 
-    @Test func `a plain transfer costs about 25,000 gas`() throws {
+    @Test(arguments: Revision.allCases)
+    func `a plain transfer costs less than 30,000 gas`(revision: Revision) throws {
+        let chain = TestChain(TestChain.genesis(revision: revision))
         let gas = try chain.execute([chain.signed(chain.transfer())]).receipts[0].gasUsed
-        #expect((18_000...27_000).contains(gas))
+        #expect((revision == .one ? 18_000...27_000 : 28_000...29_000).contains(gas))
     }
 
     @Test func `an amount of zero fails`() throws {
@@ -130,7 +132,8 @@ import Testing
     }
 
     @Test func `gas that runs out undoes everything and costs the whole fee`() throws {
-        var chain = chain
+        // Since version 2 the minimum gas limit covers a plain transfer; see `GasBudgetTests`.
+        var chain = TestChain(TestChain.genesis(revision: .one))
         var transaction = chain.transfer()
         let signed = chain.signed(transaction)
         transaction.gasLimit = GasSchedule.intrinsic(
@@ -155,10 +158,11 @@ import Testing
         var chain = chain
         let nobody = TestChain.nobody
         try chain.append([
-            chain.signed(chain.transfer(to: nobody.address, amount: 1_500)),
-            chain.signed(chain.transfer(from: nobody, to: bob.address, amount: 500), by: [nobody]),
+            chain.signed(chain.transfer(to: nobody.address, amount: 15_000)),
+            chain.signed(
+                chain.transfer(from: nobody, to: bob.address, amount: 5_000), by: [nobody]),
         ])
-        #expect(chain.balance(bob) == TestChain.fortune.value + 500)
+        #expect(chain.balance(bob) == TestChain.fortune.value + 5_000)
     }
 
     @Test func `a block with a transaction that may not be there is invalid`() {

@@ -36,9 +36,9 @@ import Testing
     }
 
     /// Epochs of two blocks, so that every block is the first or the last of one.
-    private func chain(epochLength: UInt64 = 2) throws -> TestChain {
+    private func chain(_ revision: Revision, epochLength: UInt64 = 2) throws -> TestChain {
         TestChain(
-            try EpochWorld(validators: 2, epochLength: epochLength) {
+            try EpochWorld(validators: 2, epochLength: epochLength, revision: revision) {
                 try $0.set("staking.minValidators", to: .integer(1))
             }.genesis)
     }
@@ -115,9 +115,11 @@ import Testing
         ]
     }
 
-    @Test(arguments: ParameterID.allCases)
-    func `SEC-14 any value is refused or lived with`(_ id: ParameterID) throws {
-        let fresh = try chain()
+    @Test(arguments: ParameterID.allCases, Revision.allCases)
+    func `SEC-14 any value is refused or lived with`(
+        _ id: ParameterID, revision: Revision
+    ) throws {
+        let fresh = try chain(revision)
         var appliedCount = 0
         let now = Queries.parameters(over: fresh.state)[id]
         for value in ParameterExtremesTests.values(of: id, now: now) {
@@ -134,10 +136,13 @@ import Testing
         #expect(appliedCount > 0, "\(id.name)")
     }
 
-    @Test func `SEC-14 many changes at once are refused together or lived with`() throws {
+    @Test(arguments: Revision.allCases)
+    func `SEC-14 many changes at once are refused together or lived with`(
+        revision: Revision
+    ) throws {
         var random = SeededGenerator(seed: 14)
         var appliedCount = 0
-        let fresh = try chain()
+        let fresh = try chain(revision)
         for round in 0..<300 {
             var chain = fresh
             let ids = ParameterID.allCases.shuffled(using: &random)
@@ -160,8 +165,11 @@ import Testing
         #expect(appliedCount > 20)
     }
 
-    @Test func `SEC-14 a change that became wrong while it waited does nothing`() throws {
-        var chain = try chain(epochLength: 3)
+    @Test(arguments: Revision.allCases)
+    func `SEC-14 a change that became wrong while it waited does nothing`(
+        revision: Revision
+    ) throws {
+        var chain = try chain(revision, epochLength: 3)
         // Valid alone: the greatest minimum, and then a maximum below it.
         let minimum = ParameterChange(name: "staking.minValidators", value: .integer(21))
         let maximum = ParameterChange(name: "staking.maxValidators", value: .integer(20))

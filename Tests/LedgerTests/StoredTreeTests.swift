@@ -3,6 +3,7 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 @Suite struct StoredTreeTests {
     /// Release 0.1 cannot read a patch, and operators may go back to it under version 1.

@@ -42,7 +42,7 @@ struct TestChain {
         state.apply(Ledger.genesis(genesis).changes)
     }
 
-    static func genesis(chain: String = "test-chain", revision: Revision = .one) -> Genesis {
+    static func genesis(chain: String = "test-chain", revision: Revision = .newest) -> Genesis {
         guard let chainID = ChainID(chain) else { preconditionFailure("a valid name") }
         let operatorKey = SigningKey(seed: [UInt8](repeating: 200, count: 32))
         let consensusKey = SigningKey(seed: [UInt8](repeating: 201, count: 32))
@@ -76,7 +76,7 @@ struct TestChain {
             height: Height(next), view: View(next), parentView: View(next - 1),
             headerTime: Timestamp(genesis.time.value + 1_000 * next),
             parentTimestamp: Timestamp(genesis.time.value + 1_000 * (next - 1)), proposer: 0,
-            gasLimit: rules.blockGasLimit)
+            gasLimit: rules.blockGasLimit, revision: rules.revision)
     }
 
     func transfer(
@@ -91,6 +91,14 @@ struct TestChain {
 
     func signed(_ transaction: Transaction, by people: [Person] = [alice]) -> SignedTransaction {
         SignedTransaction(transaction: transaction, signatures: people.map(\.mark))
+    }
+
+    /// The lowest gas limit with which a transaction with one signature is admitted.
+    func minimumGas(of signed: SignedTransaction) -> UInt64 {
+        let bytes = signed.encodedByteCount
+        return max(
+            GasSchedule.intrinsic(signed.transaction, byteCount: bytes, signatureCount: 1),
+            GasSchedule.occupied(byteCount: bytes, rules))
     }
 
     func execute(

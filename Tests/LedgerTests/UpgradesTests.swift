@@ -8,6 +8,7 @@ import Testing
 /// Validators with programs of their own over one chain, whose blocks are final at once.
 private struct Fleet {
     static let version = ProtocolVersion.hash(of: "test-2")
+    static let initial = ProtocolVersion(at: .newest)
     static let upgraded = SoftwareVersions(alsoKnown: [version])
 
     let genesis: Genesis
@@ -21,9 +22,11 @@ private struct Fleet {
 
     /// - Parameter software: of each validator; all have the same power.
     init(
-        _ software: [SoftwareVersions], epochLength: UInt64 = 5, plan: UpgradePlan?
+        _ software: [SoftwareVersions], epochLength: UInt64 = 5, plan: UpgradePlan?,
+        revision: Revision = .newest
     ) throws {
-        let world = try EpochWorld(validators: software.count, epochLength: epochLength)
+        let world = try EpochWorld(
+            validators: software.count, epochLength: epochLength, revision: revision)
         genesis = world.genesis
         state = world.state
         head = world.head
@@ -272,10 +275,9 @@ private struct Fleet {
         try Upgrades.cancel(Fleet.version, by: ProposalID(9), in: &changed)
         let set = try #require(Queries.validatorSet(of: .zero, over: fleet.state))
         Upgrades.endEpoch(.zero, next: set, in: &changed)
-        #expect(Upgrades.version(in: changed) == .initial)
-        let range = StateKeyRange(.governance, kind: 70).lower
-        let upper = StateKeyRange(.governance, kind: 72).upper
-        #expect(changed.firstEntry(from: range, to: upper) == nil)
+        #expect(Upgrades.version(in: changed) == Fleet.initial)
+        #expect(changed.firstEntry(in: StateKeyRange(.governance, kind: 70)) == nil)
+        #expect(changed.firstEntry(in: StateKeyRange(.governance, kind: 72)) == nil)
     }
 
     // MARK: S40
@@ -284,13 +286,14 @@ private struct Fleet {
     {
         var fleet = try Fleet([new, new, new, new, old], plan: Fleet.plan(2, 4))
         for _ in 0..<2 {
-            #expect(fleet.upgrade.version == .initial)
+            #expect(fleet.upgrade.version == Fleet.initial)
             try fleet.epoch(leaders: [0, 1, 2, 3, 4])
-            #expect(fleet.header?.version == 1)
+            #expect(fleet.header?.version == Fleet.initial.number)
         }
         // Of epoch 2 on; the last block under the old rules was that of the boundary.
         #expect(fleet.instance.epoch == Epoch(2))
-        let version = ProtocolVersion(number: 2, hash: Fleet.version, since: Epoch(2))
+        let version = ProtocolVersion(
+            number: Fleet.initial.number + 1, hash: Fleet.version, since: Epoch(2))
         #expect(fleet.upgrade.version == version)
         #expect(fleet.upgrade.scheduled == nil)
         #expect(fleet.enacted == [.upgradeActivated(version)])
@@ -300,7 +303,7 @@ private struct Fleet {
         for leader in [0, 1, 2, 3, 0, 1, 2] {
             let verdicts = try fleet.step(leader: leader)
             #expect(verdicts == [.valid, .valid, .valid, .valid, .unavailable])
-            #expect(fleet.header?.version == 2)
+            #expect(fleet.header?.version == Fleet.initial.number + 1)
             #expect(fleet.header?.extra == [])
         }
         #expect(Invariants.violations(over: fleet.state).isEmpty)
@@ -333,7 +336,7 @@ private struct Fleet {
     {
         let plan = UpgradePlan(
             name: "two", version: Revision.two.version, firstEpoch: Epoch(2), lastEpoch: Epoch(4))
-        var fleet = try Fleet([old, old, old, old], plan: plan)
+        var fleet = try Fleet([old, old, old, old], plan: plan, revision: .one)
         for _ in 0..<2 { try fleet.epoch(leaders: [0, 1, 2, 3]) }
         #expect(fleet.upgrade.version.hash == Revision.two.version)
         #expect(newKinds(in: fleet.state) == [])
@@ -377,13 +380,14 @@ private struct Fleet {
                 .upgradePostponed(firstEpoch: Epoch(5), lastEpoch: Epoch(6)),
                 .upgradeDropped(version: Fleet.version),
             ])
-        #expect(fleet.upgrade.version == .initial)
+        #expect(fleet.upgrade.version == Fleet.initial)
         #expect(fleet.upgrade.scheduled == nil)
-        #expect(fleet.header?.version == 1 && fleet.header?.extra == [])
+        #expect(fleet.header?.version == Fleet.initial.number && fleet.header?.extra == [])
         // Nothing of it is left.
-        let range = StateKeyRange(.governance, kind: 70).lower
-        let upper = StateKeyRange(.governance, kind: 72).upper
-        #expect(State(over: fleet.state).firstEntry(from: range, to: upper) == nil)
+        #expect(
+            State(over: fleet.state).firstEntry(in: StateKeyRange(.governance, kind: 70)) == nil)
+        #expect(
+            State(over: fleet.state).firstEntry(in: StateKeyRange(.governance, kind: 72)) == nil)
         for leader in 0..<5 {
             #expect(try fleet.step(leader: leader).allSatisfy { $0 == .valid })
         }
@@ -393,7 +397,7 @@ private struct Fleet {
         var fleet = try Fleet([new, new, new, new], plan: Fleet.plan(3, 3))
         for epoch in 0..<2 {
             try fleet.epoch(leaders: [0, 1, 2, 3])
-            #expect(fleet.upgrade.version == .initial, "\(epoch)")
+            #expect(fleet.upgrade.version == Fleet.initial, "\(epoch)")
             #expect(fleet.upgrade.isReady)
         }
         try fleet.epoch(leaders: [0, 1, 2, 3])
@@ -429,7 +433,7 @@ private struct Fleet {
         try fleet.step(leader: 4)
         #expect(fleet.header?.extra == [])
         for leader in 0..<4 { try fleet.step(leader: leader) }
-        #expect(fleet.upgrade.version.number == 2)
+        #expect(fleet.upgrade.version.number == Fleet.initial.number + 1)
         #expect(try fleet.step(leader: 4).allSatisfy { $0 == .valid })
     }
 
@@ -444,7 +448,7 @@ private struct Fleet {
             { $0.extra = [UInt8](repeating: 1, count: 64) },
             // It changes the state.
             { $0.extra = [] }, { $0.extra = [UInt8](repeating: 1, count: 32) },
-            { $0.version = 2 }, { $0.version = 0 },
+            { $0.version += 1 }, { $0.version = 0 },
         ]
         for (index, change) in wrong.enumerated() {
             var header = good.header

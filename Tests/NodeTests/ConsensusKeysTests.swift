@@ -24,7 +24,8 @@ import Testing
                 timestamp: Timestamp(1)),
             validators: try ValidatorSet(
                 seats.map { Validator(key: TestNetwork.consensusKey($0).publicKey, power: 1) }),
-            boundary: Height(10 * epoch + 10), previousSeed: epoch == 0 ? nil : .zero)
+            boundary: Height(10 * epoch + 10), previousSeed: epoch == 0 ? nil : .zero,
+            revision: .newest)
     }
 
     @Test func `a rotated key signs from the epoch on that knows it, without a new start`() throws {

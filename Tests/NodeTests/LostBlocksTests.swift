@@ -17,7 +17,7 @@ import Testing
             base: BlockSummary(
                 hash: Digest(.block, [0]), height: .genesis, view: .zero, timestamp: Timestamp(0)),
             validators: try ValidatorSet(keys.map { Validator(key: $0, power: 1) }),
-            boundary: Height(100), previousSeed: .zero)
+            boundary: Height(100), previousSeed: .zero, revision: .newest)
         let candidate = kind == .nullify ? nil : Candidate(parentView: .zero, blockHash: Self.block)
         let vote = kind.flatMap { Statement(kind: $0, candidate: candidate) }.map {
             Vote(

@@ -131,6 +131,8 @@ import Testing
             switch message {
             case .transactions where to == 3: nil
             case .blockTransactionsResponse where to == 3: nil
+            // The next leader is sent the block unasked.
+            case .blockResponse where to == 3 && Self.wholeRequests(network.nodes[3]) == 0: nil
             default: 10
             }
         }
@@ -159,6 +161,8 @@ import Testing
                 let less = BlockTransactionsResponse(
                     hash: response.hash, transactions: Array(response.transactions.dropLast()))
                 network.inject(.blockTransactionsResponse(less), from: from, to: to)
+                return nil
+            case .blockResponse where to == 3 && Self.wholeRequests(network.nodes[3]) == 0:
                 return nil
             default: return 10
             }

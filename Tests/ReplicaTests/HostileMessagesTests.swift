@@ -288,8 +288,10 @@ import Testing
         -> (hash: Digest, isAsked: Bool)
     {
         let instance = try #require(node.instance)
-        let view = try #require(node.facts).view.advanced(by: 3)
+        var view = try #require(node.facts).view.advanced(by: 3)
         var schedule = LeaderSchedule(instance)
+        let own = instance.validators.index(of: network.publicKeys[0])
+        if schedule.leader(of: view) == own { view = view.lowered(by: 1) }
         let leader = schedule.leader(of: view)
         var header = DoorTests.header(height: 1, parent: Digest(.block, [1]))
         header.height = height

@@ -34,18 +34,16 @@ import Testing
     @Test func `a leader that restarts without its own proposal goes on`() throws {
         let network = Self.network()
         let node = network.nodes[0]
-        var hasProposed = false
-        for _ in 0..<40 where !hasProposed {
-            let before = node.sent.count
-            network.partition([0], [1, 2, 3])
-            network.run(milliseconds: 60)
-            hasProposed = node.sent.dropFirst(before).contains {
-                if case .proposal = $0 { true } else { false }
-            }
-            if !hasProposed {
-                network.heal()
-                network.run(milliseconds: 130)
-            }
+        var schedule = LeaderSchedule(try #require(node.instance))
+        let own = node.instance?.validators.index(of: network.publicKeys[0])
+        var turn = try #require(node.facts).view.advanced(by: 2)
+        while schedule.leader(of: turn) != own { turn = turn.advanced(by: 1) }
+        try #require(network.run { node.facts?.view == turn })
+        let before = node.sent.count
+        network.partition([0], [1, 2, 3])
+        network.run(milliseconds: 60)
+        let hasProposed = node.sent.dropFirst(before).contains {
+            if case .proposal = $0 { true } else { false }
         }
         try #require(hasProposed)
         network.stop(0)

@@ -38,7 +38,7 @@ struct OneValidator: ~Copyable {
             base: BlockSummary(
                 hash: Digest(.genesis, []), height: .genesis, view: .zero,
                 timestamp: Timestamp(999_000)), validators: set, boundary: Height(.max),
-            previousSeed: nil)
+            previousSeed: nil, revision: .newest)
         replica = Replica(
             configuration: Replica.Configuration(),
             epoch: EpochStart(

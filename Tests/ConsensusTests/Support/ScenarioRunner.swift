@@ -42,7 +42,7 @@ final class ScenarioRunner {
     private var blocks: [(name: String, header: Header)] = []
 
     /// - Parameter revision: the rules of the chain.
-    init(revision: Revision = .one) {
+    init(revision: Revision = .newest) {
         instance = ScenarioRunner.makeInstance(powers: [1, 1, 1, 1], revision: revision)
     }
 
@@ -61,7 +61,7 @@ final class ScenarioRunner {
     /// Of the engine's state; nil before there is one.
     var digest: Digest? { engine?.stateDigest }
 
-    static func makeInstance(powers: [UInt64], revision: Revision = .one) -> Instance {
+    static func makeInstance(powers: [UInt64], revision: Revision = .newest) -> Instance {
         let validators = powers.enumerated().map { index, power in
             Validator(key: TestKeys.publicKey(index), power: power)
         }

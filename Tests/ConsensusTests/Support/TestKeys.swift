@@ -12,7 +12,7 @@ enum TestKeys {
     }
 
     static func instance(
-        _ validators: [Validator], boundary: Height = Height(.max), revision: Revision = .one
+        _ validators: [Validator], boundary: Height = Height(.max), revision: Revision = .newest
     ) -> Instance {
         guard let chainID = ChainID("althing-test"), let set = try? ValidatorSet(validators) else {
             preconditionFailure("the fixed set is valid")

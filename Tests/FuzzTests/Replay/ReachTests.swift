@@ -7,7 +7,7 @@ import Testing
     @Test(arguments: 0...3 as ClosedRange<UInt8>)
     func `a cluster whose machines are quick makes blocks`(byzantine: UInt8) throws {
         // Zeros: every node answers everything, again and again; 7 lets a second pass.
-        let program: [UInt8] = [byzantine] + (0..<120).map { $0 % 4 == 3 ? 7 : 0 }
+        let program: [UInt8] = [byzantine] + (0..<240).map { $0 % 8 == 7 ? 7 : 0 }
         #expect(try FuzzTarget.finalHeights(of: program) >= 5)
     }
 

@@ -156,7 +156,7 @@ enum Fixture {
             base: BlockSummary(
                 hash: digest(9), height: .genesis, view: .zero,
                 timestamp: Timestamp(1_700_000_000_000)),
-            validators: set, boundary: Height(boundary), previousSeed: nil)
+            validators: set, boundary: Height(boundary), previousSeed: nil, revision: .newest)
     }
 
     static let four = instance([1, 1, 1, 1])

@@ -55,7 +55,8 @@ struct ReplicaHost: ~Copyable {
             base: BlockSummary(
                 hash: base.hash, height: base.height, view: .zero, timestamp: base.timestamp),
             validators: Fixture.four.validators,
-            boundary: base.height.advanced(by: blocksPerEpoch), previousSeed: last?.seed)
+            boundary: base.height.advanced(by: blocksPerEpoch), previousSeed: last?.seed,
+            revision: .newest)
     }
 
     private static func start(

@@ -39,9 +39,12 @@ extension FuzzTarget {
     /// Blocks that are made, finalized by the others, fetched and committed.
     static func finalProgram(blocks: UInt8) -> [UInt8] {
         (0..<blocks).flatMap { number -> [UInt8] in
-            let make: [UInt8] = [12, 0, 0, 0, 0, 0]
+            let make: [UInt8] = [12, 0xC0, number, 0, 0, 0, 0]
             let finalize: [UInt8] = [2, 0, 1, 1, 0, 0]
-            return make + finalize + [14, 4, 0, number, 1, 14, 14]
+            // The known blocks include those that the node built in its own turns.
+            let known: ClosedRange<UInt8> = number...(2 * number + 1)
+            let deliver = known.flatMap { index -> [UInt8] in [4, 0, index, 1] }
+            return Array([make, finalize, [14], deliver, [14, 14]].joined())
         }
     }
 

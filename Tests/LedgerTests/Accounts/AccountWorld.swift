@@ -23,7 +23,7 @@ struct AccountWorld {
     static let guardians = Guardians(
         accounts: friends.prefix(3).map(\.address), needed: 2, delay: day)
 
-    private static let fresh = TestChain(TestChain.genesis(revision: .two))
+    private static let fresh = TestChain(TestChain.genesis(revision: .newest))
 
     var chain = fresh
     private(set) var time = fresh.genesis.time

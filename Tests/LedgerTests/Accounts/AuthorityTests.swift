@@ -9,7 +9,7 @@ import Testing
     private let alice = TestChain.alice
     /// In the order of their keys, with the weights 1, 1 and 2.
     private let members = TestChain.people[1...3].sorted { $0.key < $1.key }
-    private var chain = TestChain(TestChain.genesis(revision: .two))
+    private var chain = TestChain(TestChain.genesis(revision: .newest))
 
     private var council: SignerSet {
         SignerSet(
@@ -77,6 +77,8 @@ import Testing
     }
 
     @Test func `version 1 has no such action`() {
-        #expect(TestChain().rejection(change(to: council)) == .needsRevision(.two))
+        #expect(
+            TestChain(TestChain.genesis(revision: .one)).rejection(change(to: council))
+                == .needsRevision(.two))
     }
 }

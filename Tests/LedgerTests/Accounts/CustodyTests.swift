@@ -141,7 +141,7 @@ import Testing
     }
 
     @Test func `version 1 takes no other key than Ed25519`() {
-        let chain = TestChain()
+        let chain = TestChain(TestChain.genesis(revision: .one))
         let signed = World.signed(chain.transfer(), by: [World.card])
         #expect(throws: Rejection.needsRevision(.two)) {
             try Ledger.admit(
@@ -175,7 +175,7 @@ import Testing
     }
 
     @Test func `an account of a genesis begins with the keys that it names`() {
-        var genesis = TestChain.genesis(revision: .two)
+        var genesis = TestChain.genesis(revision: .newest)
         let custody = Custody(council, guardians: World.guardians)
         genesis.authorities = [GenesisAuthority(address: World.account, custody: custody)]
         #expect((try? Genesis(decoding: genesis.encoded())) == genesis)

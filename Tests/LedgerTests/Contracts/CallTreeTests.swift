@@ -5,6 +5,7 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 /// Random contracts that call each other, against a model that recurses and undoes by copying.
 @Suite struct CallTreeTests {

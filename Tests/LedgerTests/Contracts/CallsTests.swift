@@ -5,6 +5,7 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 @Suite struct CallsTests {
     @Test func `eight contracts may be at work, and nine may not`() throws {

@@ -5,9 +5,10 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 @Suite struct ContractDecisionsTests {
-    private var world = GovernanceWorld(powers: [90, 10], revision: .two)
+    private var world = GovernanceWorld(powers: [90, 10], revision: .newest)
     private var sequence: UInt64 = 0
     private let treasury = ModuleAccounts.treasury
     private static let somewhere = GovernanceWorld.address(50)
@@ -82,7 +83,7 @@ import Testing
 
     @Test mutating func `payments and the deposit's limit count against the outflow`() throws {
         let third: UInt64 = 1_000_000_000_000_000
-        world = GovernanceWorld(treasury: 3 * third, revision: .two)
+        world = GovernanceWorld(treasury: 3 * third, revision: .newest)
         let contract = try deploy([:])
         #expect(refusal(of: [Self.call(contract, paying: third)]) == nil)
         let more = third + third / 100

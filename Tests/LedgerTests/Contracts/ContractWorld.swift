@@ -5,6 +5,7 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 /// A chain with contracts that makes a block of each transaction. After each it checks the
 /// invariants, that transaction and receipt can be read back, and that a failure left only its fee.
@@ -18,7 +19,7 @@ struct ContractWorld {
     var chain: TestChain
     var state: State { State(over: chain.state) }
 
-    init(revision: Revision = .two) throws {
+    init(revision: Revision = .newest) throws {
         var genesis = TestChain.genesis(revision: revision)
         try genesis.parameters.set("consensus.epochLength", to: .integer(1_000))
         chain = TestChain(genesis)

@@ -5,6 +5,7 @@ import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
 @Suite struct StorageDepositsTests {
     private var world: ContractWorld

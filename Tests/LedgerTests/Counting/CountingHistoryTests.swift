@@ -64,21 +64,32 @@ import Testing
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.
-    @Test func `G-R36 the same history of votes has the same root in every process`() throws {
+    @Test(arguments: [Revision.one, .two])
+    func `G-R36 the same history of votes has the same root in every process`(revision: Revision)
+        throws
+    {
         var roots: [String] = []
         for seed in 1...4 as ClosedRange<UInt64> {
-            var history = try CountingHistory(seed: seed, isExact: false)
+            var history = try CountingHistory(seed: seed, isExact: false, revision: revision)
             #expect(try history.run() == nil)
             roots.append(history.root.hex)
         }
-        #expect(roots == Self.recordedRoots)
+        #expect(roots == Self.recordedRoots[revision])
     }
 
-    private static let recordedRoots = [
-        "c67b503a3793f0d72bcc9b39fb71f2771c8fd59349d8d60e903472e6fb3a2444",
-        "31998e145eb53f26b83b4d353643a4f7d10f5d71cacbcce8e03e1db73ef42c93",
-        "421d12037c039f217ad90d9ebfb67cd223d953af0ec1985703b959d6378777c5",
-        "8c50d148b73a27b9304e650bfa327b61db2c20f0a5bcacb67b31937776372c12",
+    private static let recordedRoots: [Revision: [String]] = [
+        .one: [
+            "c67b503a3793f0d72bcc9b39fb71f2771c8fd59349d8d60e903472e6fb3a2444",
+            "31998e145eb53f26b83b4d353643a4f7d10f5d71cacbcce8e03e1db73ef42c93",
+            "421d12037c039f217ad90d9ebfb67cd223d953af0ec1985703b959d6378777c5",
+            "8c50d148b73a27b9304e650bfa327b61db2c20f0a5bcacb67b31937776372c12",
+        ],
+        .two: [
+            "30cc9c636a491f04044780e72804233dfd8c07c434bec50d2ceb237ae7701429",
+            "9ddfaf17a0d2d2730ee1f274d5fffb52e5ce0def79b6f203ed02871555136e85",
+            "538e5d80a49952548533373987298c4064a5fd25b380a7ec7bea80e77ac109d5",
+            "ec697dbb09969408990eebe8bd14f39ba6f1f2a8601e7b326c4d7942acfa7ec8",
+        ],
     ]
 
     @Test func `histories vote, lend, take back, change and refuse`() throws {
@@ -129,7 +140,7 @@ struct CountingHistory {
 
     init(
         seed: UInt64, isExact: Bool, lotSlots: Int = ReceivedSlots.countOfEach,
-        revision: Revision = .one
+        revision: Revision = .newest
     ) throws {
         var random = SeededGenerator(seed: seed)
         let warmUp: UInt64 = random.below(2) == 0 ? 0 : 2_500

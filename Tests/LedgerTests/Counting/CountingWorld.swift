@@ -24,12 +24,12 @@ struct CountingWorld {
     /// - Parameter lotSlots: the others are taken by nobody.
     init(
         validators: Int = 3, accounts: Int = 5, warmUp: UInt64 = 0, selfBond: UInt64 = 1_000,
-        lotSlots: Int = ReceivedSlots.countOfEach, revision: Revision = .one
+        lotSlots: Int = ReceivedSlots.countOfEach, revision: Revision = .newest
     ) throws {
         self.lotSlots = lotSlots
         self.revision = revision
         stake = try StakeWorld(
-            validators: validators, accounts: accounts, selfBond: selfBond)
+            validators: validators, accounts: accounts, selfBond: selfBond, revision: revision)
         try stake.parameters.set("staking.warmUp", to: .integer(warmUp))
         try stake.parameters.set("gov.depositBase", to: .integer(1_000))
         stake.state.write(.parameters, stake.parameters)

@@ -17,8 +17,8 @@ import Testing
     private static let dave = 6
 
     /// Alice has 1,000, bob 500 and carol 300 of 5,000; each validator has a bond of 1,000.
-    private func world(warmUp: UInt64 = 0) throws -> CountingWorld {
-        var world = try CountingWorld(warmUp: warmUp)
+    private func world(warmUp: UInt64 = 0, selfBond: UInt64 = 1_000) throws -> CountingWorld {
+        var world = try CountingWorld(warmUp: warmUp, selfBond: selfBond)
         try world.delegate(1_000, to: 0, by: Self.alice)
         try world.delegate(500, to: 1, by: Self.bob)
         try world.delegate(300, to: 2, by: Self.carol)
@@ -186,7 +186,7 @@ import Testing
     }
 
     @Test func `G-R6 stake and representatives of after the snapshot do not count`() throws {
-        var world = try world(warmUp: 1_500)
+        var world = try world(warmUp: 1_500, selfBond: 2_000)
         for _ in 0..<4 { world.endEpoch() }
         try world.delegate(10_000, to: 0, by: Self.dave)
         try world.delegate(10_000, to: 0, by: Self.bob)
@@ -394,7 +394,7 @@ import Testing
     @Test func `places beyond the slots do not count with the representative, but with the owner`()
         throws
     {
-        var world = try world()
+        var world = try world(selfBond: 100_000)
         try world.represent(Self.alice, by: [(Self.bob, 10_000)])
         try world.delegate(1_000_000, to: 0, by: Self.alice)
         var crowd = try Crowd(world, count: Self.room + 3)

@@ -210,7 +210,7 @@ import Testing
     }
 
     @Test func `the past is kept as long as the escrow of a slash`() throws {
-        var world = try CountingWorld()
+        var world = try CountingWorld(selfBond: 100_000)
         try world.delegate(1_000_000, to: 0, by: 3)
         for _ in 0..<3 { world.endEpoch() }
         let height = world.stake.height

@@ -34,8 +34,7 @@ import Testing
     private func intrinsic(_ action: Action, by person: Person, in chain: TestChain) -> UInt64 {
         // Numbers have a fixed width, so that the limit does not change the size.
         let signed = transaction(action, by: person, gasLimit: 1, in: chain)
-        return GasSchedule.intrinsic(
-            signed.transaction, byteCount: signed.encodedByteCount, signatureCount: 1)
+        return chain.minimumGas(of: signed)
     }
 
     private func run(
@@ -205,7 +204,8 @@ import Testing
     }
 
     @Test func `a proposal without gas for its trial tries no more than it pays for`() throws {
-        let chain = TestChain()
+        // Since version 2 the minimum gas limit for so many bytes pays for most of the dry run.
+        let chain = TestChain(TestChain.genesis(revision: .one))
         let outcomes = try outcomes(of: manyPayments(), by: TestChain.alice, in: chain)
         #expect(outcomes.whole.writtenBytes > 256 * 40)
         #expect(outcomes.least.writtenBytes < outcomes.whole.writtenBytes / 10)

@@ -64,22 +64,34 @@ import Testing
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.
-    @Test func `G-R36 the same lives of proposals have the same root in every process`() {
+    @Test(arguments: [Revision.one, .two])
+    func `G-R36 the same lives of proposals have the same root in every process`(revision: Revision)
+    {
         let roots = (1...6).map { (seed: UInt64) in
-            var life = RandomLife(seed: seed)
+            var life = RandomLife(seed: seed, revision: revision)
             life.run()
             return life.root.hex
         }
-        #expect(roots == Self.recordedRoots)
+        #expect(roots == Self.recordedRoots[revision])
     }
 
-    private static let recordedRoots = [
-        "b0aa6ac29a3e455abde62abad1ec223c46c44d03658dc366ca139bb8c1a09930",
-        "1d3f72f96734a9247ad51a7815abec007980648112cc019746114b2da55e2c0c",
-        "189b3d2c90001e0288913fde8454275d5e8a4404a49dd3ce5f9228969ccd5046",
-        "39f3e928698bd8799dc975121841d79d7a77a5110ac6774def4306fa7d0c1ee8",
-        "4293827da58c26fec3c914a269779b1af30f54339b8e3ae3889de90ad9b45799",
-        "da5254251ba34e509d7d705e3cba00dba40882a880d9bb2f514ce6bf81a3ca0d",
+    private static let recordedRoots: [Revision: [String]] = [
+        .one: [
+            "b0aa6ac29a3e455abde62abad1ec223c46c44d03658dc366ca139bb8c1a09930",
+            "1d3f72f96734a9247ad51a7815abec007980648112cc019746114b2da55e2c0c",
+            "189b3d2c90001e0288913fde8454275d5e8a4404a49dd3ce5f9228969ccd5046",
+            "39f3e928698bd8799dc975121841d79d7a77a5110ac6774def4306fa7d0c1ee8",
+            "4293827da58c26fec3c914a269779b1af30f54339b8e3ae3889de90ad9b45799",
+            "da5254251ba34e509d7d705e3cba00dba40882a880d9bb2f514ce6bf81a3ca0d",
+        ],
+        .two: [
+            "bca14e5941509a146db9c0a698f3f27b560508d2bfe28a227606e94819a4e32b",
+            "600c2e500c94f927dc72b4bb14e4d9ad25da2bab6fa743069822d8396271ddf7",
+            "7fa19e9b3c1305870028486ec0d14402a1bc05800cae01d830b613ab4ea7b0b8",
+            "3143cb53a498e6f4466b93951dd0142765eba7bd9c57c182a21ead1564d99cd1",
+            "4cfef87716fc92bac931c30123573c4b0f3d1ffc50c2bfba55dcb573dbb8a981",
+            "ea27dea7c8e6f9a62b70816274a283fc3ee03d1e6fc425c12629750b7c9d7f3d",
+        ],
     ]
 }
 

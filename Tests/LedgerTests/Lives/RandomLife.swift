@@ -21,7 +21,7 @@ struct RandomLife {
         case mixed, treasury, emergencies, decisions, people
     }
 
-    init(seed: UInt64, revision: Revision = .one) {
+    init(seed: UInt64, revision: Revision = .newest) {
         self.revision = revision
         var random = SeededGenerator(seed: seed)
         let scale = random.pick([1, 7, 1_000, 1_000_000_007])

@@ -15,7 +15,7 @@ import Testing
     /// - Returns: the validators that were down, by their numbers.
     private static func end(
         _ world: inout StakeWorld, led: [UInt32], votes: [UInt32]? = nil,
-        powers: [UInt64] = [10, 10, 10, 10], turns: UInt32 = 20, revision: Revision = .two
+        powers: [UInt64] = [10, 10, 10, 10], turns: UInt32 = 20, revision: Revision = .newest
     ) throws -> [Int] {
         let seats = led.indices.map {
             Validator(key: TestKeys.key(UInt8(100 + $0)), power: powers[$0])
@@ -77,7 +77,7 @@ import Testing
 
     /// The others pass it over until the epoch ends, whatever it does.
     @Test func `who was in jail as the epoch began is not judged by its turns`() throws {
-        var world = try StakeWorld(validators: 4, accounts: 1, revision: .two)
+        var world = try StakeWorld(validators: 4, accounts: 1, revision: .newest)
         #expect(try Self.end(&world, led: [20, 0, 20, 20]) == [1])
         // Still in jail, and out of it since: both have voted, and get their rewards.
         #expect(try Self.end(&world, led: [20, 0, 20, 20]) == [])
@@ -93,13 +93,13 @@ import Testing
     @Test func `beside one that is a quorum by itself the others are judged by their turns`()
         throws
     {
-        var world = try StakeWorld(validators: 4, accounts: 1, revision: .two)
+        var world = try StakeWorld(validators: 4, accounts: 1, revision: .newest)
         let votes: [UInt32] = [5, 100, 5, 5]
         let led: [UInt32] = [20, 20, 20, 9]
         #expect(try Self.end(&world, led: led, votes: votes, powers: [8, 76, 8, 8]) == [3])
         #expect([0, 1, 2].allSatisfy { Self.jail($0, world) == nil })
         // With two thirds and no more it needs another one.
-        world = try StakeWorld(validators: 4, accounts: 1, revision: .two)
+        world = try StakeWorld(validators: 4, accounts: 1, revision: .newest)
         let quorum: [UInt32] = [100, 100, 100, 5]
         #expect(
             try Self.end(&world, led: [20, 20, 20, 20], votes: quorum, powers: [9, 66, 15, 9])
@@ -107,7 +107,7 @@ import Testing
     }
 
     @Test func `nobody is jailed for the epoch in which it came out of jail`() throws {
-        var world = try StakeWorld(validators: 4, accounts: 1, revision: .two)
+        var world = try StakeWorld(validators: 4, accounts: 1, revision: .newest)
         let votes: [UInt32] = [100, 10, 100, 100]
         let led: [UInt32] = [20, 2, 20, 20]
         #expect(try Self.end(&world, led: led, votes: votes) == [1])

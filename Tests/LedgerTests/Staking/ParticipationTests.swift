@@ -52,11 +52,10 @@ import Testing
         let counts = try Self.counts(world)
         #expect(counts.blocks == 9)
         #expect(counts.seats.map(\.named) == [8, 8, 7, 8])
-        // Nine views: two rounds of four, and one.
         var schedule = LeaderSchedule(world.instance)
-        let ninth = Int(schedule.leader(of: View(9)))
+        let leaders = (1...9).map { Int(schedule.leader(of: View($0))) }
         for seat in 0..<4 {
-            #expect(counts.seats[seat].slots == (seat == ninth ? 3 : 2))
+            #expect(counts.seats[seat].slots == UInt32(leaders.count { $0 == seat }))
             #expect(counts.seats[seat].led == counts.seats[seat].slots)
             #expect(counts.expected(of: seat) == 9 + UInt64(counts.seats[seat].slots))
             #expect(
@@ -96,7 +95,7 @@ import Testing
                 Validator(key: record.consensusKey, power: index == 0 ? 97 : 1)
             }
         }
-        var world = try EpochWorld(epochLength: 25, election: election, revision: .two)
+        var world = try EpochWorld(epochLength: 25, election: election, revision: .newest)
         while world.epoch < Epoch(2) { try world.append() }
         for _ in 0..<20 { try world.append(skipping: 1) }
         let counts = try Self.counts(world)

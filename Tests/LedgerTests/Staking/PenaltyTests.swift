@@ -9,7 +9,7 @@ import Testing
 @Suite struct PenaltyTests {
     private static let bond: UInt64 = 1_000_000
 
-    private func world(_ revision: Revision = .one) throws -> StakeWorld {
+    private func world(_ revision: Revision = .newest) throws -> StakeWorld {
         var world = try StakeWorld(
             validators: 4, accounts: 2, unbonding: 21 * Milliseconds.day, selfBond: Self.bond,
             revision: revision)
@@ -168,7 +168,8 @@ import Testing
     }
 
     @Test func `nobody takes its part out of a later incident by an early one`() throws {
-        var world = try world()
+        // Only version 1 separates incidents by a week.
+        var world = try world(.one)
         // One after the other, each alone in its week.
         for validator in 0..<3 {
             offend(validator, key: validator, percent: 11, in: &world)
@@ -188,7 +189,7 @@ import Testing
     }
 
     @Test func `who reports itself once a week loses what all of the incident lose`() throws {
-        var world = try world(.two)
+        var world = try world()
         for validator in 0..<3 {
             offend(validator, key: validator, percent: 11, in: &world)
             world.advance(by: 6 * Milliseconds.day)

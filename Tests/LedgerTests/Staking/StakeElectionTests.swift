@@ -88,7 +88,7 @@ struct StakeElectionTests {
                 Self.contender(2, total: 1_000, isMember: true),
                 Self.contender(3, total: 1_000, isMember: true),
                 Self.contender(4, total: 1_000, isMember: true),
-            ], minimum: 1, maximum: 21, revision: .two)
+            ], minimum: 1, maximum: 21, revision: .newest)
         #expect(seats.map(\.power) == [100_000, 1_000, 1_000, 1_000])
     }
 
@@ -99,7 +99,7 @@ struct StakeElectionTests {
         // It has lost stake since.
         member.counted = 1_000
         let seats = StakeElection.elect(
-            [member, joiner], minimum: 1, maximum: 21, revision: .two)
+            [member, joiner], minimum: 1, maximum: 21, revision: .newest)
         #expect(seats.map(\.power) == [900, 70])
     }
 

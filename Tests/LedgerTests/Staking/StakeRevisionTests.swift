@@ -10,7 +10,7 @@ import Testing
     private static let alice = TestChain.alice
     private static let bob = TestChain.bob
 
-    private func chain(_ revision: Revision = .two) -> TestChain {
+    private func chain(_ revision: Revision = .newest) -> TestChain {
         TestChain(TestChain.genesis(revision: revision))
     }
 

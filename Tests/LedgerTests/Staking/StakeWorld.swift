@@ -32,7 +32,7 @@ struct StakeWorld {
 
     init(
         validators count: Int, accounts accountCount: Int, unbonding: UInt64 = 4_500,
-        exitPeriod: UInt64 = 1, selfBond: UInt64 = 1_000, revision: Revision = .one,
+        exitPeriod: UInt64 = 1, selfBond: UInt64 = 1_000, revision: Revision = .newest,
         kind: ChainKind = .development
     ) throws {
         parameters = Parameters(kind: kind)

@@ -250,9 +250,10 @@ import Testing
         #expect(execution.receipts[0].status.code == "gov.action_not_allowed")
     }
 
-    @Test func `the same history has the same root in every process`() throws {
+    @Test(arguments: [Revision.one, .two])
+    func `the same history has the same root in every process`(revision: Revision) throws {
         // Swift seeds its hashes anew in each process, so that each run is another one.
-        var chain = TestChain()
+        var chain = TestChain(TestChain.genesis(revision: revision))
         let address = operatorAddress(chain)
         try send(.createValidator(try draft()), on: &chain)
         for number in 0..<4 as Range<UInt64> {
@@ -268,11 +269,13 @@ import Testing
         try send(
             .undelegate(from: .pool(Self.alice.address), amount: .tokens(Amount(1_500_000))),
             by: Self.bob, on: &chain)
-        #expect(chain.state.root.hash.hex == StakingActionTests.recordedRoot)
+        #expect(chain.state.root.hash.hex == StakingActionTests.recordedRoot[revision])
     }
 
-    private static let recordedRoot =
-        "ba135f67417acde3098e8902518233ee07ffbe1a498dfabbcfc035847a750ae3"
+    private static let recordedRoot: [Revision: String] = [
+        .one: "ba135f67417acde3098e8902518233ee07ffbe1a498dfabbcfc035847a750ae3",
+        .two: "e9a0a818da04dbae15f2c0b8a0c804cfaa6d387f95268a7f7fd2a41c4b9cb2f1",
+    ]
 }
 
 /// Evidence whose signatures nobody checks.

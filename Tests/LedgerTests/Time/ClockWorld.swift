@@ -39,7 +39,7 @@ struct ClockWorld {
     /// - Parameter edit: may choose values that a genesis must not have: they are written over its
     ///   own, so that periods of days are over within a few blocks.
     init(
-        kind: ChainKind = .test, revision: Revision = .two, epochLength: UInt64 = 16,
+        kind: ChainKind = .test, revision: Revision = .newest, epochLength: UInt64 = 16,
         edit: (inout Parameters) throws -> Void = { _ in }
     ) throws {
         var parameters = Parameters(kind: kind)

@@ -15,7 +15,7 @@ import Testing
     private static let bob = ClockWorld.people[1]
 
     /// Periods of minutes on a chain whose clock has steps.
-    private func world(_ revision: Revision = .two, warmUp: UInt64 = 0) throws -> ClockWorld {
+    private func world(_ revision: Revision = .newest, warmUp: UInt64 = 0) throws -> ClockWorld {
         try ClockWorld(revision: revision) { parameters in
             for track in Track.allCases {
                 let prefix = "gov." + track.parameterPrefix

@@ -72,7 +72,7 @@ final class ReplicaNetwork {
             base: BlockSummary(
                 hash: base.hash, height: base.height, view: .zero, timestamp: base.timestamp),
             validators: validators(of: epoch), boundary: boundary(of: epoch),
-            previousSeed: previousSeed)
+            previousSeed: previousSeed, revision: .newest)
     }
 
     // MARK: Running

@@ -1,0 +1,174 @@
+import Chain
+import Codec
+import Cryptography
+import Ledger
+import StateTree
+
+/// A property of the ledger that does not hold.
+struct AuditFailure: Error, CustomStringConvertible {
+    let description: String
+}
+
+/// An in-memory chain without consensus. One executor builds each block, a second one verifies it,
+/// and `audit` reconciles the books.
+struct AuditedChain {
+    let genesis: Genesis
+    private(set) var state = MemoryState()
+    private(set) var head: BlockSummary
+    private(set) var instance: Instance
+    /// The seat whose votes are missing from participation records.
+    var absentSeat: UInt16?
+    private var lastVotes: [Verified<Certificate>] = []
+    private let genesisHash: Digest
+    /// The native supply according to the genesis and all events since.
+    private var supply: UInt64
+
+    init(_ genesis: Genesis) {
+        self.genesis = genesis
+        state.apply(Ledger.genesis(genesis).changes)
+        head = genesis.summary
+        genesisHash = head.hash
+        supply = genesis.supply?.value ?? 0
+        instance = Self.instance(after: head, over: state)
+    }
+
+    var point: ChainPoint { ChainPoint(height: head.height, time: head.timestamp) }
+    var parameters: Parameters { Queries.parameters(over: state) }
+
+    // MARK: Transactions
+
+    func transaction(_ actions: [Action], from sender: Address, lane: UInt16 = 0) -> Transaction {
+        let next = head.height.advanced(by: 1)
+        return Transaction(
+            chainID: genesis.chainID, sender: sender,
+            sequence: Queries.nextSequence(of: sender, lane: lane, at: next, over: state),
+            lane: lane, validUntil: next.advanced(by: 20), maxFee: Amount(1_000_000),
+            gasLimit: 10_000_000, actions: actions)
+    }
+
+    /// Signs with the keys that currently control the sender and the fee payer.
+    func signed(_ transaction: Transaction, sessionKey: AccountKey? = nil) -> SignedTransaction {
+        var sets = [transaction.sender, transaction.otherPayer].compactMap(\.self).map { account in
+            Queries.rights(of: account, over: state)?.custody.signers
+                ?? SignerSet(Community.keys[Community.accounts.firstIndex(of: account) ?? 0])
+        }
+        if let sessionKey { sets[0] = SignerSet(sessionKey) }
+        let all = Community.keys.map(AccountKey.ed25519)
+        let keys = SignerSet.choose(from: all, for: sets + transaction.newSigners) ?? [all[0]]
+        return SignedTransaction(
+            transaction: transaction,
+            signatures: keys.compactMap(\.ed25519).map {
+                TransactionSignature(key: $0, signature: Community.signature)
+            })
+    }
+
+    func doubleSigning(by seat: UInt16) -> [ReportedEvidence] {
+        let statements = [
+            Statement.nullify, .finalize(Candidate(parentView: .zero, blockHash: .zero)),
+        ]
+        let votes = statements.map {
+            Vote(
+                epoch: instance.epoch, view: View(1), signer: seat, statement: $0,
+                signature: Community.signature)
+        }
+        guard let evidence = Evidence(votes[0], votes[1]) else { return [] }
+        return [ReportedEvidence(evidence: evidence, reporter: Community.members[0])]
+    }
+
+    // MARK: Blocks
+
+    @discardableResult
+    mutating func append(
+        _ transactions: [SignedTransaction] = [], evidence: [ReportedEvidence] = [],
+        after milliseconds: UInt64 = 1_000
+    ) throws(AuditFailure) -> ExecutedBlock {
+        let parentView = head.height == instance.base.height ? .zero : head.view
+        let executed = try execute(
+            BlockDraft(
+                instance: instance.id, epoch: instance.epoch, view: parentView.advanced(by: 1),
+                parentView: parentView, parent: head,
+                timestamp: head.timestamp.advanced(by: milliseconds),
+                proposer: UInt16(head.height.value % UInt64(instance.validators.count)),
+                participation: lastVotes, evidence: evidence,
+                candidates: transactions.map { .restored($0) }))
+        state.apply(executed.execution.changes)
+        head = executed.block.header.summary
+        lastVotes = [.restored(votes(for: executed.block.header))]
+        if head.height == instance.boundary { instance = Self.instance(after: head, over: state) }
+        for event in executed.events { record(event) }
+        return executed
+    }
+
+    private func execute(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
+        var builder = BlockExecutor(
+            genesisHash: genesisHash, instance: instance, committed: head, base: state,
+            signatures: SignatureCheck { _, _, _ in true })
+        var verifier = builder
+        guard let built = builder.build(draft, shouldStop: { false }), !built.isSubstitute,
+            verifier.execute(built.block, verified: { .restored($0) }) == .valid,
+            let executed = verifier.execution(of: built.block.hash)
+        else { throw AuditFailure(description: "no valid block after height \(head.height)") }
+        for (receipt, signed) in zip(executed.execution.receipts, built.block.body.transactions) {
+            try require(receipt.transactionID == signed.id, "receipts are out of order")
+            try require(receipt.fee <= signed.transaction.maxFee, "a fee exceeds its maximum")
+            try require(
+                (try? Receipt(decoding: receipt.encoded())) == receipt, "unreadable: \(receipt)")
+            // Matured stake is settled before the actions run, whatever their outcome.
+            for event in receipt.events where !receipt.status.isOK {
+                if case .staking(.unbonded) = event { continue }
+                if case .staking(.merged) = event { continue }
+                try require(false, "a failed transaction emitted \(event)")
+            }
+        }
+        return executed
+    }
+
+    private func votes(for header: Header) -> Certificate {
+        let seats = (0..<UInt16(instance.validators.count)).filter { $0 != absentSeat }
+        var bitmap = SignerBitmap(count: instance.validators.count)
+        for seat in seats { bitmap.insert(seat) }
+        return Certificate(
+            epoch: header.epoch, view: header.view, statement: .notarize(header.candidate),
+            isPartial: true, bitmap: bitmap, signatures: seats.map { _ in Community.signature })
+    }
+
+    private static func instance(after head: BlockSummary, over state: MemoryState) -> Instance {
+        let epoch = Queries.epoch(over: state)
+        guard let instance = Queries.instance(of: epoch, after: head, over: state) else {
+            preconditionFailure("epoch \(epoch) has a validator set")
+        }
+        return instance
+    }
+
+    // MARK: Audit
+
+    private mutating func record(_ event: Event) {
+        if case .staking(.rewardsPaid(_, _, let minted, _)) = event { supply += minted.value }
+        if case .staking(.inflated(_, _, _, let fees, let share)) = event {
+            // The treasury's share is paid from fees first.
+            supply += share.subtracting(fees)?.value ?? 0
+        }
+        if case .governance(.depositDestroyed(_, let amount)) = event { supply -= amount.value }
+    }
+
+    /// Checks that balances add up to the supply and that every escrow holds what it owes.
+    func audit() throws(AuditFailure) {
+        let violations = Invariants.violations(over: state)
+        try require(violations.isEmpty, "\(violations)")
+        let recorded = Queries.supply(over: state).value
+        try require(recorded == supply, "the supply is \(recorded), events explain \(supply)")
+        let owed = (0...GovernanceQueries.lastProposal(over: state).value)
+            .compactMap { GovernanceQueries.proposal(ProposalID($0), over: state) }
+            .reduce(0) { $0 + $1.proposal.deposit.escrowed.value }
+        let held = Queries.balance(of: ModuleAccounts.depositEscrow, over: state).value
+        try require(held == owed, "the deposit escrow holds \(held) and owes \(owed)")
+    }
+
+    private func require(_ holds: Bool, _ message: @autoclosure () -> String) throws(AuditFailure) {
+        guard holds else { throw AuditFailure(description: "height \(head.height): \(message())") }
+    }
+}
+
+extension ExecutedBlock {
+    var events: [Event] { execution.blockEvents + execution.receipts.flatMap(\.events) }
+}

@@ -1,0 +1,93 @@
+import Chain
+
+/// Every action that an account can sign. The initializers in this file switch exhaustively, so a
+/// new action or decision does not compile until the generator can draw it.
+enum ActionKind: CaseIterable {
+    case transfer, submitProposal, proposeWithDocuments, addDeposit, castBallot, cancelProposal
+    case claimDeposit, claimStream, representation, executeProposal, signPetition
+    case createValidator, editValidator, unjail, leave, rotateKey, delegate, undelegate
+    case cancelUnbonding, redelegate, setMode, claimStake, claimReturn
+    case storeCode, createContract, callContract, migrateContract, setKeeper
+    case createToken, mintToken, burnToken, setMinter
+    case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
+    case misplaced
+
+    init(_ action: Action) {
+        self =
+            switch action {
+            case .transfer: .transfer
+            case .submitProposal: .submitProposal
+            case .proposeWithDocuments: .proposeWithDocuments
+            case .addDeposit: .addDeposit
+            case .castBallot: .castBallot
+            case .cancelProposal: .cancelProposal
+            case .claimDeposit: .claimDeposit
+            case .claimStream: .claimStream
+            case .representation: .representation
+            case .executeProposal: .executeProposal
+            case .signPetition: .signPetition
+            case .staking(.createValidator): .createValidator
+            case .staking(.editValidator): .editValidator
+            case .staking(.unjail): .unjail
+            case .staking(.leave): .leave
+            case .staking(.rotateKey): .rotateKey
+            case .staking(.delegate): .delegate
+            case .staking(.undelegate): .undelegate
+            case .staking(.cancel): .cancelUnbonding
+            case .staking(.redelegate): .redelegate
+            case .staking(.setMode): .setMode
+            case .staking(.claim): .claimStake
+            case .staking(.claimReturn): .claimReturn
+            case .contract(.store): .storeCode
+            case .contract(.create): .createContract
+            case .contract(.call): .callContract
+            case .contract(.migrate): .migrateContract
+            case .contract(.setKeeper): .setKeeper
+            case .token(.create): .createToken
+            case .token(.mint): .mintToken
+            case .token(.burn): .burnToken
+            case .token(.setMinter): .setMinter
+            case .account(.setAuthority): .setAuthority
+            case .account(.stop): .stopChange
+            case .account(.recover): .recoverAccount
+            case .account(.create): .createAccount
+            case .account(.grant): .grantSession
+            case .account(.revoke): .revokeSession
+            case .misplaced: .misplaced
+            }
+    }
+}
+
+/// Every decision that a proposal can contain.
+enum DecisionKind: CaseIterable {
+    case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, pause, resume
+    case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
+    case storeCode, createContract, callContract, migrateContract, setKeeper
+    case misplaced
+
+    init(_ decision: Decision) {
+        self =
+            switch decision {
+            case .setParameter: .setParameter
+            case .spend: .spend
+            case .stream: .stream
+            case .recallStream: .recallStream
+            case .createAsset: .createAsset
+            case .mint: .mint
+            case .returnStake: .returnStake
+            case .pause: .pause
+            case .resume: .resume
+            case .cancelQueued: .cancelQueued
+            case .upgrade: .upgrade
+            case .cancelUpgrade: .cancelUpgrade
+            case .pauseContract: .pauseContract
+            case .resumeContract: .resumeContract
+            case .contract(.store): .storeCode
+            case .contract(.create): .createContract
+            case .contract(.call): .callContract
+            case .contract(.migrate): .migrateContract
+            case .contract(.setKeeper): .setKeeper
+            case .misplaced: .misplaced
+            }
+    }
+}

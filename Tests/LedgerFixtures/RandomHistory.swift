@@ -1,0 +1,105 @@
+import Chain
+import Cryptography
+import Ledger
+
+/// Drives a chain through random transactions, votes, downtime and double-signing, and audits it
+/// after every block. The property tests and the `ledger` fuzz target share it.
+///
+/// A program is a list of steps. Each step has its own seed, so a fuzzer can change or move one
+/// step without scrambling those after it.
+struct RandomHistory {
+    private enum Step {
+        case act(ActionKind)
+        case propose(DecisionKind)
+        case voteTogether, wait, doubleSign, toggleDowntime
+    }
+
+    /// One byte selects the step and the others seed it.
+    static let stepBytes = 4
+
+    private static let steps: [Step] =
+        ActionKind.allCases.map(Step.act) + DecisionKind.allCases.map(Step.propose)
+        + repeatElement(.voteTogether, count: 10) + [.wait, .wait, .doubleSign, .toggleDowntime]
+
+    private(set) var chain: AuditedChain
+    private(set) var succeededActions: Set<ActionKind> = []
+    private(set) var failedActions: Set<ActionKind> = []
+    private(set) var executedDecisions: Set<DecisionKind> = []
+
+    init(_ revision: Revision, kind: ChainKind) {
+        var parameters = Parameters(kind: kind)
+        try? parameters.set(.general(.epochLength), to: .integer(16))
+        if kind == .development {
+            // Leave time to cancel a queued proposal.
+            try? parameters.set(.track(.constitution, .delay), to: .integer(40_000))
+        }
+        chain = AuditedChain(Community.genesis(revision, parameters))
+    }
+
+    static func program(seed: UInt64, steps count: Int) -> [UInt8] {
+        let dice = Dice(seed: seed)
+        return (0..<count).flatMap { _ in
+            [UInt8(dice.below(steps.count))] + (1..<stepBytes).map { _ in UInt8(dice.below(256)) }
+        }
+    }
+
+    mutating func run(_ program: [UInt8]) throws(AuditFailure) {
+        for start in stride(from: 0, to: program.count, by: Self.stepBytes) {
+            let seed = program[start...].prefix(Self.stepBytes).reduce(0) { $0 << 8 | UInt64($1) }
+            try perform(Self.steps[Int(program[start]) % Self.steps.count], Dice(seed: seed))
+        }
+    }
+
+    private mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
+        let seat = UInt16(dice.below(chain.instance.validators.count))
+        switch step {
+        case .act(let kind): try append(draw(dice) { $0.action(kind) })
+        case .propose(let kind):
+            try append(draw(dice) { ($0.account(), .submitProposal($0.draft(kind))) })
+        case .voteTogether: try append(ballots(dice))
+        case .wait: try append(ticks: dice.pick([5, 10, 20, 200]))
+        case .doubleSign: try append(evidence: dice.oneIn(3) ? chain.doubleSigning(by: seat) : [])
+        case .toggleDowntime: chain.absentSeat = chain.absentSeat == nil ? seat : nil
+        }
+    }
+
+    private func draw(_ dice: Dice, _ move: (Generator) -> Generator.Move) -> [SignedTransaction] {
+        let generator = Generator(chain: chain, dice: dice)
+        return dice.list(upTo: 3) { move(generator) }
+            .compactMap { generator.transaction($0.action, from: $0.sender) }
+    }
+
+    /// Everybody casts the same ballot on every new proposal. Random ballots would pass nothing.
+    private func ballots(_ dice: Dice) -> [SignedTransaction] {
+        let open = GovernanceQueries.proposals(status: .voting, limit: 8, over: chain.state)
+        let actions = open.map(\.proposal).filter { $0.vote?.ballots ?? 0 < 4 }.map {
+            let weights = dice.oneIn(10) ? BallotWeights(veto: 10_000) : BallotWeights(yes: 10_000)
+            return Action.castBallot(
+                BallotCast(proposal: $0.id, contentHash: $0.contentHash, weights: weights))
+        }
+        return Community.accounts.map { chain.signed(chain.transaction(actions, from: $0)) }
+    }
+
+    /// A tick is a fortieth of the initial voting period.
+    private mutating func append(
+        _ transactions: [SignedTransaction] = [], evidence: [ReportedEvidence] = [],
+        ticks: UInt64 = 1
+    ) throws(AuditFailure) {
+        let tick = chain.genesis.parameters.row(.text).period / 40
+        let executed = try chain.append(transactions, evidence: evidence, after: ticks * tick)
+        try chain.audit()
+        for (signed, receipt) in zip(executed.block.body.transactions, executed.execution.receipts)
+        {
+            let kinds = signed.transaction.actions.map(ActionKind.init)
+            if receipt.status.isOK {
+                succeededActions.formUnion(kinds)
+            } else {
+                failedActions.formUnion(kinds)
+            }
+        }
+        for case .governance(.statusChanged(let id, .executed)) in executed.events {
+            let decisions = GovernanceQueries.proposal(id, over: chain.state)?.content?.decisions
+            executedDecisions.formUnion((decisions ?? []).map(DecisionKind.init))
+        }
+    }
+}
