@@ -21,6 +21,11 @@ import Testing
         var plan = PeerPlan(seed: seed)
         plan.nodes = nodes
         let outcome = PeerWorld(plan).run()
+        if plan.event == .partition {
+            #expect(outcome.successfulRedials > 0)
+        } else {
+            #expect(outcome.consecutiveLossesMax >= 2)
+        }
         #expect(outcome.violations.isEmpty, "\(outcome.violations)")
     }
 

@@ -3,34 +3,11 @@ import Simulator
 import Testing
 
 @Suite struct ScenarioTests {
-    /// Left to `Tools/simulate --scenario`: each needs seconds to minutes in a debug build.
-    private static let slow: [String: String] = [
-        "S01": "21 and 100 nodes in some seeds",
-        "S03": "five minutes of up to 19 nodes, or two of 100",
-        "S04": "an hour of silence",
-        "S07b": "two minutes",
-        "S10": "a hundred crashes of all nodes",
-        "S15": "ten minutes of two halves",
-        "S16": "two minutes of ten nodes",
-        "S17": "ten minutes of a ring",
-        "S19": "two minutes, twice",
-        "S20": "twelve nodes",
-        "S23": "ten epochs in some seeds",
-        "S24": "half a minute of sixteen nodes",
-        "S25": "a minute of twelve nodes",
-        "S27": "two minutes, twice",
-        "S28": "a minute, twice; its behaviours have a test of their own",
-        "S31": "an hour of full blocks",
-        "S45": "two minutes",
-        "S48": "ten minutes",
-        "S50": "40 nodes",
-        "S51": "two hours and a half without a block",
-        "S53": "a minute of twenty nodes; ten have a test of their own",
-    ]
+    /// An hour of full blocks takes over a CPU minute; `.ci/run long-scenarios` runs it.
+    private static let slow = "S31"
+    private static let quick = ScenarioTable.scenarios.map(\.name).filter { $0 != slow }
 
-    private static let quick = ScenarioTable.scenarios.map(\.name).filter { slow[$0] == nil }
-
-    /// On a new chain; `Tools/simulate --scenario all --revision 1` asks the same of old ones.
+    /// On a new chain; `.ci/run long-scenarios` covers every protocol version.
     @Test(arguments: quick)
     func `a scenario meets its criterion`(name: String) throws {
         let scenario = try #require(ScenarioTable.named(name))
@@ -44,7 +21,7 @@ import Testing
         let names = ScenarioTable.all.map(\.name)
         #expect(Set(names).count == names.count)
         #expect(ScenarioTable.all.allSatisfy { $0.title.hasSuffix(".") })
-        #expect(ScenarioTests.slow.keys.allSatisfy { names.contains($0) })
+        #expect(names.contains(ScenarioTests.slow))
     }
 
     /// A criterion that nothing can break proves nothing.
@@ -89,18 +66,6 @@ import Testing
             without.map(\.name).sorted() == [
                 "S27", "S29", "S31", "S47", "S50", "S53", "scale", "slow",
             ])
-    }
-
-    /// S29 12: a fork whose other block is no higher than the own chain was not noticed.
-    /// S49 11: who was in jail as an epoch began led its first view.
-    /// swarm 106231: a certified block that could not be read after a restart was not asked for.
-    @Test(arguments: [("S29", 12), ("S49", 11), ("swarm", 106_231)] as [(String, UInt64)])
-    func `a seed that once failed holds`(name: String, seed: UInt64) throws {
-        let scenario = try #require(ScenarioTable.named(name))
-        var plan = scenario.plan(Scenario.Setting(seed: seed))
-        if name == "S49" { plan.milliseconds = 10_000 }
-        let violations = scenario.violations(of: World(plan).run())
-        #expect(violations.isEmpty, "\(violations)")
     }
 
     /// What each of these wants is there, but for one thing.

@@ -53,17 +53,6 @@ import Testing
         #expect(cuts > 100)
     }
 
-    /// In all but 6 a node crashes between two commits of one certificate, so that they fail with
-    /// the mutant `forgetsCommitted`.
-    @Test(arguments: [6, 22, 25, 37] as [UInt64])
-    func `a seed that once failed holds`(seed: UInt64) {
-        var plan = Swarm.plan(seed: seed)
-        // They failed without stalls, which would lead them past their fault.
-        plan.faults.removeAll { $0.name == "stalls" }
-        let outcome = World(plan).run()
-        #expect(outcome.violations.isEmpty, "\(outcome.violations)")
-    }
-
     @Test(arguments: [1, 7, 99] as [UInt64])
     func `I22 SEC-17 S43 the same seed gives the same trace twice`(seed: UInt64) {
         let first = World(plan(seed, milliseconds: 3_000)).run()

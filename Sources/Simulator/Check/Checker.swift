@@ -56,7 +56,9 @@ struct Checker: Sendable {
     }
 
     private mutating func add(_ violation: Violation) {
-        if isBeyondModel, Checker.forkRules.contains(violation.rule) {
+        // After a fork, an honest proposal on one branch is invalid on the other.
+        let followsFork = violation.rule == "X7" && expected.contains { $0.rule == "X1" }
+        if isBeyondModel, Checker.forkRules.contains(violation.rule) || followsFork {
             expected.append(violation)
         } else {
             violations.append(violation)

@@ -160,6 +160,9 @@ public struct NodeFacts: Hashable, Sendable {
     /// How often it has started from the snapshot of another node.
     public var jumps: UInt64 = 0
     public var prunedBlocks: UInt64 = 0
+    /// Rare situations, counted so that regression tests can assert that they reached them.
+    public var restartsBetweenCommits: UInt64 = 0
+    public var restartsWithoutCertifiedBlock: UInt64 = 0
     /// How often its adversary did anything but what the honest code would have done.
     public var lies: UInt64 = 0
     /// Transactions that proposals named since the last start, and those that were not here.

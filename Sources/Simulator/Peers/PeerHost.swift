@@ -28,6 +28,8 @@ struct PeerHost {
     var side = 0
     var links: [Link] = []
     var written: Set<IPEndpoint> = []
+    var failedDials: Set<IPEndpoint> = []
+    var consecutiveLosses: [IPEndpoint: Int] = [:]
 
     /// The first is the known one. Of the others a third are behind NAT, a tenth have no UDP, and
     /// three in ten are at ten large hosters.

@@ -63,4 +63,8 @@ public struct PeerOutcome: Equatable, Sendable {
     /// The most connections that one node has begun to liars at one time.
     public internal(set) var liarCallsMax = 0
     public internal(set) var datagrams = 0
+    /// Connections to an address that the dialer failed to reach before.
+    public internal(set) var successfulRedials = 0
+    /// The most datagrams in a row that were lost between two nodes, in one direction.
+    public internal(set) var consecutiveLossesMax = 0
 }

@@ -224,7 +224,11 @@ public final class PeerWorld {
     private func take(_ arrival: Arrival, at index: Int) throws(Violation) {
         switch arrival {
         case .datagram(let bytes, let sender):
-            guard hosts[index].takesDatagram(from: sender), !isLost() else { return }
+            guard hosts[index].takesDatagram(from: sender) else { return }
+            let losses = isLost() ? hosts[index].consecutiveLosses[sender, default: 0] + 1 : 0
+            hosts[index].consecutiveLosses[sender] = losses
+            outcome.consecutiveLossesMax = max(outcome.consecutiveLossesMax, losses)
+            guard losses == 0 else { return }
             try give(.datagram(bytes, from: sender), to: index)
         case .message(let bytes, let key): try give(.message(bytes, from: key), to: index)
         case .call(let endpoint, let key): try connect(index, to: endpoint, expecting: key)
@@ -246,6 +250,7 @@ public final class PeerWorld {
             canPass(index, $0) && !hosts[$0].isHidden ? $0 : nil
         }
         guard let key = other.map({ hosts[$0].key }) ?? PeerLiars.record(at: endpoint)?.key else {
+            hosts[index].failedDials.insert(endpoint)
             return send(.noAnswer(endpoint), to: index, after: PeerPlan.connectMilliseconds)
         }
         guard expected ?? key == key else { return send(.noAnswer(endpoint), to: index) }
@@ -257,6 +262,7 @@ public final class PeerWorld {
         else { return try give(.callEnded(endpoint, key: key), to: index) }
         try link(index, to: key, at: endpoint, host: other, isOutbound: true)
         guard let other else { return }
+        if hosts[index].failedDials.remove(endpoint) != nil { outcome.successfulRedials += 1 }
         let source = IPEndpoint(hosts[index].endpoint.address, port: 40_000)
         try link(other, to: own, at: source, host: index, isOutbound: false)
     }

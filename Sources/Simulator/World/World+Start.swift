@@ -90,12 +90,22 @@ extension World {
             "\(now / 1_000_000) \(node.endpoint) starts at \(node.head.height), "
                 + "epoch \(start.instance.epoch)")
         note(.start, of: node)
+        if !chain.past.isEmpty { node.facts.restartsBetweenCommits += 1 }
+        if lacksCertifiedBlock(recovery) { node.facts.restartsWithoutCertifiedBlock += 1 }
         let stored = chain.past + chain.undecided
         node.voteKeeper = chain.keeper(signer: signer)
         take(epochs.newKeys(in: start.instance, over: node.published), by: node)
         give(.start(blocks: stored), to: node)
         dialEverybody(from: node)
         beginChores(of: node)
+    }
+
+    private func lacksCertifiedBlock(_ recovery: Recovery) -> Bool {
+        let floor = recovery.floor?.certificate.value.view ?? .zero
+        return recovery.records.contains { record in
+            guard case .certified(let view, let hash) = record else { return false }
+            return view > floor && !recovery.headers.contains { $0.hash == hash }
+        }
     }
 }
 
