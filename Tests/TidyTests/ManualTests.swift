@@ -94,7 +94,7 @@ private struct Manual {
     static func read() throws -> Manual {
         var pages: [Page] = []
         let root = SourceText.packageFolder
-        for folder in ["Sources", "Genesis"] {
+        for folder in ["Sources", "Genesis", "Tools", ".github"] {
             let names = FileManager.default.enumerator(
                 atPath: root.appendingPathComponent(folder).path)
             while let name = names?.nextObject() as? String {
