@@ -26,6 +26,9 @@ static const struct PageFile files[] = {
     {"js/bytes.js", (const unsigned char[]){
 #embed "www/js/bytes.js" suffix(, 0)
     }},
+    {"js/clock.js", (const unsigned char[]){
+#embed "www/js/clock.js" suffix(, 0)
+    }},
     {"js/codec.js", (const unsigned char[]){
 #embed "www/js/codec.js" suffix(, 0)
     }},
@@ -43,6 +46,9 @@ static const struct PageFile files[] = {
     }},
     {"js/forms.js", (const unsigned char[]){
 #embed "www/js/forms.js" suffix(, 0)
+    }},
+    {"js/governance.js", (const unsigned char[]){
+#embed "www/js/governance.js" suffix(, 0)
     }},
     {"js/intents.js", (const unsigned char[]){
 #embed "www/js/intents.js" suffix(, 0)

@@ -1,6 +1,7 @@
 // The frame around all pages: which one is shown, when it asks the node again, and what the page
 // says about itself.
 
+import { chainNow, syncClock } from './clock.js';
 import { Problem, bdi, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
   heading, html, lie, paragraphs, seal, sleep, trouble, warning } from './kit.js';
 
@@ -134,7 +135,7 @@ function notice(isOld, age) {
   if (lie) return warning();
   if (isOld) {
     return caution('care', `This page is ${duration(age)} old.`, `The node does not answer. What you
-      see was true on ${date(contact.at)} and may have changed.`);
+      see was true on ${date(chainNow() - age)} and may have changed.`);
   }
   return status?.standstill
     && caution('bad', `No new block for ${duration(status.standstill.milliseconds)}.`,
@@ -146,7 +147,10 @@ function hear(event, data) {
     visit.module?.hear?.(visit, data);
     return;
   }
+  if (event === 'block') syncClock(chain?.kind, data);
   if (event === 'block' && status) status = { ...status, height: data.height, standstill: null };
+  // A hidden tab receives no blocks, so it may have missed a warp.
+  if (event === 'gap' && chain?.kind === 'dev') pollStatus();
   // After a gap anything may have happened.
   for (const topic of event === 'gap' ? ['block', 'gov'] : [event]) news.add(topic);
   showFrame();
@@ -155,11 +159,18 @@ function hear(event, data) {
 /** Blocks come several times a second; people read more slowly. */
 const restMilliseconds = 2_000;
 
+async function pollStatus() {
+  const fresh = await get('status').catch(() => null);
+  if (!fresh) return;
+  status = fresh;
+  syncClock(chain?.kind, status);
+}
+
 async function keepFresh() {
   follow(['block', 'gov', 'view'], hear);
   for (let turn = 0; ; turn += 1) {
     // Without a block the status says why.
-    if (turn % 5 === 0 && !document.hidden) status = await get('status').catch(() => status);
+    if (turn % 5 === 0 && !document.hidden) await pollStatus();
     showFrame();
     if (news.size && !document.hidden) await refresh(visit);
     await sleep(restMilliseconds);

@@ -6,7 +6,7 @@ import { caveat, held } from './documents.js';
 import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
-  quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
+  outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
   who, whoText, written } from './kit.js';
 import { intents, likeness } from './intents.js';
 import { NumberError, parseInteger, parsePositiveAmount } from './numbers.js';
@@ -312,7 +312,7 @@ export async function propose() {
   const { title, body, actions, conditions } = draft;
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
-    title: 'You propose', lead: html`“${bdi(title)}”.`,
+    title: 'You propose', lead: html`“${bdi(title)}”.`, warning: outflowWarning(proposal),
     terms: [
       ['If it passes', [sentences(proposal), changes(dryRun)]],
       body && ['You say', written(body)],

@@ -1,6 +1,8 @@
 // Numbers and dates as people read them. What one has is rounded down, what is missing is rounded
 // up, and what one signs is not rounded.
 
+import { chainNow } from './clock.js';
+
 export const capital = (text) => text[0].toUpperCase() + text.slice(1);
 export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, ',');
 
@@ -41,7 +43,7 @@ function writer(more) {
   return (time) => format(Math.min(time, 8e15)).replace(' at ', ', ');
 }
 const [near, far, withSeconds] = [{}, { year: 'numeric' }, { second: '2-digit' }].map(writer);
-const away = (time) => Math.abs(time - Date.now());
+const away = (time) => Math.abs(time - chainNow());
 
 /** `28 December, 02:52`; with its year if that is half a year away. */
 export const date = (time) => (away(time) > 180 * 86_400_000 ? far : near)(time);
@@ -63,7 +65,7 @@ export function duration(milliseconds) {
   return count(number, name) + (rest ? ` ${count(rest, small)}` : '');
 }
 
-export const left = (time) => (time > Date.now() ? `${duration(away(time))} left` : 'ends now');
+export const left = (time) => (time > chainNow() ? `${duration(away(time))} left` : 'ends now');
 
 /** The time from one block to the next, in the middle of the last ones. */
 export function pace(blocks) {

@@ -1,7 +1,8 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
-import { amountOf, answerText, bar, bdi, chain, effects, exact, grouped, html, icon, left, link,
-  listed, me, small, soft, units, verdict, who, whoText } from './kit.js';
+import { outflowWaitEnd } from './governance.js';
+import { amountOf, answerText, bar, bdi, caution, chain, date, effects, exact, grouped, html, icon,
+  left, link, listed, me, small, soft, units, verdict, who, whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -22,6 +23,14 @@ export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
 
 export const titled = (proposal, tone = 'quiet') =>
   link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
+
+/** A warning if the treasury's outflow limit delays the proposal's payment. */
+export function outflowWarning(proposal) {
+  const until = outflowWaitEnd(proposal);
+  return until && caution('care', `Payment is expected to be delayed until ${date(until)}.`,
+    `Together with recent spends, this proposal exceeds the treasury’s 30-day outflow limit. An
+    approved spend executes automatically once it fits the limit.`);
+}
 
 const glyph = (lines) => html`<div class="glyph">${lines.map(({ parts, needed, isMet }) =>
   bar([[isMet && 'soft', parts.reduce((sum, [, value]) => sum + value, 0)]], needed))}</div>`;

@@ -128,7 +128,7 @@ const decisions = {
 };
 
 export function effects({ actions, isReceipt }) {
-  if (isReceipt) return ['What it was about is no longer kept.'];
+  if (isReceipt) return ['The chain no longer stores this proposal’s text or actions.'];
   if (!actions.length) return ['This asks for an opinion. Nothing happens by itself.'];
   return actions.map((action) => {
     const words = decisions[action.type]

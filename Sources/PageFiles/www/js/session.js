@@ -2,6 +2,7 @@
 
 import { addressBytes, addressText } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
+import { syncClock } from './clock.js';
 import { asTyped, inUnits, rounded } from './format.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
@@ -31,6 +32,7 @@ const chainOf = (answer, treasury) => ({
 
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
+  if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
   chain = chainOf(answer, address);
   await Promise.all([learnValidators(), openAccounts(), chain.kind === 'dev' && learnCommon()]);
 }

@@ -5,6 +5,7 @@ import { accounts, answered, bdi, button, callIt, chain, check, column, copy, da
   keyring, lentFor, link, list, listed, me, more, nameOf, nativeOf, paragraph, paragraphs, proven,
   quiet, reading, section, series, short, small, soft, sure, table, terminal, terms, titled, topics,
   unused, who } from '../kit.js';
+import { chainNow } from '../clock.js';
 import { alerts, guardiansShown, keyOf, keyShown, keysOf, review, rightsOf, safety, sessionShown,
   signersShown } from '../rights.js';
 import { among, keyText } from '../signers.js';
@@ -122,7 +123,7 @@ function aftermath({ recent }, address) {
   const since = recent.slice(0, recent.findIndex(has('recoveryAgreed')) + 1);
   const change = since.findLastIndex(has('authorityChanged'));
   const done = recent.slice(change + 1).filter(({ sender }) => sender === address).slice(0, 20);
-  return change >= 0 && Date.now() - since[change].timeMs < 30 * 86_400_000 && done.length > 0
+  return change >= 0 && chainNow() - since[change].timeMs < 30 * 86_400_000 && done.length > 0
     && section('before', 'What was done before the recovery', entries(done),
       soft('All of it stays. Look for what was not you: votes, representatives, stake, payments.'));
 }

@@ -1,10 +1,12 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
+import { chainNow } from '../clock.js';
 import { documentList, held } from '../documents.js';
+import { isReopenable, outflowWaitEnd } from '../governance.js';
 import { answered, answers, asked, bar, bdi, bytesGiven, capital, caution, chain, changes, check,
   date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
-  list, listed, me, numbered, paragraph, phases, proven, refund, section, small, soft, sure,
-  terminal, times, titleOf, verdict, who, whoText, written } from '../kit.js';
+  list, listed, me, numbered, outflowWarning, paragraph, phases, proven, refund, section, small,
+  soft, sure, terminal, times, titleOf, verdict, who, whoText, written } from '../kit.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
@@ -13,7 +15,9 @@ export function load({ id, recall }) {
       proposal: proven(path, {}, check.proposal), weight: me && get(`${path}/votes/${me.address}`),
       votes: list(`${path}/votes`, {}, 200, (question, query) =>
         proven(question, query, check.votes(id))),
+      upgrade: get('upgrade'),
     });
+    data.canReopen = isReopenable(data.proposal, data.upgrade.version);
     data.documents = await held(data.proposal);
     data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
     const deposits = me && data.proposal.status !== 'voting'
@@ -49,9 +53,12 @@ function effect({ proposal }) {
   effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
 }
 
-const objection = 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.';
-
-function next({ status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions }) {
+function next(proposal, canReopen) {
+  const { status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions } = proposal;
+  const objection = canReopen
+    ? 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.'
+    : 'Meanwhile a third of all stake can cancel the proposal. The vote cannot be reopened.';
+  const executesAtMs = Math.max(endsAtMs + rules.delay, outflowWaitEnd(proposal) ?? 0);
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
   switch (status) {
@@ -60,7 +67,7 @@ function next({ status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions
     case 'voting': return [now('Holders vote', 'You can change your answer until the end.'),
       later(endsAtMs, 'Vote ends', rules.endsEarly ? 'Or as soon as it passes.'
         : 'If the outcome flips at the last moment, it goes on a little.'),
-      later(endsAtMs + rules.delay, actions.length ? 'It happens, if it passed'
+      later(executesAtMs, actions.length ? 'It happens, if it passed'
         : 'The opinion stands, if it passed', rules.delay ? objection : '')];
     case 'queued': return failure
       ? [now('It is tried again', 'Anybody can try it, too.'),
@@ -70,12 +77,16 @@ function next({ status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions
   }
 }
 
-function when({ proposal }) {
+function when({ proposal, canReopen }) {
   const past = proposal.history.map(({ status, timeMs, reason, code }) => {
     const { name, past: text = name, remark } = phases[status];
+    if (status === 'queued' && code === 'gov.outflow_wait') {
+      return ['past', instant(timeMs), 'Passed, payment delayed',
+        'The payment must wait for the treasury’s outflow limit.'];
+    }
     return ['past', instant(timeMs), text, code ? reason.replace(`${code}: `, '') : remark];
   });
-  return section('when', 'When', times([...past, ...next(proposal)]));
+  return section('when', 'When', times([...past, ...next(proposal, canReopen)]));
 }
 
 const why = ({ proposal: { proposer, body } }) => (body ? section('why', 'Why', html`
@@ -107,15 +118,15 @@ function waits({ deposit, depositUntilMs }) {
     Without it the proposal ends on ${date(depositUntilMs)}.`];
 }
 
-function story(proposal) {
+function story(proposal, canReopen) {
   const { status, etaMs, failure, petitions, result, deposit } = proposal;
   switch (status) {
     case 'deposit': return waits(proposal);
     case 'queued': return failure ? [failure.error.message, `Nothing happened, not even a part. It
       is tried again until ${date(failure.untilMs)}; then it is given up.`]
-      : [`It happens in ${duration(Math.max(0, etaMs - Date.now()))}.`, `The wait is there so that
-        holders can object. ${chain.lacks(petitions.reopen.needed)} together reopen the vote,
-        ${chain.lacks(petitions.cancel.needed)} stop it.`];
+      : [`It happens in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
+        object. A petition needs ${chain.lacks(petitions.cancel.needed)} to cancel the proposal${
+        canReopen ? `, or ${chain.lacks(petitions.reopen.needed)} to reopen the vote` : ''}.`];
     case 'executed': return ['It happened, exactly as it was voted on.'];
     case 'rejected': return ['Nothing changed.', deposit.refund === 'none'
       ? 'Refused by so many, its deposit was destroyed.' : ''];
@@ -123,11 +134,11 @@ function story(proposal) {
   }
 }
 
-function outcome({ data: { proposal, weight }, state }) {
+function outcome({ data: { proposal, weight, canReopen }, state }) {
   const { status, endsAtMs, totalPower } = proposal;
   const { votes, lines, fact } = verdict(proposal, weight, state.answer);
   const isVoting = status === 'voting';
-  const [head, text] = !isVoting ? story(proposal) : [fact,
+  const [head, text] = !isVoting ? story(proposal, canReopen) : [fact,
     `Every bar must cross the line by ${date(endsAtMs)}.`];
   return section('passing', isVoting ? 'Will it pass?' : phases[status].name,
     status !== 'deposit' && totalPower && gauges(proposal, lines, votes),
@@ -183,7 +194,7 @@ function ballotForm(page) {
 }
 
 /** What is possible in the other phases, each with a button that says what comes next. */
-function deeds({ proposal, ownDeposit }) {
+function deeds({ proposal, ownDeposit, canReopen }) {
   const { id, status, failure, petitions, proposer, deposit } = proposal;
   const petition = (kind, text) => petitions[kind].open && [text, 'petition',
     `${chain.lacks(petitions[kind].needed)} together do it; ${chain.has(petitions[kind].power)} have
@@ -191,7 +202,8 @@ function deeds({ proposal, ownDeposit }) {
   return [
     status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit', refund],
     status === 'queued' && failure && ['Try it again', 'execute', 'You pay the fee for the work.'],
-    petition('reopen', 'Ask to reopen the vote'), petition('cancel', 'Ask to stop it'),
+    canReopen && petition('reopen', 'Ask to reopen the vote'),
+    petition('cancel', 'Ask to stop it'),
     ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Take my deposit back',
       'claim-deposit', `You deposited ${chain.has(ownDeposit)}.`],
     status === 'deposit' && proposer === me?.address && ['Withdraw my proposal', 'cancel',
@@ -215,7 +227,7 @@ export function view(page) {
   const { weight, votes, proposal } = data;
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
-    <div class="main">${top(data)}${effect(data)}${outcome(page)}
+    <div class="main">${top(data)}${outflowWarning(proposal)}${effect(data)}${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.has(weight.power)}</a></p>`}</div>
     <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>

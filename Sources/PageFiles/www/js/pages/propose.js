@@ -66,6 +66,6 @@ export function view(page) {
         <span class="hint">Everybody reads it before they vote.</span></div>
       ${conditions(page, form)}
       <button class="button">Review my proposal</button></form>
-    ${chain.kind !== 'main' && small(`This is a
+    ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a
       ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.`)}</div>`;
 }

@@ -127,6 +127,7 @@ export function view(page) {
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
+    ${deed.warning}
     ${terms([...deed.terms, cost, payer(page), ...(deed.after ?? []), tried(page.data),
     ['You sign as', signer(deed), session && 'With a session key.']])}
     ${state.step === 'done' ? receipt(state.result, deed) : form(page)}${terminal(...commands)}

@@ -5,6 +5,7 @@ import { answerText, bdi, button, caution, chain, check, duration, field, form, 
   getMine, goTo, heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono,
   nativeOf, note, numbered, paragraphs, parseField, part, percent, proven, quiet, reading, section,
   select, small, soft, sure, table, terminal, terms, time, times } from '../kit.js';
+import { chainNow } from '../clock.js';
 import { parsePositiveAmount } from '../numbers.js';
 import { ballots } from './account.js';
 
@@ -102,7 +103,7 @@ function columns({ state, set }, most) {
 }
 
 function consequences({ exit, nextElection }, { moniker, commission }) {
-  const until = ({ atMs }) => Math.max(0, atMs - Date.now());
+  const until = ({ atMs }) => Math.max(0, atMs - chainNow());
   return html`<aside class="panel"><h2 class="small soft">What follows</h2>${times([
     ['now', 'Now', 'It votes', 'In every vote that opens from now on'],
     ['', duration(until(nextElection.expected)), 'It earns', `From the next election on. Of every
