@@ -92,27 +92,7 @@ public enum Ledger {
         return admission.nextSequence
     }
 
-    /// How many candidates that the block has no room for a leader passes over before it is content
-    /// with what it has. Each costs two comparisons, and a pool offers fewer.
-    public static let candidatesPassedOverMax = Limits.blockTransactionsMax
-
-    private struct Lane: QuicklyHashable {
-        let sender: Address
-        let number: UInt16
-
-        var quickHash: QuickHash { sender.words.quickHash(with: UInt64(number)) }
-
-        init(of transaction: Transaction) {
-            sender = transaction.sender
-            number = transaction.lane
-        }
-    }
-
-    /// Fills a block from candidates in their order, and executes it.
-    ///
-    /// One that has no room left, be it for its bytes or for all of its gas limit, is passed over,
-    /// and with it what follows on it in its lane: a gas limit much above what is used must not
-    /// keep others out. They wait for another block.
+    /// Fills a block from candidates as `BlockFiller` chooses, and executes it.
     ///
     /// - Precondition: the context's epoch and gas limit are those of the block after the state.
     /// - Parameters:
@@ -138,39 +118,12 @@ public enum Ledger {
         let named = execution.attend(choosing: participation, sets: sets)
         let offences = report(evidence, signatures: signatures, to: &execution)
         execution.begin()
-        var included: [Verified<SignedTransaction>] = []
-        var dropped: [BuiltBody.Dropped] = []
-        var bytes = 0
-        // A transaction that waits holds up nobody but what follows on it in its own lane.
-        var waiting: Set<Lane> = []
-        var passedOver = 0
-        for candidate in candidates {
-            guard included.count < Limits.blockTransactionsMax,
-                passedOver < candidatesPassedOverMax, !shouldStop()
-            else { break }
-            let transaction = candidate.value.transaction
-            let lane = Lane(of: transaction)
-            let size = candidate.value.encodedByteCount
-            // A limit that no block has room for does not wait: it is refused.
-            let hasRoom =
-                execution.hasRoom(for: transaction) || transaction.gasLimit > context.gasLimit
-            guard !waiting.contains(lane), size <= bytesMax - bytes, hasRoom else {
-                waiting.insert(lane)
-                passedOver += 1
-                continue
-            }
-            do {
-                try execution.apply(candidate.value)
-                included.append(candidate)
-                bytes += size
-            } catch {
-                dropped.append(BuiltBody.Dropped(id: candidate.value.id, rejection: error))
-            }
-        }
+        var filler = BlockFiller(execution, bytesMax: bytesMax)
+        filler.fill(from: candidates, shouldStop: shouldStop)
         return BuiltBody(
-            included: included, dropped: dropped, evidence: offences.included,
+            included: filler.included, dropped: filler.dropped, evidence: offences.included,
             refusedEvidence: offences.refused, participation: named,
-            execution: (consume execution).finish(election, sets: sets))
+            execution: filler.run.finish(election, sets: sets))
     }
 
     private static func report(

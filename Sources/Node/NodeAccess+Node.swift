@@ -145,7 +145,9 @@ struct AccessParts: Sendable {
             nextSequence: Queries.nextSequence(
                 of: content.sender, lane: content.lane, at: current.head.height.advanced(by: 1),
                 over: current.snapshot),
-            source: nil)
+            source: nil,
+            payerBalance: Queries.balance(
+                of: content.feePayer ?? content.sender, over: current.snapshot))
         return await inputs.ask { $0.objection(to: transaction, facts: facts) }
     }
 

@@ -1,3 +1,4 @@
+import Chain
 import Cryptography
 
 /// What the door knows of a transaction's lane when it lets the transaction in.
@@ -6,9 +7,12 @@ public struct AdmissionFacts: Hashable, Sendable {
     public let nextSequence: UInt64
     /// The peer that sent the transaction; nil if it was submitted here.
     public let source: PublicKey?
+    /// The fee payer's balance in the finalized state; nil skips the check of its total fees.
+    public let payerBalance: Amount?
 
-    public init(nextSequence: UInt64, source: PublicKey?) {
+    public init(nextSequence: UInt64, source: PublicKey?, payerBalance: Amount? = nil) {
         self.nextSequence = nextSequence
         self.source = source
+        self.payerBalance = payerBalance
     }
 }

@@ -5,8 +5,6 @@ import Chain
 struct ChainTip: Sendable {
     private(set) var finalized: BlockSummary
     private(set) var committed: BlockSummary
-    /// Of the last block that became final since the node runs.
-    private(set) var gasLimit = UInt64.max
     /// After the last final block.
     private(set) var pace: Pace
 
@@ -26,7 +24,6 @@ struct ChainTip: Sendable {
 
     mutating func finalize(_ header: Header, intervalMilliseconds: UInt64) {
         finalized = header.summary
-        gasLimit = header.gasLimit
         pace.note(blockAt: header.timestamp, intervalMilliseconds: intervalMilliseconds)
     }
 
@@ -42,7 +39,6 @@ struct ChainTip: Sendable {
         if header.height > committed.height { committed = header.summary }
         guard committed.height > finalized.height else { return false }
         finalized = committed
-        gasLimit = header.gasLimit
         pace = Pace(after: committed)
         return true
     }

@@ -1,15 +1,15 @@
 /// A number for each key, which takes no room while it is 0.
-struct Counts<Key: Hashable & Sendable>: Sendable {
-    private var counts: [Key: Int] = [:]
+struct Counts<Key: Hashable & Sendable, Count: BinaryInteger & Sendable>: Sendable {
+    private var counts: [Key: Count] = [:]
 
-    subscript(key: Key) -> Int { counts[key] ?? 0 }
+    subscript(key: Key) -> Count { counts[key] ?? 0 }
 
-    mutating func add(_ count: Int, to key: Key) {
+    mutating func add(_ count: Count, to key: Key) {
         counts[key, default: 0] += count
     }
 
     /// - Precondition: so much was added.
-    mutating func subtract(_ count: Int, from key: Key) {
+    mutating func subtract(_ count: Count, from key: Key) {
         guard let place = counts.index(forKey: key) else {
             preconditionFailure("what is subtracted was added: \(key)")
         }

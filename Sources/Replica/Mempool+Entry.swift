@@ -21,6 +21,8 @@ extension Mempool {
         let deadline: Height
 
         var sequence: UInt64 { transaction.value.transaction.sequence }
+        var payer: Address { transaction.value.transaction.feePayer ?? lane.sender }
+        var maxFee: UInt128 { UInt128(transaction.value.transaction.maxFee.value) }
         var bytes: Int { transaction.value.encodedByteCount }
     }
 

@@ -26,7 +26,7 @@ extension Mempool {
             offer(at: content.sequence, in: Lane(sender: content.sender, number: content.lane))
         case .poolFull: offerToExceed
         case .known, .sequenceTooLow, .sequenceTooFarAhead, .laneFull, .accountFull, .sourceFull,
-            .expired:
+            .feesExceedBalance, .expired:
             nil
         }
     }

@@ -34,8 +34,10 @@ public struct Mempool: Sendable {
     private var lanes: [Lane: LaneQueue] = [:]
     private(set) var ready = ReadyLanes()
     private var gaps = LaneGaps()
-    private var accountCounts = Counts<Address>()
-    private var sourceBytes = Counts<PublicKey>()
+    private var accountCounts = Counts<Address, Int>()
+    /// The maximum fees of all waiting transactions, by payer.
+    private var payerFees = Counts<Address, UInt128>()
+    private var sourceBytes = Counts<PublicKey, Int>()
     private var order = PriceOrder()
     private var deadlines = Deadlines()
     /// Of the last final block that the pool has heard of.
@@ -184,14 +186,17 @@ public struct Mempool: Sendable {
             maxFee: content.maxFee.value, gasLimit: content.gasLimit, arrival: nextArrival,
             id: signed.id)
         let replaced = queue?.id(at: content.sequence)
+        // A thief who fills all other places must not keep the owner from stopping him.
+        let isUrgent = content.lane == 0 && content.sequence == next
+        if let balance = facts.payerBalance, !isUrgent || content.otherPayer != nil {
+            try checkFees(of: content, replacing: replaced, within: balance)
+        }
         if let replaced {
             guard offersAnEighthMore(rank, than: replaced) else { throw .replacementUnderpriced }
         } else {
             guard (queue?.waiting.count ?? 0) < limits.perLane else {
                 throw .laneFull(limit: limits.perLane)
             }
-            // A thief who fills all other places must not keep the owner from stopping him.
-            let isUrgent = content.lane == 0 && content.sequence == next
             guard isUrgent || accountCounts[content.sender] < limits.perAccount else {
                 throw .accountFull(limit: limits.perAccount)
             }
@@ -203,6 +208,16 @@ public struct Mempool: Sendable {
         return Standing(
             lane: lane, sequence: content.sequence, next: next, rank: rank,
             bytes: signed.encodedByteCount, replaced: replaced)
+    }
+
+    /// Without this, one balance could back any number of offers that are never paid.
+    private func checkFees(
+        of content: Transaction, replacing replaced: Digest?, within balance: Amount
+    ) throws(MempoolError) {
+        let payer = content.feePayer ?? content.sender
+        var total = payerFees[payer] + UInt128(content.maxFee.value)
+        if let old = replaced.flatMap({ entries[$0] }), old.payer == payer { total -= old.maxFee }
+        guard total <= UInt128(balance.value) else { throw .feesExceedBalance }
     }
 
     private func offersAnEighthMore(_ rank: PriceOrder.Place, than id: Digest) -> Bool {
@@ -275,6 +290,7 @@ public struct Mempool: Sendable {
         expiredTo = min(expiredTo, entry.deadline.lowered(by: 1))
         byteCount += entry.bytes
         accountCounts.add(1, to: entry.lane.sender)
+        if entry.maxFee > 0 { payerFees.add(entry.maxFee, to: entry.payer) }
         if let source = entry.source { sourceBytes.add(entry.bytes, to: source) }
         lanes[entry.lane, default: LaneQueue(next: next, waiting: [])]
             .insert(entry.sequence, id, next: next)
@@ -295,6 +311,7 @@ public struct Mempool: Sendable {
         deadlines.remove(arrival: entry.arrival, at: entry.deadline)
         byteCount -= entry.bytes
         accountCounts.subtract(1, from: entry.lane.sender)
+        if entry.maxFee > 0 { payerFees.subtract(entry.maxFee, from: entry.payer) }
         if let source = entry.source { sourceBytes.subtract(entry.bytes, from: source) }
         guard let place = lanes.index(forKey: entry.lane) else {
             preconditionFailure("an entry stands in its lane: \(id)")
@@ -348,29 +365,21 @@ public struct Mempool: Sendable {
     /// Candidates for a block, best price first and in sequence within each lane, that follow on
     /// what the unfinalized `ancestors` contain.
     ///
-    /// A transaction that cannot use all of its gas limit after what those before it use at least
-    /// is passed over, with what follows on it: it would have no room, and must not keep others
-    /// out. What they really use only the ledger knows, so that it passes over some of these.
+    /// All of them are returned. Only the ledger knows which ones fit, so under any cap those that
+    /// do not fit could hide the rest without paying a fee.
     ///
-    /// - Parameters:
-    ///   - byteLimit: of all candidates, of which there are as many as a block may have at most;
-    ///     more than a block holds, so that it is filled where some have no room.
-    ///   - gasLimit: of the block.
     /// - Complexity: O(transactions in the pool).
     public func candidates(
-        after ancestors: [LaneAdvance], byteLimit: Int, gasLimit: UInt64, height: Height
+        after ancestors: [LaneAdvance], height: Height
     ) -> [Verified<SignedTransaction>] {
         var next: [Lane: UInt64] = [:]
         for advance in ancestors {
             next[Lane(sender: advance.sender, number: advance.lane)] = advance.nextSequence
         }
         var chosen: [Verified<SignedTransaction>] = []
-        var bytes = 0
-        var gasUsedMin: UInt64 = 0
         // A lane whose cheaper predecessor was met after its dearer successor continues from here.
         var passedOver: [Lane: [UInt64: Digest]] = [:]
-        for rank in order.places where Self.hasRoom(rank.gasLimit, after: gasUsedMin, of: gasLimit)
-        {
+        for rank in order.places {
             var following = entries[rank.id].flatMap { $0.arrival == rank.arrival ? $0 : nil }
             while let entry = following {
                 following = nil
@@ -382,30 +391,12 @@ public struct Mempool: Sendable {
                         entry.transaction.value.id
                     break
                 }
-                let limit = entry.transaction.value.transaction.gasLimit
-                guard Self.hasRoom(limit, after: gasUsedMin, of: gasLimit) else { break }
-                guard bytes + entry.bytes <= byteLimit,
-                    chosen.count < Chain.Limits.blockTransactionsMax
-                else { return chosen }
                 chosen.append(entry.transaction)
-                bytes += entry.bytes
-                let least =
-                    Chain.Limits.transactionGasMin
-                    + UInt64(entry.bytes) * Chain.Limits.transactionByteGas
-                gasUsedMin += min(limit, least)
                 next[entry.lane] = expected + 1
                 following = passedOver[entry.lane]?[expected + 1].flatMap { entries[$0] }
             }
         }
         return chosen
-    }
-
-    /// Whether all of a transaction's gas limit fits a block of which so much is used. A limit that
-    /// no block has room for passes: the ledger drops it.
-    private static func hasRoom(
-        _ limit: UInt64, after used: UInt64, of blockLimit: UInt64
-    ) -> Bool {
-        limit > blockLimit || used <= blockLimit - limit
     }
 
     /// Whether a block after `ancestors` would contain anything that entered the pool in

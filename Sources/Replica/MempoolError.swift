@@ -9,6 +9,8 @@ public enum MempoolError: Error, Equatable, Sendable {
     case laneFull(limit: Int)
     case accountFull(limit: Int)
     case sourceFull
+    /// The payer cannot cover the maximum fees of all its waiting transactions.
+    case feesExceedBalance
     /// Another transaction has this sequence, and a replacement must offer an eighth more.
     case replacementUnderpriced
     /// Everything in the pool offers at least as much.
@@ -26,6 +28,7 @@ public enum MempoolError: Error, Equatable, Sendable {
             Reason("tx.sequence_too_far", ["expected": .number(next)])
         case .laneFull(let limit): Reason("pool.lane_full", ["limit": .number(UInt64(limit))])
         case .accountFull(let limit): Reason("pool.account_full", ["limit": .number(UInt64(limit))])
+        case .feesExceedBalance: Reason("pool.fees_exceed_balance")
         case .sourceFull: Reason("pool.source_full")
         case .replacementUnderpriced: Reason("pool.replacement_underpriced")
         case .poolFull: Reason("pool.full")
@@ -39,7 +42,8 @@ public enum MempoolError: Error, Equatable, Sendable {
     var leavesItToOthers: Bool {
         switch self {
         case .known, .sequenceTooLow, .expired: false
-        case .sequenceTooFarAhead, .laneFull, .accountFull, .sourceFull, .poolFull,
+        case .sequenceTooFarAhead, .laneFull, .accountFull, .sourceFull, .feesExceedBalance,
+            .poolFull,
             .replacementUnderpriced:
             true
         }
@@ -48,7 +52,9 @@ public enum MempoolError: Error, Equatable, Sendable {
     /// Whether the same transaction may be taken later.
     private var mayBeCuredByWaiting: Bool {
         switch self {
-        case .sequenceTooFarAhead, .laneFull, .accountFull, .sourceFull, .poolFull: true
+        case .sequenceTooFarAhead, .laneFull, .accountFull, .sourceFull, .feesExceedBalance,
+            .poolFull:
+            true
         case .known, .sequenceTooLow, .replacementUnderpriced, .expired: false
         }
     }

@@ -72,11 +72,7 @@ extension Replica {
             return
         }
         let candidates =
-            request.mustBeEmpty
-            ? []
-            : mempool.candidates(
-                after: advances, byteLimit: Replica.candidateBytesMax,
-                gasLimit: gasLimit(after: request.parent.hash), height: height)
+            request.mustBeEmpty ? [] : mempool.candidates(after: advances, height: height)
         tenure.builder = .building(request.view)
         effects.append(.cancelTimer(.build))
         effects.append(
@@ -100,18 +96,6 @@ extension Replica {
         let held = tenure.engine.participation(upTo: request.parentView, limit: limit)
         let above = request.parent.height.value - instance.base.height.value
         return held + tenure.previousVotes.prefix(limit - min(limit, Int(clamping: above)))
-    }
-
-    /// What the candidates for one block have together: six times what it holds, so that those
-    /// which turn out to have no room do not leave it empty. By the least that transactions use,
-    /// these are about all the gas of a block, so that who fills them without room for any must use
-    /// most of a block's gas.
-    static var candidateBytesMax: Int { 6 * (Limits.bodyBytesMax - 64) }
-
-    /// The gas limit of a block on top of `parent`, as far as it is known here: that of the parent,
-    /// which a decision may have changed since. The ledger knows it.
-    private func gasLimit(after parent: Digest) -> UInt64 {
-        tree[parent]?.block.header.gasLimit ?? tip.gasLimit
     }
 
     /// How long after its parent a block with transactions may come.

@@ -16,6 +16,9 @@ extension Sentences {
         pool.lane_full
             The lane has {limit} transactions waiting.
             - Wait for some to be included, or use another lane.
+        pool.fees_exceed_balance
+            The fee payer's balance does not cover the maximum fees of all its pending transactions.
+            - Wait for them to be included, lower the fee, or fund the account.
         pool.account_full
             The account has {limit} transactions waiting.
             - Wait for some to be included, or use another lane.

@@ -19,6 +19,7 @@ import Texts
         (MempoolError.sequenceTooFarAhead(next: 3).refusal, "tx.sequence_too_far", true),
         (MempoolError.laneFull(limit: 4).refusal, "pool.lane_full", true),
         (MempoolError.accountFull(limit: 4).refusal, "pool.account_full", true),
+        (MempoolError.feesExceedBalance.refusal, "pool.fees_exceed_balance", true),
         (MempoolError.sourceFull.refusal, "pool.source_full", true),
         (MempoolError.replacementUnderpriced.refusal, "pool.replacement_underpriced", false),
         (MempoolError.poolFull.refusal, "pool.full", true),

@@ -38,7 +38,7 @@ import Testing
 
     static func sequences(_ pool: Mempool, after ancestors: [LaneAdvance] = []) -> [UInt64] {
         pool.candidates(
-            after: ancestors, byteLimit: 1_000_000, gasLimit: .max, height: Height(11)
+            after: ancestors, height: Height(11)
         ).map(\.value.transaction.sequence)
     }
 
@@ -48,7 +48,7 @@ import Testing
         try Self.admit(&pool, Self.transaction(2, 0, fee: 300))
         try Self.admit(&pool, Self.transaction(3, 0, fee: 100))
         let senders = pool.candidates(
-            after: [], byteLimit: 1_000_000, gasLimit: .max, height: Height(11)
+            after: [], height: Height(11)
         ).map(\.value.transaction.sender)
         #expect(senders == [Self.address(2), Self.address(1), Self.address(3)])
     }
@@ -58,7 +58,7 @@ import Testing
         try Self.admit(&pool, Self.transaction(1, 0, fee: .max - 1, gas: .max))
         try Self.admit(&pool, Self.transaction(2, 0, fee: .max, gas: .max))
         let first = pool.candidates(
-            after: [], byteLimit: 1_000_000, gasLimit: .max, height: Height(11)
+            after: [], height: Height(11)
         ).first
         #expect(first?.value.transaction.sender == Self.address(2))
     }
@@ -70,7 +70,7 @@ import Testing
         try Self.admit(&pool, Self.transaction(2, 0, fee: 500))
         try Self.admit(&pool, Self.transaction(1, 0, fee: 100))
         let order = pool.candidates(
-            after: [], byteLimit: 1_000_000, gasLimit: .max, height: Height(11)
+            after: [], height: Height(11)
         ).map { ($0.value.transaction.sender, $0.value.transaction.sequence) }
         #expect(order.map(\.0) == [Self.address(2), Self.address(1), Self.address(1)])
         #expect(order.map(\.1) == [0, 0, 1])
@@ -214,43 +214,6 @@ import Testing
         #expect(Self.sequences(pool).sorted() == [0, 0, 0])
     }
 
-    @Test func `bytes and gas bound a block's candidates`() throws {
-        var pool = Mempool()
-        for sender in 1...5 {
-            try Self.admit(&pool, Self.transaction(UInt64(sender), 0, gas: 100))
-        }
-        let size = try Self.transaction(1, 0).value.encodedByteCount
-        let byBytes = pool.candidates(
-            after: [], byteLimit: 3 * size, gasLimit: .max, height: Height(11))
-        #expect(byBytes.count == 3)
-        let byGas = pool.candidates(
-            after: [], byteLimit: .max, gasLimit: 299, height: Height(11))
-        #expect(byGas.count == 2)
-    }
-
-    @Test func `a gas limit that has no room after what others use keeps nobody out`() throws {
-        var pool = Mempool()
-        let block: UInt64 = 60_000_000
-        // The dearest could use the whole block, each for itself.
-        for sender in 1...40 as ClosedRange<UInt64> {
-            try Self.admit(&pool, Self.transaction(sender, 0, fee: 600_000_000, gas: block))
-        }
-        try Self.admit(&pool, Self.transaction(41, 0, fee: 100_000, gas: 100_000))
-        // The first one follows on what waits, the others on a limit that fits.
-        try Self.admit(&pool, Self.transaction(2, 1, fee: 100_000, gas: 100_000))
-        try Self.admit(&pool, Self.transaction(41, 1, fee: 100_000, gas: 100_000))
-        func senders(gasLimit: UInt64) -> [Address] {
-            pool.candidates(
-                after: [], byteLimit: 1_000_000, gasLimit: gasLimit, height: Height(11)
-            ).map(\.value.transaction.sender)
-        }
-        #expect(senders(gasLimit: block) == [1, 41, 41].map(Self.address))
-        // Two have room if the first may use so little.
-        #expect(senders(gasLimit: block + 20_000) == [1, 2, 41, 2, 41].map(Self.address))
-        // Limits above the block's are for the ledger to drop.
-        #expect(senders(gasLimit: block - 1).count == 43)
-    }
-
     /// SEC-53: index and queues cannot disagree, whatever happens in whatever order.
     @Test(arguments: 0..<20)
     func `SEC-53 random operations leave every view of the pool equal`(seed: UInt64) throws {
@@ -273,7 +236,8 @@ import Testing
             switch next(10) {
             case 0:
                 let chosen = pool.candidates(
-                    after: [], byteLimit: 2_000, gasLimit: .max, height: Height(height + 1))
+                    after: [], height: Height(height + 1)
+                ).prefix(12)
                 for transaction in chosen {
                     let content = transaction.value.transaction
                     let key = next(1) + UInt64(content.lane)
@@ -286,7 +250,8 @@ import Testing
                 }
             case 1:
                 let chosen = pool.candidates(
-                    after: [], byteLimit: 500, gasLimit: .max, height: Height(height + 1))
+                    after: [], height: Height(height + 1)
+                ).prefix(3)
                 pool.drop(chosen.map(\.value.id))
             default:
                 let transaction = try Self.transaction(

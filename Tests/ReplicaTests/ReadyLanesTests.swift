@@ -101,7 +101,7 @@ import Testing
             switch random.next(16) {
             case 0, 1: try finalize()
             case 2:
-                let chosen = candidates(byteLimit: 400)
+                let chosen = candidates(count: 2)
                 pool.drop(chosen.map(\.id))
             case 3: view += 1 + random.next(3)
             case 4 where random.next(4) == 0:
@@ -115,15 +115,15 @@ import Testing
             try compare()
         }
 
-        private func candidates(byteLimit: Int) -> [SignedTransaction] {
+        private func candidates(count: Int) -> [SignedTransaction] {
             pool.candidates(
-                after: [], byteLimit: byteLimit, gasLimit: .max, height: Height(height + 1)
-            ).map(\.value)
+                after: [], height: Height(height + 1)
+            ).prefix(count).map(\.value)
         }
 
         /// A block of what waits here, or of what another node's pool had.
         private mutating func finalize() throws {
-            var transactions = candidates(byteLimit: Int(random.next(2_000)))
+            var transactions = candidates(count: Int(random.next(12)))
             if random.next(2) == 0 {
                 let sender = random.next(4)
                 let lane = Mempool.Lane(sender: MempoolTests.address(sender), number: 0)

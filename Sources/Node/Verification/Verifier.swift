@@ -208,7 +208,11 @@ final class Verifier: Sendable {
                 tickets?.resolve(at: index, Refusal(Rejection.badSignature))
                 continue
             }
-            let facts = AdmissionFacts(nextSequence: next, source: source)
+            let content = verified.value.transaction
+            let facts = AdmissionFacts(
+                nextSequence: next, source: source,
+                payerBalance: Queries.balance(
+                    of: content.feePayer ?? content.sender, over: current.snapshot))
             inputs.append(
                 .replica(
                     .transaction(verified, facts, ticket: tickets?.ticket(at: index)),

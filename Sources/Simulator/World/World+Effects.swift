@@ -193,7 +193,9 @@ extension World {
             let facts = AdmissionFacts(
                 nextSequence: Queries.nextSequence(
                     of: content.sender, lane: content.lane, at: height, over: node.published),
-                source: source)
+                source: source,
+                payerBalance: Queries.balance(
+                    of: content.feePayer ?? content.sender, over: node.published))
             give(.transaction(verified, facts, ticket: source == nil ? 1 : nil), to: node)
         }
     }

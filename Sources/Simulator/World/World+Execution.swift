@@ -24,7 +24,7 @@ extension World {
             // A leader executes what it takes twice, and takes no more than a block holds.
             let size = job.candidates.first?.value.encodedByteCount ?? 1
             let taken = min(job.candidates.count, Limits.bodyBytesMax / size)
-            transactions = plan.machines.areCoresShared ? 2 * taken : job.candidates.count
+            transactions = plan.machines.areCoresShared ? 2 * taken : taken
         case .replay(let blocks, _):
             transactions = blocks.reduce(0) { $0 + $1.body.transactions.count }
         case .commit, .committed, .begin:
