@@ -204,6 +204,7 @@ let package = Package(
             name: "LedgerTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LedgerFixtures",
+                "Replica",
             ]),
         .testTarget(
             name: "ReplicaTests",

@@ -414,12 +414,18 @@ public enum Sentences {
         gov.outflow_limit
             Spends would come to {outflow} in 30 days; the limit is {limit}.
             - Spend less, or wait until earlier spends are 30 days old.
+        gov.mint_limit
+            Mints would total {minted} in 30 days; the limit is {limit}, half of the earlier supply.
+            - Mint less, or wait until earlier mints are 30 days old.
+        gov.parameter_raised_too_fast
+            {parameter} can at most double in 30 days, so its maximum is now {limit}.
+            - Raise it in steps, 30 days apart.
         gov.supply_broken
             The balances of asset {asset} would no longer sum to its supply.
             - Report this: it should not happen.
         gov.petition_closed
             Proposal {proposal} has no such petition open now.
-            - A petition runs while the proposal is queued and untried; one reopens once.
+            - Petitions run during the timelock. A vote reopens once, an emergency vote never.
         gov.already_signed
             The petition to {kind} proposal {proposal} was signed by this account already.
             - One signature is enough.
@@ -564,6 +570,8 @@ public enum Sentences {
             the deposit rose
         gov.by_proposer
             by the proposer
+        gov.outflow_wait
+            the treasury's outflow limit is expected to delay the payment until {until}
         gov.by_petition
             by petition
         gov.by_proposal

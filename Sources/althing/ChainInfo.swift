@@ -49,7 +49,7 @@ final class ChainInfo: Sendable {
             else { continue }
             try? parameters.set(id, to: value)
         }
-        self.parameters = parameters
+        self.parameters = answer.rules == "mainnet" ? parameters.rehearsal : parameters
     }
 
     func amount(_ text: String, _ name: String) throws -> Amount {

@@ -114,7 +114,7 @@ struct ProposalView {
             "deposit   \(deposit(proposal))",
         ]
         if proposal.isReceipt {
-            lines.append("receipt   it ended long ago; its text, actions and ballots are gone")
+            lines.append("receipt   the chain no longer stores its text, actions and ballots")
         }
         lines += bodyLines(proposal.body ?? "") + documents
         lines += actionLines(proposal)
@@ -211,6 +211,9 @@ struct ProposalView {
         var lines = changes(of: proposal).map { verb + $0 }
         guard !isPast else { return lines }
         if run.changesOmitted > 0 { lines.append("          and \(run.changesOmitted) more") }
+        if let step = proposal.history.last, step.code == "gov.outflow_wait" {
+            lines.append("WARNING   \(printable(step.reason))")
+        }
         if let error = run.error {
             lines.append("WARNING   it would fail now: \(reason(error))")
         }

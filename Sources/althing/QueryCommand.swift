@@ -108,7 +108,9 @@ struct QueryCommand: ParsableCommand {
             let upgrade = try await options.client().get(Routes.upgrade)
             options.output.show(upgrade, id: "\(upgrade.version)") {
                 let now =
-                    "version    \(upgrade.number)  \(upgrade.version), since epoch \(upgrade.since)"
+                    // The number counts upgrades, and a chain may have skipped a version.
+                    "version    \(Revision(version: upgrade.version)?.name ?? "\(upgrade.number)")"
+                    + "  \(upgrade.version), since epoch \(upgrade.since)"
                 guard let scheduled = upgrade.scheduled else { return [now, "scheduled  nothing"] }
                 return [
                     now,
@@ -144,7 +146,7 @@ extension UpgradeJSON.Seat {
 extension ChainInfo {
     /// What no decision may go beyond.
     func bounds(of id: ParameterID) -> (least: ParameterValue, most: ParameterValue) {
-        id.definition.bounds.values(isDevelopment: kind == .development)
+        id.definition.bounds.values(isDevelopment: parameters.rulesKind == .development)
     }
 
     /// The parameters that these decisions set to what they are already.

@@ -102,7 +102,7 @@ struct AuditedChain {
     private func execute(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
         var builder = BlockExecutor(
             genesisHash: genesisHash, instance: instance, committed: head, base: state,
-            signatures: SignatureCheck { _, _, _ in true })
+            signatures: SignatureCheck { _, _, _ in true }, election: .byStake)
         var verifier = builder
         guard let built = builder.build(draft, shouldStop: { false }), !built.isSubstitute,
             verifier.execute(built.block, verified: { .restored($0) }) == .valid,

@@ -29,7 +29,10 @@ struct RandomHistory {
     init(_ revision: Revision, kind: ChainKind) {
         var parameters = Parameters(kind: kind)
         try? parameters.set(.general(.epochLength), to: .integer(16))
-        if kind == .development {
+        if kind != .development {
+            // Without the cap on chain time, so that votes of days can end.
+            parameters = parameters.rehearsal
+        } else {
             // Leave time to cancel a queued proposal.
             try? parameters.set(.track(.constitution, .delay), to: .integer(40_000))
         }

@@ -125,14 +125,14 @@ import Testing
         world.advance(by: 5_000)
         #expect(world.status(id) == .executed)
 
-        let more = try world.openProposal([.mint(mint(50)), .mint(mint(7, to: Self.alice))])
+        let more = try world.openProposal([.mint(mint(40)), .mint(mint(7, to: Self.alice))])
         #expect(world.proposal(more).track == .constitution)
         try world.vote(0, .allYes, on: more)
         world.advance(by: 20_000)
         world.advance(by: 5_000)
         #expect(world.status(more) == .executed)
-        #expect(supply(AssetID(1), world) == 157)
-        #expect(Treasury.balance(of: AssetID(1), in: world.state) == Amount(110))
+        #expect(supply(AssetID(1), world) == 147)
+        #expect(Treasury.balance(of: AssetID(1), in: world.state) == Amount(100))
         #expect(!hasSupplyViolation(world))
         #expect(world.isSound == false || supply(.native, world) == world.supply)
     }

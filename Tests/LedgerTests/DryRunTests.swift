@@ -70,7 +70,9 @@ import Testing
         world.state.write(
             .treasury(
                 .outflow(.native, day: world.now / Milliseconds.day)), Amount(29_999_999_999))
-        let error = #expect(throws: Rejection.self) { try world.submit([.pay(1_000_000_000)]) }
+        // Since version 3 a small spend would wait, but half of the treasury never fits.
+        let amount: UInt64 = revision.defersLimitedSpends ? 500_000_000_000 : 1_000_000_000
+        let error = #expect(throws: Rejection.self) { try world.submit([.pay(amount)]) }
         #expect(error?.code == "gov.outflow_limit")
         #expect(GovernanceQueries.lastProposal(in: world.state) == ProposalID(1))
     }

@@ -267,9 +267,11 @@ import Testing
         let target = try world.openProposal([.pay(5)])
         try world.vote(0, .allYes, on: target)
         world.advance(by: 20_000)
-        let id = try pass(&world, [.cancelQueued(target)])
+        let id = try world.openProposal([.cancelQueued(target)])
         world.advance(by: 5_000)
         #expect(world.status(target) == .executed)
+        for voter in 0..<2 { try world.vote(voter, .allYes, on: id) }
+        world.advance()
         world.advance(by: 5_000)
         #expect(world.status(id) == .expired)
         #expect(world.reason(id).hasPrefix("gov.not_queued"))
@@ -327,8 +329,8 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
-    func `a reopened emergency does not end early`(revision: Revision) throws {
+    @Test(arguments: [Revision.one, .two])
+    func `before version 3 a reopened emergency does not end early`(revision: Revision) throws {
         var world = GovernanceWorld(powers: [70, 20, 10], revision: revision)
         let target = try world.openProposal([.pay(5)])
         try world.vote(0, .allYes, on: target)

@@ -59,12 +59,12 @@ import Testing
         let spends = [
             try world.submit([.pay(1_000)]), try world.submit([.pay(300_000_000)]),
             try world.submit([.createAsset(asset), .pay(1)]),
-            try world.submit([.set("treasury.outflowFloorLarge", 1_000_000_000_000_000)]),
+            try world.submit([.set("treasury.outflowFloorLarge", 2_000_000_000)]),
         ]
         // These spend nothing, and wait for nothing.
         let others = [
             try world.submit(), try world.submit([.set("staking.minDelegation", 2)]),
-            try world.submit([.set("gov.textPeriod", 30_000)]),
+            try world.submit([.set("block.gasLimit", 30_000_000)]),
         ]
         world.advance()
         #expect(others.map { world.status($0) } == [.voting, .voting, .voting])
@@ -95,7 +95,8 @@ import Testing
 
     @Test func `fifteen that are too early are passed in a line, and sixteen hold it up`() throws {
         for count in [Governance.earlyInLineMax - 1, Governance.earlyInLineMax] {
-            var world = try world()
+            // Since version 3 the whole constitution track waits.
+            var world = try world(revision: .two)
             for number in 0..<count {
                 // Of the constitution's row, with more than the next one has.
                 try world.submit(
@@ -133,7 +134,7 @@ import Testing
     @Test func `no slashed stake votes on its own return`() throws {
         var world = try world()
         world.advance()
-        endEpoch(&world, wait: Self.warmUp)
+        endEpoch(&world, wait: 2 * Self.warmUp)
         world.advance()
         slash(&world)
         let id = try world.submit([.returnStake(Self.escrow)])
@@ -165,7 +166,7 @@ import Testing
         var world = try world()
         world.advance()
         slash(&world)
-        endEpoch(&world, wait: Self.warmUp)
+        endEpoch(&world, wait: 2 * Self.warmUp)
         slash(&world)
         let first = try world.submit([.returnStake(Self.escrow)])
         let both = try world.submit([.returnStake(Self.escrow), .returnStake(EscrowID(2))])
@@ -189,7 +190,8 @@ import Testing
         slash(&world)
         let id = try world.submit([.returnStake(Self.escrow)])
         endEpoch(&world)
-        for _ in 0..<5 {
+        // The chain is young for two warm-ups.
+        for _ in 0..<11 {
             world.advance(by: Milliseconds.minute)
             release()
             #expect(world.status(id) == .deposit)

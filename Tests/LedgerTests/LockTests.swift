@@ -115,7 +115,7 @@ import Testing
     /// Decides back everything, under the rules and beside a proposal that takes the first place.
     private func rescue(_ parameters: Parameters, _ revision: Revision) throws -> String? {
         var parameters = parameters
-        parameters.revision = revision
+        parameters.revision = min(revision, .two)
         var world = GovernanceWorld(
             powers: Self.powers, parameters: parameters, revision: revision)
         // The chain is no longer young: spends and changes of the treasury's limits may open.
@@ -135,7 +135,15 @@ import Testing
         let places = parameters.row(.text).places
         try world.submit([.set("gov.textPlaces", places == 1 ? 2 : 1)], by: world.voters[1])
         var wanted = Parameters(kind: parameters.kind)
-        wanted.revision = revision
+        wanted.revision = min(revision, .two)
+        // An outflow floor comes back one doubling at a time.
+        for floor in [GeneralParameter.outflowFloorSmall, .outflowFloorLarge]
+        where revision.raisesFloorsGradually {
+            guard case .integer(let now) = parameters[.general(floor)],
+                case .integer(let goal) = wanted[.general(floor)]
+            else { return "a floor is no integer" }
+            try wanted.set(.general(floor), to: .integer(min(goal, 2 * now)))
+        }
         var decisions = 0
         while true {
             world.advance()

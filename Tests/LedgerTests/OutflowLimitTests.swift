@@ -21,8 +21,8 @@ import Testing
         state.write(
             .balance(ModuleAccounts.treasury, asset), Amount(balance - min(balance, amount)))
         do throws(Rejection) {
-            try OutflowLimits.take(
-                [(asset: asset, sum: UInt128(amount))], on: track, at: world.block, in: &state)
+            try OutflowLimits(track: track, block: world.block).take(
+                [(asset: asset, sum: UInt128(amount))], in: &state)
             world.state = state
             return nil
         } catch {
@@ -61,7 +61,9 @@ import Testing
         world.advance(by: 10 * Milliseconds.day)
         #expect(take(20_000_000_000, .spendLarge, in: &world) == nil)
         // 40,000 tokens are above 3 % and below 10 %.
-        #expect(take(1, .spendSmall, in: &world) == "gov.outflow_limit")
+        #expect(
+            take(revision.separatesLargeSpends ? 10_000_000_001 : 1, .spendSmall, in: &world)
+                == "gov.outflow_limit")
         #expect(take(1, .spendLarge, in: &world) == nil)
         // The first has stopped counting.
         world.advance(by: 21 * Milliseconds.day)
@@ -130,14 +132,21 @@ import Testing
         #expect(take(100_000_000_000, .spendLarge, in: &world) == nil)
         world.state.write(.balance(ModuleAccounts.treasury, .native), Amount(1_000_000_000_000))
         for amount in [1, 1_000_000_001, 20_000_000_000] as [UInt64] {
+            guard !revision.defersLimitedSpends else {
+                var other = world
+                let id = try other.submit([.pay(amount)])
+                #expect(other.proposal(id).steps.last?.reason?.code == "gov.outflow_wait")
+                continue
+            }
             let error = #expect(throws: Rejection.self) { try world.submit([.pay(amount)]) }
             #expect(error?.code == "gov.outflow_limit")
         }
         // From the vote to the payment.
         let spend = try world.openProposal([.pay(200_000_000_000)])
+        let floor: UInt64 = revision.raisesFloorsGradually ? 200_000_000 : 900_000_000_000
         let change = try world.openProposal([
-            .set("treasury.outflowFloorSmall", 900_000_000_000),
-            .set("treasury.outflowFloorLarge", 900_000_000_000),
+            .set("treasury.outflowFloorSmall", floor),
+            .set("treasury.outflowFloorLarge", floor),
         ])
         for id in [spend, change] { for voter in 0..<3 { try world.vote(voter, .allYes, on: id) } }
         world.advance(by: 20_000)
@@ -145,7 +154,7 @@ import Testing
         #expect(world.status(spend) == .executed)
         #expect(world.status(change) == .executed)
         #expect(world.balance(GovernanceWorld.address(50)) == 200_000_000_000)
-        world.advance()
+        world.advance(by: revision.raisesFloorsGradually ? 31 * Milliseconds.day : 1)
         let small = try world.openProposal([.pay(1)])
         try world.vote(0, .allYes, on: small)
         world.advance(by: 20_000)
@@ -287,8 +296,10 @@ import Testing
         #expect(take(15_000_000_000, .spendSmall, in: &world) == nil)
     }
 
-    @Test(arguments: Revision.allCases)
-    func `a spend that breaks the limit is undone and says why`(revision: Revision) throws {
+    @Test(arguments: [Revision.one, .two])
+    func `before version 3 a spend that breaks the limit is undone and says why`(revision: Revision)
+        throws
+    {
         // Each is allowed when it is submitted, both together are not.
         var world = world(treasury: 100_000_000_000, revision: revision)
         let ids = try (0..<2).map { _ in try world.submit([.pay(2_000_000_000)]) }

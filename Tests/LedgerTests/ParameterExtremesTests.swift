@@ -52,7 +52,7 @@ import Testing
         let block = chain.context
         let isPrepared =
             (try? Decisions.prepared(actions, at: block, in: State(over: chain.state))) != nil
-        var isApplied = false
+        var (isApplied, isTooFast) = (false, false)
         chain.edit { state in
             state.checkpoint()
             do throws(Rejection) {
@@ -64,9 +64,11 @@ import Testing
             } catch {
                 // What fails is a step that does nothing.
                 state.revert()
+                // A submission learns this from its dry run.
+                if case .treasury(.floorRaisedTooFast) = error { isTooFast = true }
             }
         }
-        #expect(isPrepared == isApplied)
+        #expect(isPrepared == (isApplied || isTooFast))
         return isApplied
     }
 

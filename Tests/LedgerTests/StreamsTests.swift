@@ -138,7 +138,9 @@ import Testing
         try claim(id, in: &world)
         #expect(world.balance(StreamsTests.alice) == 1_000)
         #expect(world.balance(id.account) == 0)
-        #expect(world.state.read(.account(id.account), as: Account.self) == nil)
+        #expect(
+            world.state.read(.account(id.account), as: Account.self)?.authority
+                == .module(StreamID.moduleID))
         // Only the number of the last stream stays.
         #expect(entryCount(world) == before + 1)
         let gone = #expect(throws: Rejection.self) { try claim(id, in: &world) }

@@ -354,7 +354,7 @@ private struct Fleet {
     }
 
     @Test func `there is no way back to earlier rules`() throws {
-        let world = try EpochWorld(revision: .two)
+        let world = try EpochWorld()
         var state = State(over: world.state)
         for revision in Revision.allCases {
             let plan = UpgradePlan(

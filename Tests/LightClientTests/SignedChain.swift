@@ -28,7 +28,7 @@ struct SignedChain {
         try parameters.set("consensus.epochLength", to: .integer(SignedChain.epochLength))
         let chainID = try #require(ChainID("signed-chain"))
         genesis = Genesis(
-            chainID: chainID, revision: .newest, time: Timestamp(1_700_000_000_000),
+            chainID: chainID, revision: .two, time: Timestamp(1_700_000_000_000),
             prefix: "alth", nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: parameters,
             accounts: [
                 GenesisAccount(

@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Cryptography
 import Foundation
+import Ledger
 import Terminal
 import Texts
 
@@ -23,7 +24,8 @@ extension GenesisCommand {
             guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }
             Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
-            Console.write("rules       version \(genesis.revision.name)")
+            let rehearsal = genesis.parameters.isRehearsal ? ", mainnet rules" : ""
+            Console.write("rules       version \(genesis.revision.name)\(rehearsal)")
             Console.write("starts      \(TimeText.print(genesis.time))")
             if let old = genesis.continuation {
                 Console.write("continues   \(old.genesisHash)")
@@ -42,10 +44,24 @@ extension GenesisCommand {
                 Console.write("supply      \(genesis.print(supply))")
                 for part in advice.supplyParts { Console.write("            \(part)") }
             }
+            for line in Self.firstVotes(of: genesis) { Console.write(line) }
             Console.write("hash        \(genesis.hash)")
             for warning in advice.warnings {
                 Console.note("warning: " + warning)
             }
+        }
+
+        /// The earliest dates, if the chain starts on time.
+        static func firstVotes(of genesis: Genesis) -> [String] {
+            let late = Track.allCases.filter { $0.waitsForWarmUp(genesis.revision) }
+            guard genesis.parameters.warmUp > 0, !late.isEmpty else { return [] }
+            let early = Track.allCases.filter { !late.contains($0) }
+            let date = genesis.time.advanced(by: 2 * genesis.parameters.warmUp)
+            func names(_ tracks: [Track]) -> String { tracks.map(\.name).joined(separator: ", ") }
+            return [
+                "first votes \(names(early)): from the start",
+                "            \(names(late)): one epoch after \(TimeText.print(date))",
+            ]
         }
 
         /// What only the continued state can tell is null.

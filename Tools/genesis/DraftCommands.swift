@@ -22,6 +22,9 @@ extension GenesisCommand {
         @Option(help: "main, test or dev; only dev may shorten times to seconds.")
         var kind: String
 
+        @Option(help: "For a dev chain: mainnet selects mainnet defaults, bounds and periods.")
+        var rules: RulesOption?
+
         @Option(help: "The file to write; an existing one is not replaced.")
         var output = "genesis.json"
 
@@ -45,6 +48,12 @@ extension GenesisCommand {
 
         @Flag(name: .shortAndLong, help: "Print nothing.")
         var quiet = false
+
+        func validate() throws {
+            guard rules == nil || kind == ChainKind.development.name else {
+                throw ValidationError("--rules needs --kind dev; other chains have mainnet rules")
+            }
+        }
 
         func run() throws {
             guard let id = ChainID(chainID) else {
@@ -74,7 +83,9 @@ extension GenesisCommand {
             var genesis = Genesis(
                 chainID: id, revision: revision, time: try startTime(), prefix: prefix,
                 nativeAsset: Asset(symbol: symbol, decimals: decimals),
-                parameters: Parameters(kind: kind, decimals: decimals))
+                parameters: rules == .mainnet
+                    ? Parameters(kind: .main, decimals: decimals).rehearsal
+                    : Parameters(kind: kind, decimals: decimals))
             // The file could not be read again.
             if let problem = genesis.check().first(where: {
                 ["prefix", "nativeAsset"].contains($0.path)
@@ -94,6 +105,11 @@ extension GenesisCommand {
             if !quiet {
                 Console.write(
                     "\(output): a draft of \(id) (\(kind.name)) without accounts and validators")
+            }
+            if !quiet, revision.isDraft, kind != .development {
+                Console.note(
+                    "warning: protocol \(revision.name) is a draft that later builds will not run; "
+                        + "for a lasting chain, pass a released version to --protocol-version")
             }
             if !quiet, prefix != Address.defaultPrefix {
                 // A key knows no chain, so that its address is printed with the usual prefix.

@@ -51,7 +51,7 @@ extension StrictReader {
             required: [
                 "chainID", "kind", "time", "timeMs", "prefix", "nativeAsset", "parameters",
                 "accounts", "treasury", "validators", "delegations",
-            ], optional: ["protocolVersion", "continues"])
+            ], optional: ["protocolVersion", "rules", "continues"])
         let chainID = string(
             fields["chainID"], at: "chainID",
             expected: "3 to 32 characters of a-z, 0-9 and the hyphen", parse: ChainID.init)
@@ -67,7 +67,8 @@ extension StrictReader {
             return isValid && (1...Genesis.prefixBytesMax).contains(text.utf8.count) ? text : nil
         }
         let asset = asset(fields["nativeAsset"])
-        let parameters = parameters(fields["parameters"], kind: kind, asset: asset)
+        var parameters = parameters(fields["parameters"], kind: kind, asset: asset)
+        if isRehearsal(fields["rules"], kind: kind) { parameters = parameters?.rehearsal }
         let accounts = items(of: fields["accounts"], at: "accounts", limit: Genesis.accountsMax)
             .map { account($0.value, at: $0.path, prefix: prefix) }
         let treasury = balances(fields["treasury"], at: "treasury")
@@ -158,6 +159,12 @@ extension StrictReader {
             fields["decimals"], at: "nativeAsset.decimals", in: 0...UInt64(Asset.decimalsMax))
         guard let symbol, let decimals else { return nil }
         return Asset(symbol: symbol, decimals: UInt8(decimals))
+    }
+
+    private mutating func isRehearsal(_ json: JSON?, kind: ChainKind?) -> Bool {
+        guard let json else { return false }
+        if kind != .development { report("rules", "only a dev chain can choose its rules") }
+        return string(json, at: "rules", expected: "mainnet") { $0 == "mainnet" ? $0 : nil } != nil
     }
 
     private mutating func parameters(_ json: JSON?, kind: ChainKind?, asset: Asset?) -> Parameters?

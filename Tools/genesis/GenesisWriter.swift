@@ -10,6 +10,7 @@ extension Genesis {
         let custodies = Dictionary(authorities.map { ($0.address, $0.custody) }) { $1 }
         return .object([
             "chainID": .string(chainID.text), "kind": .string(kind.name),
+            "rules": parameters.isRehearsal ? .string("mainnet") : nil,
             // A file of version 1 does not name it.
             "protocolVersion": revision == .one ? nil : .string(revision.name),
             "time": .string(TimeText.print(time)), "timeMs": .number(time.milliseconds),

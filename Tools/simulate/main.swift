@@ -24,7 +24,7 @@ struct Simulate: ParsableCommand {
     @Option(help: "How many validators; drawn by each seed unless given.")
     var validators: Int?
 
-    @Option(help: "The revision of the chain's rules, 1 or 2; drawn by each seed unless given.")
+    @Option(help: "The revision of the chain's rules, 1 to 3; drawn by each seed unless given.")
     var revision: UInt8?
 
     @Option(help: "For how many milliseconds of virtual time the faults last.")
@@ -202,7 +202,7 @@ struct Simulate: ParsableCommand {
         if regions {
             plan.hasRegions = true
             plan.uplink = 1_000
-            // As measured: README, "ledger transfers/s".
+            // As measured: <doc:Measurements>.
             plan.machines.transactionMicroseconds = 12
         }
         if let cores {

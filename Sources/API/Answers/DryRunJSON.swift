@@ -125,7 +125,8 @@ public struct PetitionsJSON: Codable, Sendable {
         public let needed: Amount
         public let open: Bool
 
-        init(_ kind: PetitionKind, _ proposal: Proposal) {
+        init(_ kind: PetitionKind, _ view: ProposalView) {
+            let proposal = view.proposal
             power = Amount(proposal.petitions[kind])
             let total = proposal.vote?.totalPower ?? 0
             let ratio = kind.threshold
@@ -134,7 +135,7 @@ public struct PetitionsJSON: Codable, Sendable {
             needed = Amount(quotient + (rest > 0 ? 1 : 0))
             open =
                 proposal.status == .queued && proposal.failure == nil
-                && (kind != .reopen || proposal.petitions.reopenedFrom == nil)
+                && (kind != .reopen || view.isReopenable)
         }
     }
 
@@ -142,10 +143,10 @@ public struct PetitionsJSON: Codable, Sendable {
     public let cancel: Petition
     public let reopened: Bool
 
-    init(_ proposal: Proposal) {
-        reopen = Petition(.reopen, proposal)
-        cancel = Petition(.cancel, proposal)
-        reopened = proposal.petitions.reopenedFrom != nil
+    init(_ view: ProposalView) {
+        reopen = Petition(.reopen, view)
+        cancel = Petition(.cancel, view)
+        reopened = view.proposal.petitions.reopenedFrom != nil
     }
 }
 

@@ -17,10 +17,14 @@ public struct ParameterJSON: Codable, Sendable {
     /// What it does, in a sentence.
     public let description: String?
 
-    public init(_ id: ParameterID, _ value: ParameterValue, _ chain: ChainDescription) {
+    /// - Parameter isRehearsal: whether a `dev` chain has mainnet bounds.
+    public init(
+        _ id: ParameterID, _ value: ParameterValue, _ chain: ChainDescription,
+        isRehearsal: Bool = false
+    ) {
         let definition = id.definition
         let (min, max) = definition.bounds.values(
-            isDevelopment: chain.kind == ChainKind.development.name)
+            isDevelopment: chain.kind == ChainKind.development.name && !isRehearsal)
         name = definition.name
         self.value = ParameterValueJSON(value, id)
         text = chain.text(of: value, id)
@@ -114,6 +118,8 @@ public struct ChainJSON: Codable, Sendable {
     public let chainID: String
     public let genesisHash: Digest
     public let kind: String
+    /// `mainnet` on a `dev` chain that follows mainnet rules; absent otherwise.
+    public let rules: String?
     public let prefix: String
     public let asset: Asset
     public let genesisTime: TimeJSON
@@ -124,9 +130,12 @@ public struct ChainJSON: Codable, Sendable {
         chainID = chain.chainID.text
         genesisHash = chain.genesisHash
         kind = chain.kind
+        rules = parameters.isRehearsal ? "mainnet" : nil
         prefix = chain.addressPrefix
         asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
         (genesisTime, genesisTimeMs) = chain.genesisTime.told
-        self.parameters = parameters.all.map { ParameterJSON($0.id, $0.value, chain) }
+        self.parameters = parameters.all.map {
+            ParameterJSON($0.id, $0.value, chain, isRehearsal: parameters.isRehearsal)
+        }
     }
 }

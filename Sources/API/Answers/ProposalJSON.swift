@@ -89,7 +89,7 @@ public struct ProposalJSON: Codable, Sendable {
     public let group: Name<TopicGroup>
     public let proposer: AddressJSON
     public let contentHash: Digest
-    /// Long after its end only a receipt is left: no text, no actions, no ballots.
+    /// After retention or a free withdrawal only a receipt is left: no text, actions or ballots.
     public let isReceipt: Bool
     public let actions: [ActionJSON]
     /// Left out where it has none.
@@ -154,7 +154,7 @@ public struct ProposalJSON: Codable, Sendable {
         rules = RowJSON(view.row, endsEarly: proposal.vote?.endsEarly)
         conditions = (content?.conditions ?? []).map { ConditionJSON($0) }
         dryRun = view.dryRun.map { DryRunJSON($0, chain, dates) }
-        petitions = PetitionsJSON(proposal)
+        petitions = PetitionsJSON(view)
         failure = proposal.failure.map { FailureJSON($0, chain, dates) }
         history = proposal.steps.map { StepJSON($0, chain, dates) }
         result = proposal.status.isFinal ? history.last : nil

@@ -76,7 +76,9 @@ extension Handlers {
         table.answer(Routes.parameters) { request, _ in
             let parameters = Queries.parameters(over: await node.state())
             return try page(
-                of: parameters.all.map { ParameterJSON($0.id, $0.value, node.chain) },
+                of: parameters.all.map {
+                    ParameterJSON($0.id, $0.value, node.chain, isRehearsal: parameters.isRehearsal)
+                },
                 request.query)
         }
         table.answer(Routes.parameter) { _, context in
@@ -88,7 +90,8 @@ extension Handlers {
                     .parameterNotFound, "There is no parameter of this name.",
                     hint: "The names are at /v1/gov/params.")
             }
-            return ParameterJSON(id, parameters[id], node.chain)
+            return ParameterJSON(
+                id, parameters[id], node.chain, isRehearsal: parameters.isRehearsal)
         }
     }
 

@@ -8,7 +8,12 @@ import Codec
 /// block before left it. The intervals and timeouts of consensus are felt at once: they are local
 /// waiting times, and no rule of safety depends on two nodes having the same.
 public struct Parameters: CanonicalCodable, Hashable, Sendable {
-    public let kind: ChainKind
+    /// Replaces the kind's tag for a development chain with mainnet rules.
+    private static let rehearsalTag: UInt8 = 4
+
+    public private(set) var kind: ChainKind
+    /// Whether this is a development chain with mainnet rules. Its clock can still be advanced.
+    public private(set) var isRehearsal = false
     /// In the order of `ParameterID.allCases`, each of the form that its row says.
     private var values: [ParameterValue]
     /// The record lists the parameters of this revision, and later ones have their defaults: so
@@ -45,7 +50,12 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
     public static let development = Parameters(kind: .development)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        kind = try ChainKind(from: &reader)
+        let tag = try reader.readUInt8()
+        isRehearsal = tag == Self.rehearsalTag
+        guard let kind = isRehearsal ? .development : ChainKind(rawValue: tag) else {
+            throw .unknownTag(type: "ChainKind", tag: UInt64(tag))
+        }
+        self.kind = kind
         let ids = ParameterID.allCases
         let count = try reader.readLength(limit: ids.count, minimumElementSize: 11)
         let listed = Revision.allCases.first { revision in
@@ -71,12 +81,22 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.write(kind)
+        writer.write(isRehearsal ? Self.rehearsalTag : kind.rawValue)
         let listed = all
         writer.writeLength(listed.count)
         for (id, value) in listed {
             writer.write(id.rawValue, value)
         }
+    }
+
+    /// The kind of chain whose bounds, periods and rate limits apply.
+    public var rulesKind: ChainKind { isRehearsal ? .main : kind }
+
+    /// The same values for a development chain with mainnet rules.
+    public var rehearsal: Parameters {
+        var parameters = self
+        (parameters.kind, parameters.isRehearsal) = (.development, true)
+        return parameters
     }
 
     public subscript(id: ParameterID) -> ParameterValue { values[id.index] }
@@ -214,7 +234,7 @@ extension Parameters {
     ) -> ParameterProblem.Rule? {
         switch (definition.bounds, value) {
         case (.integer(let range, let developmentMinimum), .integer(let number)):
-            let least = kind == .development ? developmentMinimum : range.lowerBound
+            let least = rulesKind == .development ? developmentMinimum : range.lowerBound
             guard number < least || number > range.upperBound else { return nil }
             return .bounds(
                 value, least: .integer(least), most: .integer(range.upperBound))
@@ -245,7 +265,7 @@ extension Parameters {
         // <doc:Governance#Parameters>; a development chain may have an epoch that does not end.
         let slowest = max(blockInterval, idleInterval)
         let (length, overflow) = epochLength.multipliedReportingOverflow(by: slowest)
-        if kind != .development && (overflow || length > 6 * Milliseconds.hour) {
+        if rulesKind != .development && (overflow || length > 6 * Milliseconds.hour) {
             problems.append(
                 ParameterProblem("consensus.epochLength", .epochLength))
         }
@@ -266,7 +286,7 @@ extension Parameters {
             problems.append(
                 ParameterProblem("staking.warmUp", .aboveHalf("staking.unbonding")))
         }
-        // Who dislikes a change of staking can leave before it comes (<doc:Governance#Parameters>).
+        // Voters stay bonded until a change of staking takes effect (<doc:Governance#Parameters>).
         for track in [Track.parameter, .people, .protocol] {
             let row = row(track)
             let (sum, overflow) = row.period.addingReportingOverflow(row.delay)

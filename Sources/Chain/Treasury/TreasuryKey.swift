@@ -9,6 +9,12 @@ public enum TreasuryKey: Hashable, Sendable {
     case treasurySample(AssetID, day: UInt64)
     /// `Amount`: what spends on the row of the constitution took out of the treasury on a day.
     case constitutionOutflow(AssetID, day: UInt64)
+    /// `Amount`: a day's large spends. Before version 3 they are part of `outflow`.
+    case largeOutflow(AssetID, day: UInt64)
+    /// `Amount`: what proposals minted on a day.
+    case minted(AssetID, day: UInt64)
+    /// `UInt64`: the value that an outflow floor had until it was raised at this time.
+    case floorBeforeRaise(GeneralParameter, Timestamp)
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
@@ -16,6 +22,9 @@ public enum TreasuryKey: Hashable, Sendable {
         case .treasuryIntegral(let asset): writer.kind(41, asset)
         case .treasurySample(let asset, let day): writer.kind(42, asset, day)
         case .constitutionOutflow(let asset, let day): writer.kind(44, asset, day)
+        case .largeOutflow(let asset, let day): writer.kind(45, asset, day)
+        case .minted(let asset, let day): writer.kind(46, asset, day)
+        case .floorBeforeRaise(let floor, let time): writer.kind(47, UInt64(floor.rawValue), time)
         }
     }
 }

@@ -8,6 +8,9 @@ public enum TreasuryRejection: Hashable, Sendable {
     case treasuryTooSmall(asset: AssetID, balance: Amount, needed: UInt128)
     /// What spends took in 30 days, this one included, and what they may take.
     case outflowLimit(asset: AssetID, outflow: UInt128, limit: UInt128)
+    /// What proposals minted in 30 days, this one included, and what they may mint.
+    case mintLimit(asset: AssetID, minted: UInt128, limit: UInt128)
+    case floorRaisedTooFast(GeneralParameter, limit: Amount)
 
     var reason: Reason {
         switch self {
@@ -23,12 +26,20 @@ public enum TreasuryRejection: Hashable, Sendable {
             Reason(
                 "gov.outflow_limit",
                 ["outflow": .amount(outflow, of: asset), "limit": .amount(limit, of: asset)])
+        case .mintLimit(let asset, let minted, let limit):
+            Reason(
+                "gov.mint_limit",
+                ["minted": .amount(minted, of: asset), "limit": .amount(limit, of: asset)])
+        case .floorRaisedTooFast(let floor, let limit):
+            Reason(
+                "gov.parameter_raised_too_fast",
+                ["parameter": .parameter(floor.definition.name), "limit": .amount(limit)])
         }
     }
 
     var mayBeCuredByWaiting: Bool {
         switch self {
-        case .treasuryTooSmall, .outflowLimit: true
+        case .treasuryTooSmall, .outflowLimit, .mintLimit, .floorRaisedTooFast: true
         case .paymentCount, .paymentZero, .paymentToModule: false
         }
     }

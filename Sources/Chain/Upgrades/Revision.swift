@@ -1,17 +1,18 @@
 import Codec
 import Cryptography
 
-/// The rules that a block follows, in the order in which they came. Code names one where a later
-/// revision changed a rule: `if revision >= .two`.
+/// The rules that a block follows, in the order in which they came. Each new rule is a named
+/// predicate in `Revision+Rules.swift`.
 ///
 /// A chain has the rules of its genesis until holders decide about newer ones (`UpgradePlan`), so
 /// that every block of it can be executed again with the rules that it was made under.
 public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     case one = 1
     case two = 2
+    case three = 3
 
     /// What new chains begin with.
-    public static let newest = Revision.two
+    public static let newest = Revision.three
 
     /// What people call it. As long as the rules of a revision change, its name changes with them,
     /// so that a node refuses a chain of an older draft and does not leave it without a word.
@@ -19,8 +20,12 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         switch self {
         case .one: "1"
         case .two: "2"
+        case .three: "3-draft-1"
         }
     }
+
+    /// Whether the rules may still change.
+    public var isDraft: Bool { name.contains("-") }
 
     /// What validators signal and headers follow.
     public var version: Digest { ProtocolVersion.hash(of: name) }

@@ -114,6 +114,6 @@ extension Genesis {
     /// For how long a genesis or a checkpoint vouches for what is signed behind it: two thirds of
     /// the unbonding time. Nil on a chain of development, whose stake is free within minutes.
     public var trustingMilliseconds: UInt64? {
-        kind == .development ? nil : parameters.unbonding / 3 * 2
+        parameters.rulesKind == .development ? nil : parameters.unbonding / 3 * 2
     }
 }

@@ -133,7 +133,7 @@ enum Custodies {
         try check(custody.signers, in: &state)
         guard !custody.hasPasskeysAlone else { throw .account(.passkeysAlone) }
         guard let guardians = custody.guardians else { return }
-        guard guardians.isWellFormed(for: account, on: rules.facts.kind),
+        guard guardians.isWellFormed(for: account, on: rules.parameters.rulesKind),
             guardians.accounts.allSatisfy({ canSign($0, in: state) })
         else { throw .account(.guardians) }
     }

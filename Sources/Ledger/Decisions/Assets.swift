@@ -179,6 +179,9 @@ extension AssetMint: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
+        if context.block.revision.limitsEveryAsset {
+            try OutflowLimits.take(self, at: context.block.now, in: &state)
+        }
         try Assets.mint(self, of: context.proposal, in: &state)
     }
 }

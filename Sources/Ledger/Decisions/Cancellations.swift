@@ -18,7 +18,7 @@ struct QueueCancellation: DecisionRules {
         guard let target: Proposal = state.read(.proposal(proposal)) else {
             return .governance(.unknownProposal(proposal))
         }
-        guard target.status == .queued, proposal != context.proposal else {
+        guard target.isCancellable(context.block.revision), proposal != context.proposal else {
             return .decision(.notQueued(proposal, target.status))
         }
         return nil
@@ -26,5 +26,27 @@ struct QueueCancellation: DecisionRules {
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
         try Governance.cancelDecision(proposal, by: context.proposal, at: context.block, in: &state)
+    }
+}
+
+extension Proposal {
+    /// A reopened vote counts too: otherwise a tenth of the stake could evade a cancellation by
+    /// reopening its target.
+    func isCancellable(_ revision: Revision) -> Bool {
+        let isReopened = phase == .voting && petitions.reopenedFrom != nil
+        return status == .queued || revision.protectsEmergencyDecisions && isReopened
+    }
+}
+
+extension Governance {
+    /// Extends the timelocks of a passed cancellation's targets beyond its own.
+    static func holdTargets(of id: ProposalID, until eta: Timestamp, in state: inout State) {
+        for case .cancelQueued(let target) in content(of: id, in: state).decisions {
+            guard let old: Proposal = state.read(.proposal(target)), let due = old.eta, due <= eta
+            else { continue }
+            var held = old
+            held.phase = .queued(eta: eta.advanced(by: 1))
+            store(held, replacing: old, in: &state)
+        }
     }
 }

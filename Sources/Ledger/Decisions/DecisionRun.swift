@@ -9,19 +9,16 @@ struct DecisionRun {
     private(set) var gas: UInt64 = 0
     private(set) var changes: [RecordedChange] = []
 
-    /// - Parameter spendTrack: the row that the spends were decided on.
+    /// - Parameter limits: nil if no outflow limit is to be checked.
     mutating func run(
-        _ content: ProposalContent, spendTrack: Track?, at block: BlockContext,
+        _ content: ProposalContent, limits: OutflowLimits?, at block: BlockContext,
         in state: inout State
     ) throws(Rejection) {
         state.beginRecording()
         defer { state.endRecording() }
         let supply = state.supply()
         try Decisions.perform(content.decisions, of: content.id, at: block, gas: &gas, in: &state)
-        if let spendTrack {
-            let sums = Tracks.sums(of: Tracks.outflows(of: content.decisions))
-            try OutflowLimits.take(sums, on: spendTrack, at: block, in: &state)
-        }
+        try limits?.take(Tracks.sums(of: Tracks.outflows(of: content.decisions)), in: &state)
         changes = state.recordedChanges()
         try Decisions.checkInvariants(supplyBefore: supply, in: state)
         try Decisions.checkSums(of: changes)

@@ -114,6 +114,9 @@ enum Decisions {
         let changed = try ParameterChanges.changed(by: decisions, parameters, in: state)
         guard let changed else { return }
         let spent = state.spentGas
+        if block.revision.raisesFloorsGradually {
+            try OutflowFloors.recordRaises(from: parameters, to: changed, at: block.now, in: &state)
+        }
         ParameterChanges.enact(changed, over: parameters, of: id, in: &state)
         try charge(since: spent, to: &gas, in: state)
     }

@@ -9,6 +9,8 @@ import StateTree
 /// recipient claims what is due; nothing is ever pushed, so that no block has work for streams. A
 /// stream that is empty has no record. Only `claim` and `recall` move what such an account has.
 public enum Streams {
+    private static let account = Account(sequence: 0, authority: .module(StreamID.moduleID))
+
     // MARK: Checks
 
     /// The form of a stream, whatever the time.
@@ -79,8 +81,7 @@ public enum Streams {
         try Transfers.transfer(
             total, of: plan.asset, from: ModuleAccounts.treasury, to: id.account, in: &state)
         state.write(.streams(.lastStream), id)
-        state.write(
-            .account(id.account), Account(sequence: 0, authority: .module(StreamID.moduleID)))
+        state.write(.account(id.account), account)
         state.write(
             .streams(.stream(id)),
             StreamRecord(
@@ -117,7 +118,7 @@ public enum Streams {
         try pay(amount, of: id, record.plan.asset, to: record.plan.recipient, in: &state)
         record.claimed = due
         if isLast {
-            remove(id, record, in: &state)
+            remove(id, record, context.block.revision, in: &state)
         } else {
             state.write(.streams(.stream(id)), record)
         }
@@ -134,13 +135,15 @@ public enum Streams {
     static func recall(
         _ id: StreamID, of proposal: ProposalID, at block: BlockContext, in state: inout State
     ) throws(Rejection) {
+        // The recipient's last claim must not make the rest of an approved proposal fail.
+        if block.revision.remembersEndedStreams, !state.contains(.streams(.stream(id))) { return }
         let record = try record(id, in: state)
         let asset = record.plan.asset
         let due = record.claimable(at: block.headerTime)
         try pay(due, of: id, asset, to: record.plan.recipient, in: &state)
         let rest = state.balance(of: id.account, asset: asset)
         try pay(rest, of: id, asset, to: ModuleAccounts.treasury, in: &state)
-        remove(id, record, in: &state)
+        remove(id, record, block.revision, in: &state)
         state.emit(
             .governance(
                 .stream(
@@ -157,10 +160,29 @@ public enum Streams {
         try Transfers.transfer(amount, of: asset, from: id.account, to: account, in: &state)
     }
 
-    private static func remove(_ id: StreamID, _ record: StreamRecord, in state: inout State) {
+    private static func remove(
+        _ id: StreamID, _ record: StreamRecord, _ revision: Revision, in state: inout State
+    ) {
         state.remove(.streams(.stream(id)))
         state.remove(.streams(.streamOfRecipient(record.plan.recipient, id)))
-        state.remove(.account(id.account))
+        // The account record is what makes later transfers fail instead of losing their tokens.
+        if !revision.remembersEndedStreams { state.remove(.account(id.account)) }
+    }
+
+    /// Migrates the streams that ended under earlier rules. Native tokens that were lost in their
+    /// accounts go to the treasury.
+    ///
+    /// - Complexity: O(streams ever created), each of which took a vote.
+    static func restoreEndedAccounts(in state: inout State) {
+        guard let last: StreamID = state.read(.streams(.lastStream)) else { return }
+        for id in (1...last.value).map({ StreamID($0) })
+        where !state.contains(.streams(.stream(id))) {
+            state.write(.account(id.account), account)
+            // The treasury's balance cannot overflow, because the supply fits.
+            try? pay(
+                state.balance(of: id.account), of: id, .native, to: ModuleAccounts.treasury,
+                in: &state)
+        }
     }
 }
 

@@ -17,11 +17,17 @@ enum DryRuns {
         in state: inout State
     ) -> (report: DryRun, failure: Rejection?) {
         let falseGuard = Decisions.firstFalse(of: content, at: block, in: state)
+        var limits = spendTrack.map { track in
+            let vote = state.read(.proposal(content.id), as: Proposal.self)?.vote
+            return OutflowLimits(track: track, block: block, openedAt: vote?.openedAt)
+        }
+        // A spend that only has to wait does not fail, so voters see its effects.
+        if limits?.endOfWait(for: content.decisions, in: state) != nil { limits = nil }
         var run = DecisionRun()
         var failure: Rejection?
         state.checkpoint()
         do {
-            try run.run(content, spendTrack: spendTrack, at: block, in: &state)
+            try run.run(content, limits: limits, at: block, in: &state)
         } catch {
             failure = error
         }

@@ -16,6 +16,8 @@ public struct ProposalView: Hashable, Sendable {
     public let dryRun: DryRun?
     /// None are left of a receipt, or of a proposal that ended without a vote.
     public var documents: [Document] = []
+    /// Whether the proposal is queued and a petition may reopen its vote.
+    public var isReopenable = false
 
     public var tally: BallotAmounts { proposal.vote?.tally ?? proposal.outcome?.tally ?? .zero }
 
@@ -133,7 +135,9 @@ public enum GovernanceQueries {
             ownDeposit: state.read(.deposit(proposal.id, proposal.proposer)) ?? .zero,
             row: proposal.vote?.row ?? presentRow(of: content, proposal.track, in: state),
             dryRun: state.read(.proposals(.dryRun(proposal.id))),
-            documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [])
+            documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [],
+            isReopenable: proposal.status == .queued
+                && proposal.isReopenable(Queries.revision(over: state.base)))
     }
 
     private static func presentRow(

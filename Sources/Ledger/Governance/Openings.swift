@@ -39,7 +39,7 @@ extension Governance {
             let id: ProposalID = State.decode(entry.value)
             // Those behind it have deposited less, and need as much.
             guard hasPlace(id, on: track, row, at: block, rules, in: state) else { return }
-            if block.revision >= .two, isEarly(id, at: block, rules: rules, in: state) {
+            if block.revision >= .two, isEarly(id, on: track, at: block, rules: rules, in: state) {
                 early += 1
                 guard early < earlyInLineMax else { return }
                 lower = entry.key + [0]
@@ -135,15 +135,18 @@ extension Governance {
     /// - A spend, or a change of what guards the treasury, until the stake that votes is itself as
     ///   old as the warm-up: before that hardly more than the stake of the genesis votes, and
     ///   a holder who has most of it would have the treasury.
+    /// - Since version 3, for the same time, anything on the constitution and people tracks.
     /// - A return of slashed stake, while the snapshot is from before the slash: what was slashed
     ///   would vote on itself.
     private static func isEarly(
-        _ id: ProposalID, at block: BlockContext, rules: Rules, in state: State
+        _ id: ProposalID, on track: Track, at block: BlockContext, rules: Rules, in state: State
     ) -> Bool {
         let warmUp = rules.parameters.warmUp
         let decisions = content(of: id, in: state).decisions
+        let isDelayedTrack =
+            block.revision.delaysEarlyRuleChanges && track.waitsForWarmUp(block.revision)
         if isYoung(at: block, warmUp: warmUp, in: state),
-            decisions.contains(where: \.rules.concernsTreasury)
+            isDelayedTrack || decisions.contains(where: \.rules.concernsTreasury)
         {
             return true
         }
@@ -164,5 +167,16 @@ extension Governance {
         let first: EpochRecord? = state.read(.epoch(.zero))
         guard let end = first?.endTime else { return true }
         return block.now < end.advanced(by: warmUp).advanced(by: warmUp)
+    }
+}
+
+extension Track {
+    /// Whether votes on this track wait for a new chain's first two warm-up periods.
+    public func waitsForWarmUp(_ revision: Revision) -> Bool {
+        switch self {
+        case .text, .fast, .parameter, .protocol: false
+        case .spendSmall, .spendMedium, .spendLarge: revision >= .two
+        case .people, .constitution: revision.delaysEarlyRuleChanges
+        }
     }
 }

@@ -15,7 +15,7 @@ extension Governance {
         let old = try proposal(id, in: state)
         guard case .queued(let eta) = old.phase, let vote = old.vote, old.failure == nil,
             context.block.now < eta,
-            kind != .reopen || old.petitions.reopenedFrom == nil
+            kind != .reopen || old.isReopenable(context.block.revision)
         else { throw .petition(.petitionClosed(id)) }
         let key = StateKey.proposals(.petition(id, kind, context.sender))
         guard !state.contains(key) else {
@@ -47,5 +47,12 @@ extension Governance {
                 by: account, proposal.group, &prices, in: state, counting: count
             ).own
         }
+    }
+}
+
+extension Proposal {
+    /// The revision is read only for the fast track, which keeps other proposals' proofs unchanged.
+    func isReopenable(_ revision: @autoclosure () -> Revision) -> Bool {
+        petitions.reopenedFrom == nil && !(track == .fast && revision().protectsEmergencyDecisions)
     }
 }

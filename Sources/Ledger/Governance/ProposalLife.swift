@@ -65,7 +65,8 @@ extension Governance {
         for decision in decisions { decision.rules.note(content.id, in: &state) }
         state.emit(.governance(.submitted(content.id, proposer: context.sender)))
         DryRuns.store(trial.report, of: content.id, in: &state)
-        move(&proposal, to: proposal.phase, at: context.block, in: &state)
+        let notice = waitNotice(for: content.id, kind, at: context.block, in: state)
+        move(&proposal, to: proposal.phase, notice, at: context.block, in: &state)
         try takeDeposit(draft.deposit, of: context.sender, for: &proposal, in: &state)
         lineUpIfMet(&proposal, at: context.block)
         store(proposal, replacing: nil, in: &state)
@@ -122,6 +123,10 @@ extension Governance {
             &proposal, to: .ended(.cancelled), .byProposer, at: context.block,
             in: &state)
         store(proposal, replacing: old, in: &state)
+        // No deposit pays for storing the text any longer.
+        if case .waiting = old.phase, context.block.revision.prunesWithdrawnProposals {
+            Retention.leaveReceipt(of: proposal, in: &state)
+        }
     }
 
     // MARK: Vote
@@ -156,7 +161,8 @@ extension Governance {
             spendTrack: kind.spendTrack, endsEarly: kind.endsEarly)
         noteOpenDeposit(of: proposal, at: block, in: &state)
         state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
-        move(&proposal, to: .voting, at: block, in: &state)
+        let notice = waitNotice(for: proposal.id, kind, at: block, in: state)
+        move(&proposal, to: .voting, notice, at: block, in: &state)
     }
 
     /// Turns the tally into an outcome. It reads and writes the same few records whatever the
@@ -175,7 +181,13 @@ extension Governance {
                 eta = max(first.advanced(by: rules.parameters.petitionPeriod), eta)
             }
             state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
-            move(&proposal, to: .queued(eta: eta), at: block, in: &state)
+            let wait = endOfWait(of: proposal, at: block, in: state).flatMap { $0 > eta ? $0 : nil }
+            move(
+                &proposal, to: .queued(eta: wait ?? eta), wait.map(Reason.outflowWait), at: block,
+                in: &state)
+            if block.revision.protectsEmergencyDecisions, proposal.track == .fast {
+                holdTargets(of: proposal.id, until: eta, in: &state)
+            }
             return
         }
         let hasQuorum = Tally.hasQuorum(vote.tally, total: vote.totalPower, row: vote.row)
@@ -231,14 +243,23 @@ extension Governance {
     /// not the one that was voted on: expired. Anything else leaves the proposal queued with its
     /// error, to be tried again.
     static func execute(_ proposal: inout Proposal, at block: BlockContext, in state: inout State) {
-        // Another execution of this block may have cancelled it.
-        guard case .queued(let eta) = proposal.phase else { return }
+        // Another execution of this block may have cancelled it, or a cancellation may hold it.
+        guard case .queued(let eta) = proposal.phase, eta <= block.now else { return }
         state.checkpoint()
         do {
             try enact(&proposal, at: block, in: &state)
             state.commit()
         } catch {
             state.revert()
+            if case .treasury(.outflowLimit) = error,
+                let end = endOfWait(of: proposal, at: block, in: state)
+            {
+                proposal.failure = nil
+                move(
+                    &proposal, to: .queued(eta: end), .outflowWait(until: end), at: block,
+                    in: &state)
+                return
+            }
             let window = Decisions.parameters(in: state).executionWindow
             let attempts = (proposal.failure?.attempts ?? 0) + 1
             let reason = StoredReason(error, block.revision)
@@ -263,7 +284,7 @@ extension Governance {
             return
         }
         var run = DecisionRun()
-        try run.run(content, spendTrack: proposal.vote?.spendTrack, at: block, in: &state)
+        try run.run(content, limits: limits(of: proposal, at: block), at: block, in: &state)
         state.write(.proposals(.dryRun(proposal.id)), DryRuns.report(on: run, at: block))
         move(&proposal, to: .ended(.executed), at: block, in: &state)
     }
@@ -276,7 +297,8 @@ extension Governance {
         _ id: ProposalID, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(id, in: state)
-        guard case .queued = old.phase, let failure = old.failure,
+        guard case .queued(let eta) = old.phase, eta <= context.block.now,
+            let failure = old.failure,
             context.block.now < failure.until
         else { throw .decision(.notExecutable(id)) }
         var proposal = old
@@ -298,7 +320,7 @@ extension Governance {
         _ target: ProposalID, by id: ProposalID, at block: BlockContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(target, in: state)
-        guard case .queued = old.phase, target != id else {
+        guard old.isCancellable(block.revision), target != id else {
             throw .decision(.notQueued(target, old.status))
         }
         var proposal = old

@@ -8,7 +8,7 @@ extension Governance {
     static func beginRound(at block: BlockContext, rules: Rules, in state: inout State) {
         let old: ProposalRound? = state.read(.proposals(.round))
         guard block.epoch > old?.epoch ?? .zero else { return }
-        OutflowLimits.integrate(
+        TreasuryAverage.integrate(
             from: old?.startedAt ?? rules.facts.time, at: block, in: &state)
         // Dry runs that are not through go on, so that nobody is passed over for ever.
         let hasOpen = state.firstEntry(in: .snapshots) != nil

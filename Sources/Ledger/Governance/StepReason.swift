@@ -9,6 +9,10 @@ extension Reason {
     static let byProposer = Reason("gov.by_proposer")
     static let byPetition = Reason("gov.by_petition")
 
+    static func outflowWait(until end: Timestamp) -> Reason {
+        Reason("gov.outflow_wait", ["until": .deadline(end)])
+    }
+
     static func byProposal(_ id: ProposalID) -> Reason {
         Reason("gov.by_proposal", ["proposal": .proposal(id)])
     }

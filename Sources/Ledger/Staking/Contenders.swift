@@ -120,7 +120,7 @@ extension Staking {
         for (_, record) in byAge.sorted(by: { $0.age < $1.age }) {
             Monikers.take(record, in: &state)
         }
-        guard CountedStake.isKept(.two, parameters.kind) else { return }
+        guard CountedStake.isKept(.two, parameters.rulesKind) else { return }
         CountedStake.begin(
             contenders(records, members: [], in: state), at: block, warmUp: parameters.warmUp,
             in: &state)

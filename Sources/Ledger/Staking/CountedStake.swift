@@ -92,12 +92,16 @@ enum CountedStake {
     /// - Parameter total: what was with the source before.
     static func move(
         _ tokens: UInt64, of total: UInt64, from source: Address, to target: Address,
-        in state: inout State
+        _ revision: Revision, in state: inout State
     ) {
         let before = counted(of: source, in: state)
-        guard before > 0, total > 0,
-            let part = multiplyDividingDown(before, min(tokens, total), by: total), part > 0
-        else { return }
+        let moved = min(tokens, total)
+        let waiting = total - min(total, before)
+        // A proportional part would let new stake carry off what counts for other delegators.
+        let part =
+            revision.movesWaitingStakeFirst
+            ? moved - min(moved, waiting) : multiplyDividingDown(before, moved, by: total) ?? 0
+        guard part > 0 else { return }
         write(before - part, of: source, in: &state)
         write(counted(of: target, in: state) + part, of: target, in: &state)
     }

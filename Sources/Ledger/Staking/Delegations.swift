@@ -201,7 +201,8 @@ extension Staking {
         try deposit(tokens, of: account, into: lot, at: clock.height, in: &state)
         try checkBacking(of: target, context, in: state)
         if CountedStake.isKept(clock.revision, clock.kind) {
-            CountedStake.move(tokens, of: total, from: source, to: target, in: &state)
+            CountedStake.move(
+                tokens, of: total, from: source, to: target, clock.revision, in: &state)
         }
         state.emit(
             .staking(

@@ -87,7 +87,7 @@ enum Downtime {
     ///
     /// - Parameter earlier: offences that still count.
     private static func jail(after earlier: Int, _ rules: Rules) -> UInt64 {
-        let base = rules.facts.kind == .development ? jailBaseOfDevelopment : jailBase
+        let base = rules.parameters.rulesKind == .development ? jailBaseOfDevelopment : jailBase
         return base << UInt64(min(earlier, doublingsMax))
     }
 

@@ -125,7 +125,7 @@ extension Staking {
     private static func postpone(
         _ escrow: inout StakeEscrow, at block: BlockContext, _ rules: Rules
     ) {
-        let until = block.now.advanced(by: escrowPause(rules.parameters.kind))
+        let until = block.now.advanced(by: escrowPause(rules.parameters.rulesKind))
         switch escrow.phase {
         case .held: escrow.phase = .held(until: until)
         case .returned(let proposal, _): escrow.phase = .returned(by: proposal, until: until)

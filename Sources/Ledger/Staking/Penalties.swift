@@ -183,7 +183,7 @@ extension Staking {
         _ validator: Address, _ clock: StakeClock, _ rules: Rules, in state: inout State
     ) {
         guard let record: ValidatorRecord = state.read(.validator(validator)) else { return }
-        let least = rules.facts.kind == .development ? 0 : jailMin
+        let least = rules.parameters.rulesKind == .development ? 0 : jailMin
         let end = clock.now.advanced(by: max(least, clock.unbonding))
         let until = max(end, record.jail?.until ?? end)
         jail(record, for: .equivocation, until: until, in: &state)

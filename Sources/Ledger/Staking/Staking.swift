@@ -44,7 +44,7 @@ struct StakeClock: Hashable, Sendable {
         unbonding = parameters.unbonding
         warmUp = parameters.warmUp
         exitPeriod = max(1, parameters.exitPeriod)
-        kind = parameters.kind
+        kind = parameters.rulesKind
     }
 
     init(_ context: ActionContext) {

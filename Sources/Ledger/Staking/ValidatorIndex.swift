@@ -26,7 +26,8 @@ public struct ValidatorIndex: Sendable {
         var contenders = Staking.contenders(records, after: current.nextValidators, in: state)
         // The first block of the rules writes down what counts.
         keepsCounted =
-            CountedStake.isKept(rules.revision, rules.facts.kind) && state.contains(.revisions)
+            CountedStake.isKept(rules.revision, rules.parameters.rulesKind)
+            && state.contains(.revisions)
         if keepsCounted {
             // As if the epoch ended at the pace of busy blocks.
             let length = multiplyDividingDown(

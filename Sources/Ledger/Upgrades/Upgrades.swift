@@ -49,10 +49,15 @@ public enum Upgrades {
 
     static func begin(_ revision: Revision, at block: BlockContext, in state: inout State) {
         var history: RevisionHistory = state.read(.revisions) ?? RevisionHistory()
+        // A chain may skip versions, and then needs the migrations of all of them.
+        let previous = history.changes.last.flatMap { Revision(version: $0.version) } ?? .one
         history.append(revision, since: block.epoch)
         state.write(.revisions, history)
-        guard revision == .two, var parameters: Parameters = state.read(.parameters) else { return }
-        parameters.revision = revision
+        if revision.remembersEndedStreams, !previous.remembersEndedStreams {
+            Streams.restoreEndedAccounts(in: &state)
+        }
+        guard previous == .one, var parameters: Parameters = state.read(.parameters) else { return }
+        parameters.revision = .two
         state.write(.parameters, parameters)
         Staking.beginRevisionTwo(at: block, parameters, in: &state)
     }

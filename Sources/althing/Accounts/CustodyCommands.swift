@@ -74,9 +74,13 @@ extension AccountCommand {
                     "name 2 to 8 guardians, so that none acts alone"
                 } else if Set(all + [desk.address]).count <= all.count {
                     "each guardian stands once, and no account guards itself"
-                } else if !Guardians.delays(on: desk.chain.kind).contains(guardians.delay) {
+                } else if !Guardians.delays(on: desk.chain.parameters.rulesKind).contains(
+                    guardians.delay)
+                {
                     "--delay is 1d to 30d; on a chain of development from 1s on"
-                } else if !guardians.isWellFormed(for: desk.address, on: desk.chain.kind) {
+                } else if !guardians.isWellFormed(
+                    for: desk.address, on: desk.chain.parameters.rulesKind)
+                {
                     "--needed is \(all.count / 2 + 1) to \(all.count): more than half of them"
                 } else {
                     nil

@@ -69,6 +69,18 @@ struct ChainCheck {
         }
         await checkReadiness(client, &checkup)
         await checkClock(client, &checkup)
+        await checkProtocol(client, &checkup)
+    }
+
+    /// An old protocol is no fault of this node, because only a vote can upgrade the chain.
+    private func checkProtocol(_ client: Client, _ checkup: inout Checkup) async {
+        guard let upgrade = try? await client.get(Routes.upgrade),
+            let revision = Revision(version: upgrade.version), revision < .three
+        else { return }
+        checkup.fine(
+            "protocol",
+            "under version \(revision.name), new stake can take over voting power and one round "
+                + "of votes can drain the treasury; upgrade to version 3 once it is released")
     }
 
     /// What `/readyz` says, each check with what helps.

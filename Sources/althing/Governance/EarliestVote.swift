@@ -1,5 +1,6 @@
 import API
 import Chain
+import Ledger
 import Terminal
 import Texts
 
@@ -14,6 +15,8 @@ struct EarliestVote {
     private let treasury: Timestamp?
     /// By the number of what a slash cut.
     private let returns: [EscrowID: Timestamp]
+    /// Tracks on which every vote waits as long as those about the treasury.
+    private var delayedTracks: [Track] = []
 
     /// For a chain that is old enough for every vote.
     static let none = EarliestVote(treasury: nil)
@@ -26,7 +29,8 @@ struct EarliestVote {
     /// - Parameter escrows: whose return may be asked for.
     init(_ client: Client, _ chain: ChainInfo, escrows: [EscrowID]) async throws {
         let warmUp = chain.parameters.warmUp
-        guard warmUp > 0, try await client.get(Routes.upgrade).number >= 2 else {
+        let upgrade = warmUp > 0 ? try await client.get(Routes.upgrade).value : nil
+        guard let upgrade, upgrade.number >= 2 else {
             self = .none
             return
         }
@@ -43,6 +47,9 @@ struct EarliestVote {
         }
         self.init(
             treasury: end?.advanced(by: warmUp).advanced(by: warmUp), returns: returns)
+        if let revision = Revision(version: upgrade.version), revision.delaysEarlyRuleChanges {
+            delayedTracks = Track.allCases.filter { $0.waitsForWarmUp(revision) }
+        }
     }
 
     /// The escrows whose return a proposal asks for.
@@ -58,7 +65,9 @@ struct EarliestVote {
     func opening(
         of proposal: ProposalJSON, now: Timestamp = .now
     ) -> (time: Timestamp, reason: String)? {
-        proposal.actions.compactMap(opening(for:)).max { $0.time < $1.time }
+        let isDelayed = delayedTracks.contains { proposal.track == $0 }
+        let openings = proposal.actions.map(opening(for:)) + [isDelayed ? afterWarmUp : nil]
+        return openings.compactMap(\.self).max { $0.time < $1.time }
             .flatMap { $0.time > now ? $0 : nil }
     }
 
@@ -66,8 +75,11 @@ struct EarliestVote {
         if case .decision(.returnStake(let escrow)) = action {
             return returns[escrow].map { ($0, "slashed stake does not vote on its own return") }
         }
-        guard let treasury, EarliestVote.isAboutTreasury(action) else { return nil }
-        return (treasury, "on a young chain others than its founders get stake first")
+        return EarliestVote.isAboutTreasury(action) ? afterWarmUp : nil
+    }
+
+    private var afterWarmUp: (time: Timestamp, reason: String)? {
+        treasury.map { ($0, "on a young chain others than its founders get stake first") }
     }
 
     private static func isAboutTreasury(_ action: ActionJSON) -> Bool {

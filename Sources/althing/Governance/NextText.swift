@@ -98,11 +98,14 @@ struct NextText {
 
     private func queued(_ proposal: ProposalJSON) -> [String] {
         guard let failure = proposal.failure else {
+            let (offer, kind) =
+                proposal.petitions.reopen.open
+                ? ("have the vote reopened, or `cancel` it", "reopen") : ("cancel it", "cancel")
             return [
                 "it is executed at \(WhenText.print(at: proposal.etaMs))",
-                "until then holders can have the vote reopened, or `cancel` it: "
+                "until then holders can \(offer): "
                     + NextCommand.text(
-                        ["gov", "petition", "reopen", "\(proposal.id)"], from: hands),
+                        ["gov", "petition", kind, "\(proposal.id)"], from: hands),
             ]
         }
         return [

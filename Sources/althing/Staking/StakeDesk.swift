@@ -159,7 +159,7 @@ extension StakeDesk {
             "counts       from the election of epoch \(election.epoch) on, "
                 + WhenText.print(election.expected),
         ]
-        if chain.kind != .development, validator.counted != nil {
+        if chain.parameters.rulesKind != .development, validator.counted != nil {
             lines.append(
                 "             little by little: of all new stake together a tenth of the power "
                     + "a day"

@@ -134,6 +134,9 @@ extension ProposeCommand {
             let version = try version()
             let proposer = try await Proposer(options)
             let (fromEpoch, untilEpoch) = try await window(proposer.builder)
+            if Revision(version: version)?.isDraft == true {
+                Console.note("warning: this protocol is a draft that later builds will not run")
+            }
             let known = ProtocolVersion.hashes.contains(version)
             try await proposer.submit(
                 [

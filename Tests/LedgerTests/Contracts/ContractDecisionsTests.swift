@@ -225,7 +225,7 @@ import Testing
         try perform(.createToken())
         try perform(.transfer(to: treasury, asset: AssetID(1), amount: Amount(1)))
         world.advance(by: 1_000)
-        OutflowLimits.integrate(from: GovernanceWorld.start, at: world.block, in: &world.state)
+        TreasuryAverage.integrate(from: GovernanceWorld.start, at: world.block, in: &world.state)
         #expect(world.state.contains(.treasury(.treasuryIntegral(.native))))
         #expect(!world.state.contains(.treasury(.treasuryIntegral(AssetID(1)))))
     }

@@ -51,7 +51,11 @@ import Testing
 
     @Test(arguments: Revision.allCases)
     func `lives meet everything that can happen to a proposal`(revision: Revision) {
-        let events = ModelEvent.allCases.filter { $0.since <= revision }
+        var events = ModelEvent.allCases.filter { $0.since <= revision }
+        // Only an emergency vote can be reopened before its first end.
+        if revision.protectsEmergencyDecisions {
+            events.removeAll { $0 == .cancelledAfterReopening }
+        }
         var seen: Set<ModelEvent> = []
         for seed in 0..<4_000 as Range<UInt64> where seen.count < events.count {
             var life = RandomLife(seed: seed, revision: revision)

@@ -103,16 +103,18 @@ extension LifeModel {
         return epochEnds.last { $0.time <= now - warmUp }?.height ?? 0
     }
 
+    private var isYoung: Bool {
+        warmUp > 0 && epochEnds.first.map { now < $0.time + 2 * warmUp } ?? true
+    }
+
     /// Whether those whose votes it is about would not vote, or those would who should not.
     private func isEarly(_ index: Int) -> Bool {
         guard revision >= .two else { return false }
         switch proposals[index].action {
-        case .spend:
-            guard warmUp > 0 else { return false }
-            guard let first = epochEnds.first else { return true }
-            return now < first.time + 2 * warmUp
-        case .giveBack: return snapshot < LifeModel.slashHeight
-        case .text, .pause, .resume, .cancelQueued, .people, .parameter: return false
+        case .spend: return isYoung
+        case .people: return revision >= .three && isYoung
+        case .giveBack: return snapshot < LifeModel.slashHeight || revision >= .three && isYoung
+        case .text, .pause, .resume, .cancelQueued, .parameter: return false
         }
     }
 
@@ -149,7 +151,13 @@ extension LifeModel {
             proposals[index].refund = .all
             let eta = max(
                 now + max(1, proposal.row.delay), (proposal.reopenedFrom ?? -10_000) + 10_000)
-            proposals[index].phase = .queued(at: eta)
+            proposals[index].phase = .queued(at: mustWait(index) ? endOfWindow : eta)
+            if revision >= .three, case .cancelQueued(let target) = proposal.action {
+                holds[target] = max(holds[target] ?? 0, eta + 1)
+                if case .queued(let time) = proposals[target].phase {
+                    proposals[target].phase = .queued(at: max(time, eta + 1))
+                }
+            }
         } else if proposal.reopenedFrom != nil {
             // What was released stays so.
             end(index, hasQuorum && isVetoed ? .vetoed : lost)
@@ -196,7 +204,11 @@ extension LifeModel {
 
     private mutating func execute(_ index: Int) {
         // Another execution of this block may have cancelled it.
-        guard proposals[index].status == .queued, !enact(index) else { return }
+        guard proposals[index].status == .queued, !isHeld(index), !enact(index) else { return }
+        if case .spend(let amount) = proposals[index].action, amount <= treasury, mustWait(index) {
+            proposals[index].phase = .queued(at: endOfWindow)
+            return
+        }
         switch proposals[index].phase {
         case .queued(let time):
             proposals[index].phase = .retried(
@@ -210,7 +222,8 @@ extension LifeModel {
 
     /// What an account asks for after a failure.
     mutating func executeAgain(_ index: Int) -> Bool {
-        guard case .retried(_, _, let until) = proposals[index].phase, now < until else {
+        guard case .retried(_, _, let until) = proposals[index].phase, now < until, !isHeld(index)
+        else {
             return false
         }
         guard enact(index) else {
@@ -236,6 +249,7 @@ extension LifeModel {
             treasury -= amount
             paid += amount
             if proposal.row == .greatest { greatestOutflow += amount } else { outflow += amount }
+            if proposal.row == .small || proposal.row == .medium { smallOutflow += amount }
         case .pause(let module, let duration):
             let present = pauses[module] ?? 0
             seen.insert(present > 0 ? .pauseGrew : .pauseBegan)
@@ -272,7 +286,7 @@ extension LifeModel {
         case .resume(let module) where pauses[module] == nil:
             seen.insert(.targetGone)
             return false
-        case .cancelQueued(let target) where proposals[target].status != .queued:
+        case .cancelQueued(let target) where !isCancellable(target):
             seen.insert(.targetGone)
             return false
         case .text, .spend, .pause, .resume, .cancelQueued, .people, .parameter, .giveBack: break
@@ -288,13 +302,40 @@ extension LifeModel {
         return holds
     }
 
+    func isCancellable(_ index: Int) -> Bool {
+        let isReopened = proposals[index].phase == .voting && proposals[index].reopenedFrom != nil
+        return proposals[index].status == .queued || revision >= .three && isReopened
+    }
+
+    private func isHeld(_ index: Int) -> Bool {
+        if case .retried = proposals[index].phase { now < holds[index] ?? 0 } else { false }
+    }
+
+    /// When the spends of a life's first day stop counting.
+    var endOfWindow: Int { (start / 86_400_000 + 31) * 86_400_000 }
+
+    private func mustWait(_ index: Int) -> Bool {
+        guard case .spend(let amount) = proposals[index].action else { return false }
+        return isLimited(amount, proposals[index].row) && mayWait(amount, proposals[index].row)
+    }
+
+    /// Whether a spend would fit if there had been no others.
+    func mayWait(_ spend: Int, _ row: ModelRow) -> Bool {
+        revision >= .three && row != .greatest && !exceeds(spend, row)
+    }
+
     /// Whether a spend breaks the limit of 30 days, which no life lasts.
     func isLimited(_ spend: Int, _ row: ModelRow) -> Bool {
         guard row != .greatest else { return isLimitedAtTheTop(spend) }
+        guard revision >= .three else { return exceeds(outflow + spend, row) }
+        return exceeds(outflow + spend, .large)
+            || row != .large && exceeds(smallOutflow + spend, row)
+    }
+
+    private func exceeds(_ all: Int, _ row: ModelRow) -> Bool {
         let age = now - start
         let sum = integral + treasury * (now - epochStart)
         let (percent, floor) = row == .large ? (10, 1_000_000_000) : (3, 100_000_000)
-        let all = outflow + spend
         guard all > floor else { return false }
         let average = age == 0 ? (treasury, 1) : (sum, age)
         return Int128(all) * 100 * Int128(average.1) > Int128(percent) * Int128(average.0)

@@ -27,8 +27,12 @@ struct LifeModel {
     var returnedUntil: Int?
     var returnClaims: Set<Int> = []
     var outflow = 0
+    /// The part of `outflow` that small and medium spends took.
+    var smallOutflow = 0
     /// On the row of the constitution.
     var greatestOutflow = 0
+    /// Until when a passed cancellation holds each proposal.
+    var holds: [Int: Int] = [:]
     /// Whether an epoch began while the treasury had something.
     var hasAverage = false
     /// When each epoch ended, and with which block.
@@ -79,7 +83,7 @@ struct LifeModel {
         else { return false }
         if case .spend(let amount) = action {
             guard amount > 0, amount <= treasury else { return false }
-            guard !isLimited(amount, row) else {
+            guard !isLimited(amount, row) || mayWait(amount, row) else {
                 if row == .greatest { seen.insert(.limitedAtTheTop) }
                 return false
             }
@@ -110,7 +114,7 @@ struct LifeModel {
         case .pause(_, let duration): duration >= 1 && duration <= 7 * 86_400_000
         case .resume(let module): pauses[module] != nil
         case .cancelQueued(let index):
-            proposals.indices.contains(index) && proposals[index].status == .queued
+            proposals.indices.contains(index) && isCancellable(index)
         case .people(let part): part <= 500
         case .parameter(let least): least >= 1
         case .giveBack: hasEscrow && returnedUntil == nil && now < start + 1 + 180_000
@@ -197,7 +201,9 @@ struct LifeModel {
     mutating func petition(_ kind: PetitionKind, on index: Int, by account: Int) -> Bool {
         let proposal = proposals[index]
         guard case .queued(let eta) = proposal.phase, now < eta, powers[account] > 0,
-            kind == .cancel || proposal.reopenedFrom == nil
+            kind == .cancel
+                || proposal.reopenedFrom == nil
+                    && (revision < .three || proposal.rank != ModelRow.fast.rank)
         else { return false }
         guard proposal.signers[kind]?.contains(account) != true else {
             seen.insert(.signedTwice)

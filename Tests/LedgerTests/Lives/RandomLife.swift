@@ -336,6 +336,10 @@ struct RandomLife {
         guard let index = proposal(where: { $0.status == .queued }) else { return }
         let account = account()
         let kind = random.pick([PetitionKind.reopen, .reopen, .cancel])
+        petition(kind, on: index, by: account)
+    }
+
+    private mutating func petition(_ kind: PetitionKind, on index: Int, by account: Int) {
         let id = id(index)
         attempt(
             "petition on \(id)", { try $0.petition(account, kind, id) },
@@ -477,6 +481,11 @@ struct RandomLife {
             // What waits for stake to be old enough needs an epoch that ends.
             step(by: 700_000, endsEpoch: revision >= .two)
             compare()
+            // A spend that waits for a limit would outlast the life, so holders cancel it.
+            for index in model.proposals.indices
+            where model.proposals[index].phase == .queued(at: model.endOfWindow) {
+                for account in model.powers.indices { petition(.cancel, on: index, by: account) }
+            }
         }
         if difference == nil, model.proposals.contains(where: \.isAlive) {
             difference = "a proposal never ends"
@@ -497,7 +506,7 @@ struct RandomLife {
     /// What governance keeps for ever of what has ended: a record and an entry of an index.
     private func leftover() -> String? {
         // The last number, records, their index by status, and what the treasury's limit needs.
-        let kept: Set<UInt8> = [0, 1, 10, 38, 40, 41, 42, 44]
+        let kept: Set<UInt8> = [0, 1, 10, 38, 40, 41, 42, 44, 45]
         for kind in 0..<96 as Range<UInt8> where !kept.contains(kind) {
             if let entry = world.state.firstEntry(in: StateKeyRange(.governance, kind: kind)) {
                 return "kind \(kind) keeps \(entry.key.count + entry.value.count) bytes"

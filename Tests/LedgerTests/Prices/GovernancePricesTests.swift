@@ -155,8 +155,8 @@ import Testing
         world.state.write(
             .balance(ModuleAccounts.treasury, .native), Amount(world.treasury - amount))
         do throws(Rejection) {
-            try OutflowLimits.take(
-                [(asset: .native, sum: UInt128(amount))], on: track, at: world.block,
+            try OutflowLimits(track: track, block: world.block).take(
+                [(asset: .native, sum: UInt128(amount))],
                 in: &world.state)
             return (true, world)
         } catch {

@@ -107,7 +107,7 @@ import Testing
     @Test func `stake that comes at once takes a chain over in weeks, not in an hour`() throws {
         // Twenty times the bond of one of four is 87 % of everything.
         #expect(try shares(.one, .test)[0] > 3_000)
-        let shares = try shares(.two, .test)
+        let shares = try shares(.newest, .test)
         // The clock of the chain adds at most two minutes for each block: sixteen are 32 minutes.
         #expect((2_500..<2_525).contains(shares[0]), "\(shares)")
         #expect((shares[0] + 1..<2_600).contains(shares[3]), "\(shares)")
@@ -116,7 +116,7 @@ import Testing
     /// A world whose validators have bonds of 1,000 of which all count.
     private func counting() throws -> StakeWorld {
         var world = try StakeWorld(
-            validators: 3, accounts: 1, selfBond: 1_000, revision: .two, kind: .test)
+            validators: 3, accounts: 1, selfBond: 1_000, revision: .newest, kind: .test)
         let records = world.validators.compactMap {
             world.state.read(.validator($0), as: ValidatorRecord.self)
         }
@@ -130,13 +130,13 @@ import Testing
         world.validators.map { CountedStake.counted(of: $0, in: world.state) }
     }
 
-    @Test func `stake that moves between validators counts as it did`() throws {
+    @Test func `waiting stake moves first and takes no counted stake along`() throws {
         var world = try counting()
         try world.delegate(3_000, to: 0, by: 3)
         // A quarter of what is there counts.
         #expect(counted(world) == [1_000, 1_000, 1_000])
         try world.redelegate(2_000, from: .pool(world.validators[0]), to: 1, by: 3)
-        #expect(counted(world) == [500, 1_500, 1_000])
+        #expect(counted(world) == [1_000, 1_000, 1_000])
     }
 
     @Test func `who is in jail gains nothing and takes nothing from the others`() throws {
@@ -160,6 +160,6 @@ import Testing
     }
 
     @Test func `a chain of development counts all stake at the next election`() throws {
-        #expect(try shares(.two, .development)[0] > 8_600)
+        #expect(try shares(.newest, .development)[0] > 8_600)
     }
 }

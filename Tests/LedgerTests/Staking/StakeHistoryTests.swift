@@ -267,7 +267,7 @@ import Testing
     @Test(arguments: 0..<partCount)
     func `random histories keep what is counted by hand`(_ part: UInt64) throws {
         for seed in stride(from: part + 1, through: max(Self.count, part + 1), by: 8) {
-            let revision: Revision = (seed / 8) % 2 == 0 ? .one : .two
+            let revision = Revision.allCases[Int(seed / 8) % Revision.allCases.count]
             let problem =
                 seed % 4 == 0
                 ? try Self.history(seed, steps: 90, selfBond: 1 << 40, revision: revision)

@@ -236,7 +236,9 @@ enum StoredRejections {
         case .paymentToModule:
             .treasuryTooSmall(asset: .native, balance: Amount(1), needed: UInt128(UInt64.max) + 1)
         case .treasuryTooSmall: .outflowLimit(asset: .native, outflow: 2, limit: 1)
-        case .outflowLimit: nil
+        case .outflowLimit: .mintLimit(asset: AssetID(1), minted: 2, limit: 1)
+        case .mintLimit: .floorRaisedTooFast(.outflowFloorLarge, limit: Amount(2))
+        case .floorRaisedTooFast: nil
         }
     }
 

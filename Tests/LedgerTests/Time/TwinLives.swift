@@ -146,8 +146,8 @@ struct TwinLives {
             switch Int.random(in: 0..<6, using: &random) {
             case 0: [.pause(ModulePause(module: .transfers, duration: 7 * Milliseconds.minute))]
             case 1: [.pay(1_000_000)]
-            // Two of them are more than may leave in 30 days.
-            case 2: [.pay(20_000_000_000)]
+            // Two of them are more than may leave in 30 days, and constitution spends never wait.
+            case 2: [.pay(200_000_000_000)]
             case 3: [.returnStake(escrow ?? EscrowID(1))]
             case 4: [.set("gov.textPlaces", UInt64.random(in: 5...20, using: &random))]
             default: []

@@ -23,7 +23,7 @@ enum Retention {
     }
 
     static func sweep(at block: BlockContext, rules: Rules, in state: inout State) {
-        let period = period(of: rules.facts.kind)
+        let period = period(of: rules.parameters.rulesKind)
         guard block.headerTime.value >= period else { return }
         let due = StateKeyRange.ended(before: block.headerTime.lowered(by: period).advanced(by: 1))
         var left = recordsPerBlock
@@ -45,6 +45,12 @@ enum Retention {
             guard left > 0 else { return }
         }
         left -= 1
+        leaveReceipt(of: old, in: &state)
+    }
+
+    /// - Precondition: the proposal has ended and has no ballots left.
+    static func leaveReceipt(of old: Proposal, in state: inout State) {
+        let id = old.id
         var proposal = old
         if proposal.deposit.refund == .none { proposal.deposit.depositors = 0 }
         proposal.shrink()

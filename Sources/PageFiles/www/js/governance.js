@@ -2,20 +2,14 @@
 
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 
-/** The hashes of protocol versions 1 and 2. Precomputed, since plain HTTP has no Web Crypto. */
-const VERSIONS_BEFORE_3 = [
-  'e82ba273c49723aba063b1bc9ddecfbc99b4431c82e9a823c7be0ee0d85610c5',
-  '86442e86d39894d0f3746a194180069821bef1a75f97bcf1220f24814d39c501',
-];
-
 /**
- * Whether a petition may reopen the vote during the proposal's timelock.
- * @param {{track: string, petitions: {reopened: boolean}}} proposal
- * @param {string} version the protocol version hash from `/v1/upgrade`
+ * Whether a petition may reopen the vote during the proposal's timelock. On the fast track that
+ * depends on the protocol version, which the node applies once the proposal is queued.
+ * @param {{track: string, petitions: {reopened: boolean, reopen: {open: boolean}}}} proposal
  * @returns {boolean}
  */
-export const isReopenable = ({ track, petitions }, version) =>
-  !petitions.reopened && (track !== 'fast' || VERSIONS_BEFORE_3.includes(version));
+export const isReopenable = ({ track, petitions }) =>
+  track === 'fast' ? petitions.reopen.open : !petitions.reopened;
 
 /**
  * When a spend is expected to fit the treasury's outflow limit.

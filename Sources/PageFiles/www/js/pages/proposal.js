@@ -15,9 +15,8 @@ export function load({ id, recall }) {
       proposal: proven(path, {}, check.proposal), weight: me && get(`${path}/votes/${me.address}`),
       votes: list(`${path}/votes`, {}, 200, (question, query) =>
         proven(question, query, check.votes(id))),
-      upgrade: get('upgrade'),
     });
-    data.canReopen = isReopenable(data.proposal, data.upgrade.version);
+    data.canReopen = isReopenable(data.proposal);
     data.documents = await held(data.proposal);
     data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
     const deposits = me && data.proposal.status !== 'voting'
@@ -57,7 +56,7 @@ function next(proposal, canReopen) {
   const { status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions } = proposal;
   const objection = canReopen
     ? 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.'
-    : 'Meanwhile a third of all stake can cancel the proposal. The vote cannot be reopened.';
+    : 'Meanwhile a third of all stake can cancel the proposal.';
   const executesAtMs = Math.max(endsAtMs + rules.delay, outflowWaitEnd(proposal) ?? 0);
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
@@ -112,7 +111,8 @@ const gauges = (proposal, lines, votes) => html`<ol class="gauges">
 
 function waits({ deposit, depositUntilMs }) {
   if (deposit.missing === '0') return ['It waits for a free place',
-    'Only so many votes of its kind are open at once. The greatest deposit goes first.'];
+    `Each track has a limited number of open votes, and the largest deposit goes first. On a new
+    chain, votes on spending and basic rules also wait until members’ stake has warmed up.`];
   return [`${chain.lacks(deposit.missing)} more open the vote`, `${chain.has(deposit.sum)} of
     ${chain.exact(deposit.required)} are there. ${refund}
     Without it the proposal ends on ${date(depositUntilMs)}.`];

@@ -1,0 +1,35 @@
+import Chain
+import StateTree
+
+// Spends that wait for an outflow limit (<doc:Governance#Outflow-limits>). Waiting extends the
+// timelock, so petitions and emergency votes can still cancel the spend.
+extension Governance {
+    static func limits(of proposal: Proposal, at block: BlockContext) -> OutflowLimits? {
+        proposal.vote?.spendTrack.map {
+            OutflowLimits(track: $0, block: block, openedAt: proposal.vote?.openedAt)
+        }
+    }
+
+    /// A notice for the proposal's history if a vote that opened now would end in a wait.
+    static func waitNotice(
+        for id: ProposalID, _ kind: ProposalClass, at block: BlockContext, in state: State
+    ) -> Reason? {
+        guard let track = kind.spendTrack else { return nil }
+        let end = OutflowLimits(track: track, block: block)
+            .endOfWait(for: content(of: id, in: state).decisions, in: state)
+        let eta = block.now.advanced(by: kind.row.period).advanced(by: kind.row.delay)
+        return end.flatMap { $0 > eta ? .outflowWait(until: $0) : nil }
+    }
+
+    /// When an approved spend is expected to fit the limits; nil unless it must and may wait.
+    static func endOfWait(
+        of proposal: Proposal, at block: BlockContext, in state: State
+    ) -> Timestamp? {
+        guard let vote = proposal.vote, let limits = limits(of: proposal, at: block),
+            let end = limits.endOfWait(
+                for: content(of: proposal.id, in: state).decisions, in: state)
+        else { return nil }
+        let latest = vote.end.advanced(by: vote.row.delay).advanced(by: OutflowLimits.waitMax)
+        return end <= latest ? end : nil
+    }
+}

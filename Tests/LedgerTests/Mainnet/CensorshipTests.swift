@@ -1,0 +1,122 @@
+import Chain
+import Codec
+import Cryptography
+import Replica
+import StateTree
+import Testing
+
+@testable import Ledger
+@testable import LedgerFixtures
+
+/// Attempts to keep a ballot out of blocks, against the real mempool and block builder.
+@Suite struct CensorshipTests {
+    private static let transfer = Action.transfer(
+        to: Mainnet.bob, asset: .native, amount: Amount(1))
+    private static let bulk = Action.contract(.store(image: [UInt8](repeating: 0, count: 60_000)))
+
+    private let net: Mainnet
+    private let ballot: Action
+    private var pool = Mempool()
+
+    init() throws {
+        net = try Mainnet(age: 0)
+        ballot = try net.ballot(on: net.propose([]))
+    }
+
+    /// - Parameter price: as a multiple of the minimum.
+    @discardableResult
+    private mutating func offer(
+        _ action: Action, from sender: Address = Mainnet.alice, lane: UInt16,
+        sequence: UInt64 = 0, gas: UInt64, price: UInt64
+    ) throws(MempoolError) -> Digest {
+        var transaction = net.chain.transaction([action], from: sender, lane: lane)
+        let facts = AdmissionFacts(
+            nextSequence: transaction.sequence, source: nil,
+            payerBalance: Queries.balance(of: sender, over: net.chain.state))
+        transaction.sequence += sequence
+        (transaction.gasLimit, transaction.maxFee) = (gas, Amount(gas / 1_000 * price))
+        let signed = net.chain.signed(transaction)
+        try pool.admit(.restored(signed), facts: facts, height: net.chain.head.height, view: .zero)
+        return signed.id
+    }
+
+    private mutating func nextBlock() throws -> [Digest] {
+        let height = net.chain.head.height.advanced(by: 1)
+        let block = try net.chain.append(pool.candidates(after: [], height: height).map(\.value))
+            .block
+        pool.blockFinalized(block.body.transactions, height: height)
+        return block.body.transactions.map(\.id)
+    }
+
+    /// More than a block of transfers at ten times the minimum price.
+    private mutating func flood() throws {
+        for sender in Community.operators {
+            for index in 0..<400 as Range<UInt16> {
+                try offer(
+                    Self.transfer, from: sender, lane: 1 + index / 50, sequence: UInt64(index % 50),
+                    gas: 50_000, price: 10)
+            }
+        }
+    }
+
+    @Test(arguments: [true, false])
+    mutating func `transactions that do not fit hide no others`(isBallot: Bool) throws {
+        try offer(Self.transfer, lane: 1, gas: 60_000_000, price: 3)
+        try offer(Self.transfer, lane: 2, gas: 59_980_000, price: 2)
+        for sequence in 1..<60 as Range<UInt64> {
+            try offer(Self.bulk, lane: 2, sequence: sequence, gas: 8_000_000, price: 2)
+        }
+        let honest = try offer(
+            isBallot ? ballot : Self.transfer, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1)
+        #expect(try nextBlock().contains(honest))
+    }
+
+    @Test mutating func `only a first ballot that counts jumps the queue of a full block`() throws {
+        try net.send(ballot)
+        try flood()
+        let invalid = Action.castBallot(
+            BallotCast(proposal: ProposalID(1), contentHash: .zero, weights: .allYes))
+        let others = [
+            try offer(ballot, lane: 0, gas: 200_000, price: 2),
+            try offer(invalid, from: Community.members[2], lane: 1, gas: 200_000, price: 2),
+            try offer(ballot, from: Mainnet.bob, lane: 2, gas: 200_000, price: 1),
+        ]
+        let first = try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 2)
+        let block = try nextBlock()
+        #expect(block.first == first)
+        #expect(block.count > 1_000)
+        #expect(Set(block).isDisjoint(with: others))
+    }
+
+    @Test mutating func `a petition and the stop of a key change get into a full block`() throws {
+        try net.wait(days: 15)
+        let spend = try net.approve(.payBob(10))
+        try net.wait(for: spend, toLeave: .voting)
+        let guardians = Guardians(
+            accounts: Community.operators.prefix(2).sorted(), needed: 2, delay: Milliseconds.day)
+        for key in Community.keys[6...7] {
+            try net.send(.account(.setAuthority(Custody(SignerSet(key), guardians: guardians))))
+        }
+        try flood()
+        let petition = Action.signPetition(PetitionSignature(proposal: spend, kind: .cancel))
+        let urgent = [
+            try offer(.account(.stop), lane: 0, gas: 200_000, price: 1),
+            try offer(petition, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1),
+        ]
+        #expect(try nextBlock().starts(with: urgent))
+    }
+
+    @Test mutating func `one balance cannot back many offers`() throws {
+        // 600,000 of Alice's 1,000,000 tokens.
+        let price: UInt64 = 60_000_000
+        try offer(Self.transfer, lane: 1, gas: 10_000_000, price: price)
+        #expect(throws: MempoolError.feesExceedBalance) {
+            try offer(Self.transfer, lane: 2, gas: 10_000_000, price: price)
+        }
+        // A replacement frees the fee that it replaces, and the owner can always use lane 0.
+        try offer(Self.transfer, lane: 1, gas: 10_000_000, price: price / 2 * 3)
+        try offer(Self.transfer, lane: 0, gas: 10_000_000, price: price)
+        #expect(try nextBlock().count == 2)
+        try offer(Self.transfer, lane: 2, gas: 10_000_000, price: price)
+    }
+}

@@ -1,0 +1,63 @@
+import Chain
+import Codec
+import Cryptography
+import StateTree
+import Testing
+
+@testable import Ledger
+@testable import LedgerFixtures
+
+/// Each attack also runs against version 2, where it succeeds.
+@Suite struct GovernanceAttackTests {
+    private static let versions = [Revision.two, .newest]
+
+    enum Evasion: CaseIterable {
+        case reopenCancellation, reopenTarget, outlastTimelock
+    }
+
+    @Test(arguments: versions, Evasion.allCases)
+    func `a minority cannot evade an emergency cancellation`(revision: Revision, evasion: Evasion)
+        throws
+    {
+        let net = try Mainnet(revision)
+        let spend = try net.approve(.payBob(900))
+        try net.wait(for: spend, toLeave: .voting)
+        if evasion == .outlastTimelock { try net.wait(hours: 47) }
+        let cancellation = try net.approve(.cancelQueued(spend))
+        try #require(try net.proposal(cancellation).status == .queued)
+        switch evasion {
+        case .reopenCancellation: try net.petition(.reopen, cancellation, signers: 2)
+        case .reopenTarget: #expect(try net.petition(.reopen, spend, signers: 2) == "ok")
+        case .outlastTimelock: break
+        }
+        #expect(try net.outcome(of: spend) == (revision == .two ? .executed : .cancelled))
+    }
+
+    @Test(
+        arguments: versions,
+        [
+            Decision.setting(.warmUp, to: 0), .setting(.maxValidators, to: 6),
+        ])
+    func `founders cannot change the rules before new stake votes`(
+        revision: Revision, change: Decision
+    ) throws {
+        let net = try Mainnet(revision, age: 0)
+        let id = try net.propose([change])
+        try net.wait(days: 3)
+        try net.send(
+            .staking(.delegate(validator: Community.operators[0], amount: .whole(900_000))))
+        try net.wait(for: id, toLeave: .deposit)
+        let electorate = try #require(try net.proposal(id).vote).totalPower / Community.token
+        #expect(revision == .two ? electorate == 1_200_000 : electorate > 2_100_000)
+    }
+
+    @Test(arguments: versions)
+    func `a proposal cannot store text without a deposit`(revision: Revision) throws {
+        let net = try Mainnet(revision, age: 0)
+        let id = ProposalID(1)
+        let submission = try net.submission([], body: String(repeating: "x", count: 48 * 1_024))
+        #expect(try net.attempt(submission, .cancelProposal(id), .claimDeposit(id)) == "ok")
+        #expect(State(over: net.chain.state).contains(.proposalContent(id)) == (revision == .two))
+        try net.wait(days: 1)
+    }
+}
