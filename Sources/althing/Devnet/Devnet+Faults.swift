@@ -42,7 +42,7 @@ extension Devnet {
         case .resume(let numbers):
             for process in try find(numbers, in: processes) { Foundation.kill(process.id, SIGCONT) }
         case .warp(let milliseconds):
-            try await tell { $0.clockOffsetMilliseconds += Int64(clamping: milliseconds) }
+            try await warp(by: milliseconds)
         }
         try noteChange()
     }

@@ -55,6 +55,8 @@ struct Devnet: Sendable {
 
     func record() throws -> Record { try Devnet.read(path + "/" + Devnet.recordName) }
 
+    func genesis() throws -> Genesis { try GenesisFile.read(path + "/genesis.json") }
+
     func conditions() throws -> DevelopmentConditions { try Devnet.read(conditionsFile) }
 
     func change(_ body: (inout Record) -> Void) throws {

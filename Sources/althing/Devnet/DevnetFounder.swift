@@ -15,6 +15,8 @@ struct DevnetFounder {
     var settings: [String] = []
     /// The first port to try for peers; those of the APIs begin a hundred above.
     var firstPort: Int?
+    var parameters = Parameters.development
+    var decimals: UInt8 = 6
 
     static let accounts = [
         "alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "ivan", "judy",
@@ -22,8 +24,24 @@ struct DevnetFounder {
     /// Its key is in a home of its own, so that it is none of `@accounts`.
     static let faucet = "faucet"
     /// Everybody knows it, so that the page can pay from the faucet without a terminal.
-    private static let faucetSeed = [UInt8](repeating: 0xFA, count: 32)
-    private static let token: UInt64 = 1_000_000
+    static let faucetSeed = [UInt8](repeating: 0xFA, count: 32)
+
+    private var token: UInt64 { (0..<decimals).reduce(1) { units, _ in 10 * units } }
+
+    /// Selects mainnet rules, with the default parameters or those of a genesis file. Blocks and
+    /// epochs are as short as mainnet bounds allow, so that a warp is fast.
+    mutating func useMainnetRules(from file: String?) throws {
+        let source = try file.map { try GenesisFile.read($0) }
+        decimals = source?.nativeAsset.decimals ?? decimals
+        parameters = (source?.parameters ?? .standard).rehearsal
+        try parameters.set(.general(.blockInterval), to: .integer(20))
+        try parameters.set(.general(.epochLength), to: .integer(16))
+        if let file, let problem = parameters.validate().first {
+            throw CommandError(
+                "devnet.parameters", "\(file) breaks a mainnet bound: \(problem)",
+                hint: "use the genesis of a main or test chain", exit: .refused)
+        }
+    }
 
     /// - Throws: with nothing left of it, if it cannot be finished.
     func found() throws {
@@ -53,8 +71,7 @@ struct DevnetFounder {
         }
         var genesis = Genesis(
             chainID: id, revision: .newest, time: now, prefix: Address.defaultPrefix,
-            nativeAsset: Asset(symbol: "alt", decimals: 6),
-            parameters: Parameters(kind: .development, decimals: 6))
+            nativeAsset: Asset(symbol: "alt", decimals: decimals), parameters: parameters)
         genesis.treasury = [balance(1_000_000)]
         for setting in settings { try genesis.set(setting) }
         if !settings.contains(where: { $0.hasPrefix("staking.unbonding") }) {
@@ -83,7 +100,7 @@ struct DevnetFounder {
                     chainID: id, operatorKey: try keystore.load(name, password: nil),
                     consensusKey: try home.readKey(.consensus), networkKey: networkKey,
                     endpoint: "127.0.0.1:\(peers)", moniker: name, commission: 500,
-                    selfBond: Amount(100_000 * DevnetFounder.token)))
+                    selfBond: max(Amount(100_000 * token), genesis.parameters.minSelfBond)))
         }
         try GenesisFile.write(genesis.sorted, to: path + "/genesis.json")
         // What a parameter has to do with others shows in the whole alone.
@@ -114,7 +131,7 @@ struct DevnetFounder {
     }
 
     private func balance(_ tokens: UInt64) -> AssetBalance {
-        AssetBalance(amount: Amount(tokens * DevnetFounder.token))
+        AssetBalance(amount: Amount(tokens * token))
     }
 
     /// Makes a key that is not encrypted, and whose file says so.

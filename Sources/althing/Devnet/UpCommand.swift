@@ -2,6 +2,7 @@ import API
 import ArgumentParser
 import Chain
 import Foundation
+import GenesisTool
 import KeyTool
 import Terminal
 import Texts
@@ -17,10 +18,20 @@ extension DevnetCommand {
                 Examples:
                   althing devnet up
                   althing devnet up --new --validators 7 --set gov.paramPeriod=7d
+                  althing devnet up --new --rules mainnet
                 """)
 
         @Option(help: "How many validators, 1 to 32; four if not given.")
         var validators: Int?
+
+        @Option(help: "dev: votes take seconds (default). mainnet: real periods and limits.")
+        var rules: RulesOption?
+
+        @Option(
+            help: ArgumentHelp(
+                "Rehearse the parameters of this genesis file; implies --rules mainnet.",
+                valueName: "genesis"))
+        var parametersFrom: String?
 
         @Option(help: "NAME=VALUE for a parameter of a new chain.")
         var set: [String] = []
@@ -40,12 +51,17 @@ extension DevnetCommand {
             guard (1...32).contains(validators ?? 4) else {
                 throw ValidationError("--validators: a number from 1 to 32")
             }
+            guard rules != .dev || parametersFrom == nil else {
+                throw ValidationError("--parameters-from needs --rules mainnet")
+            }
             try DevnetFounder.check(firstPort: ports)
         }
 
         func run() async throws {
             let start = ContinuousClock.now
             let path = DevnetOptions.path(home) ?? DevnetOptions.usual
+            // Before --new erases anything, so that a wrong file loses nothing.
+            let founder = try founder(at: path)
             if new, Devnet.exists(path) { try await Devnet(path).erase() }
             let isThere = Devnet.exists(path)
             if isThere {
@@ -55,13 +71,24 @@ extension DevnetCommand {
                     "devnet.folder", "\(path) has files that are no devnet's, such as \(file)",
                     hint: "give another --home", exit: .refused)
             }
-            let (devnet, lifeline) = try await Devnet.begin(
-                DevnetFounder(
-                    path: path, validators: validators ?? 4, settings: set, firstPort: ports))
+            let (devnet, lifeline) = try await Devnet.begin(founder)
             try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
             lifeline.release()
             let seconds = (ContinuousClock.now - start).components.seconds
             try await show(devnet, after: "\(max(1, seconds)) s")
+        }
+
+        private func founder(at path: String) throws -> DevnetFounder {
+            var founder = DevnetFounder(
+                path: path, validators: validators ?? 4, settings: set, firstPort: ports)
+            guard rules == .mainnet || parametersFrom != nil else { return founder }
+            try founder.useMainnetRules(from: parametersFrom)
+            let minimum = Int(founder.parameters.minValidators)
+            founder.validators = validators ?? min(minimum, 32)
+            guard founder.validators >= minimum else {
+                throw ValidationError("--validators: these rules need at least \(minimum)")
+            }
+            return founder
         }
 
         /// - Throws: if it runs, or is another one than the flags say.
@@ -79,13 +106,15 @@ extension DevnetCommand {
                     hint: "`\(Shell.command(["devnet", "ps"]))` shows it; `\(again)` begins anew",
                     exit: .refused)
             }
-            guard set.isEmpty, ports == nil, validators ?? devnet.nodes.count == devnet.nodes.count
+            let current: RulesOption = try devnet.genesis().parameters.isRehearsal ? .mainnet : .dev
+            guard set.isEmpty, ports == nil, parametersFrom == nil, rules ?? current == current,
+                validators ?? devnet.nodes.count == devnet.nodes.count
             else {
                 throw CommandError(
                     "devnet.exists", "the devnet in \(devnet.path) is made already",
                     hint:
-                        "without --validators, --set and --ports it goes on; `\(again)` with them "
-                        + "makes another one", exit: .refused)
+                        "omit the options to resume it, or pass them to `\(again)` to replace it",
+                    exit: .refused)
             }
         }
 
@@ -100,6 +129,7 @@ extension DevnetCommand {
                 "home": .string(devnet.path), "node": .string(first),
                 "validators": .number(devnet.nodes.count),
             ])
+            let decision = Self.decision("\(last + 1)", try await ChainInfo(client).parameters)
             output.show(json, id: devnet.path) {
                 let count = devnet.nodes.count
                 // A partition needs somebody on its other side.
@@ -110,13 +140,26 @@ extension DevnetCommand {
                         + "page and API: " + first
                 ]
                     + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
-                    + ([
-                        ["send", "bob", "12.5alt", "--from", "alice"],
-                        ["gov", "propose", "param", "gov.depositPeriod=1h", "--from", "alice"],
-                        ["gov", "vote", "\(last + 1)", "yes", "--from", "@validators"],
-                        ["gov", "watch", "\(last + 1)"],
-                    ] + (faults + [["down"]]).map { ["devnet"] + $0 }).map(Shell.command)
+                    + ([["send", "bob", "12.5alt", "--from", "alice"]] + decision
+                    + (faults + [["down"]]).map { ["devnet"] + $0 }).map(Shell.command)
             }
+        }
+
+        /// Commands that take a proposal to its execution.
+        private static func decision(_ id: String, _ parameters: Parameters) -> [[String]] {
+            let vote = ["gov", "vote", id, "yes", "--from", "@validators"]
+            guard parameters.isRehearsal else {
+                let propose = [
+                    "gov", "propose", "param", "gov.depositPeriod=1h", "--from", "alice",
+                ]
+                return [propose, vote, ["gov", "watch", id]]
+            }
+            let row = parameters.row(.text)
+            let days = (row.period + row.delay) / Milliseconds.day + 1
+            return [
+                ["gov", "propose", "text", "Rehearsal", "--from", "alice"], vote,
+                ["devnet", "warp", "\(days)d"], ["gov", "show", id],
+            ]
         }
     }
 
