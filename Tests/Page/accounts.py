@@ -117,7 +117,7 @@ class World:
     def put(self, name, text):
         """Pastes into a field: rows of a list have the same labels."""
         self.browser.run("""const field = document.getElementsByName(arguments[0])[0];
-            field.value = arguments[1]; field.dispatchEvent(new Event('input')); field.focus()""",
+            field.value = arguments[1]; field.dispatchEvent(new Event('input', { bubbles: true })); field.focus()""",
                          name, text)
 
     def upload(self, file, button):
