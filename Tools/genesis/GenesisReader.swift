@@ -164,7 +164,9 @@ extension StrictReader {
     private mutating func isRehearsal(_ json: JSON?, kind: ChainKind?) -> Bool {
         guard let json else { return false }
         if kind != .development { report("rules", "only a dev chain can choose its rules") }
-        return string(json, at: "rules", expected: "mainnet") { $0 == "mainnet" ? $0 : nil } != nil
+        return string(json, at: "rules", expected: "mainnet, or no such field") {
+            $0 == "mainnet" ? $0 : nil
+        } != nil
     }
 
     private mutating func parameters(_ json: JSON?, kind: ChainKind?, asset: Asset?) -> Parameters?

@@ -22,6 +22,9 @@ extension Devnet {
                 hint: "start or reconnect the validators first", exit: .refused)
         }
         let clients = try quorum.map { try Client(base: nodes[$0 - 1].api) }
+        // Dates that clients have shown assume that the current epoch ends about now.
+        let start = try await completeEpoch(of: genesis, through: clients)
+        try await reach(start, on: quorum, within: DevnetWatch.healing)
         let reportInterval = 10 * Milliseconds.day
         var done: UInt64 = 0
         while done < milliseconds {

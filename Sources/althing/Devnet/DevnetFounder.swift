@@ -17,6 +17,9 @@ struct DevnetFounder {
     var firstPort: Int?
     var parameters = Parameters.development
     var decimals: UInt8 = 6
+    var revision = Revision.newest
+    /// In whole tokens.
+    var faucetTokens: UInt64 = 100_000_000
 
     static let accounts = [
         "alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "ivan", "judy",
@@ -33,6 +36,9 @@ struct DevnetFounder {
     mutating func useMainnetRules(from file: String?) throws {
         let source = try file.map { try GenesisFile.read($0) }
         decimals = source?.nativeAsset.decimals ?? decimals
+        revision = source?.revision ?? revision
+        // Deposits are bounded by the supply, but a needlessly large supply inflates rewards.
+        faucetTokens = max(1_000_000, (source?.supply?.value ?? 0) / token)
         parameters = (source?.parameters ?? .standard).rehearsal
         try parameters.set(.general(.blockInterval), to: .integer(20))
         try parameters.set(.general(.epochLength), to: .integer(16))
@@ -63,6 +69,14 @@ struct DevnetFounder {
         }
     }
 
+    /// Throws what `found` would, without touching the devnet's directory.
+    func dryRun() throws {
+        var copy = self
+        copy.path = NSTemporaryDirectory() + "althing-devnet-\(UUID().uuidString)"
+        defer { try? FileManager.default.removeItem(atPath: copy.path) }
+        try copy.found()
+    }
+
     private func make() throws {
         let now = Timestamp.machine
         let number = String(UInt16.random(in: .min ... .max), radix: 16)
@@ -70,7 +84,7 @@ struct DevnetFounder {
             preconditionFailure("the name is a chain id")
         }
         var genesis = Genesis(
-            chainID: id, revision: .newest, time: now, prefix: Address.defaultPrefix,
+            chainID: id, revision: revision, time: now, prefix: Address.defaultPrefix,
             nativeAsset: Asset(symbol: "alt", decimals: decimals), parameters: parameters)
         genesis.treasury = [balance(1_000_000)]
         for setting in settings { try genesis.set(setting) }
@@ -83,7 +97,7 @@ struct DevnetFounder {
         }
         genesis.accounts.append(
             try account(
-                DevnetFounder.faucet, 100_000_000,
+                DevnetFounder.faucet, faucetTokens,
                 in: Keystore(home: "\(path)/\(DevnetFounder.faucet)")))
         var ports = FreePorts(first: firstPort)
         var places: [DevelopmentConditions.Place] = []

@@ -60,9 +60,12 @@ extension DevnetCommand {
         func run() async throws {
             let start = ContinuousClock.now
             let path = DevnetOptions.path(home) ?? DevnetOptions.usual
-            // Before --new erases anything, so that a wrong file loses nothing.
             let founder = try founder(at: path)
-            if new, Devnet.exists(path) { try await Devnet(path).erase() }
+            if new, Devnet.exists(path) {
+                // Invalid options must not cost the existing devnet and its saves.
+                try founder.dryRun()
+                try await Devnet(path).erase()
+            }
             let isThere = Devnet.exists(path)
             if isThere {
                 try check(Devnet(path))
@@ -86,7 +89,10 @@ extension DevnetCommand {
             let minimum = Int(founder.parameters.minValidators)
             founder.validators = validators ?? min(minimum, 32)
             guard founder.validators >= minimum else {
-                throw ValidationError("--validators: these rules need at least \(minimum)")
+                throw CommandError(
+                    "devnet.validators", "staking.minValidators requires \(minimum) validators",
+                    hint: "raise --validators (32 at most), or lower that parameter in the genesis",
+                    exit: .usage)
             }
             return founder
         }

@@ -51,10 +51,11 @@ struct OpenCommand: AsyncParsableCommand {
         do {
             try await server.run()
         } catch let error as ServerError {
+            let free = (port..<65_536).dropFirst().first(where: PortAdvice.isFree) ?? 7071
             throw CommandError(
                 "page.port", error.description,
                 hint: "take another port: "
-                    + Shell.command(["open", "--port", "\(port < 65_535 ? port + 1 : 7071)"]),
+                    + Shell.command(["open", "--port", "\(free)"]),
                 exit: .refused)
         }
     }
