@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { fromHex } from '../../Sources/PageFiles/www/js/bytes.js';
-import { check, follow, fromCheckpoint, fromGenesis, isAhead }
+import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable }
   from '../../Sources/PageFiles/www/js/light/chain.js';
 import { ProvenState } from '../../Sources/PageFiles/www/js/light/state.js';
 
@@ -64,6 +64,14 @@ test('the epoch that goes on can be followed again', async () => {
   const last = Uint8Array.of(1, ...epochs.subarray(epochs.length - 2 - 4 * 40));
   const again = await follow(known, last);
   assert.deepEqual(again.known, known);
+});
+
+test('an epoch that has just ended is still verifiable after a reload', async () => {
+  const known = await followed();
+  const reload = (epoch) => JSON.parse(JSON.stringify(persistable(known, epoch)));
+  assert.ok(known.next.epoch > 0);
+  assert.deepEqual((await follow(reload(0), epochs)).known, known);
+  assert.deepEqual(reload(known.next.epoch).next, known.next);
 });
 
 test('the validators are followed from a checkpoint', async () => {

@@ -60,7 +60,7 @@ export async function follow(known, bytes) {
   for (const { validators, end } of decode(bytes, readEpochs)) {
     refuseUnless(await hashOfSet(validators) === next.setHash, 'An epoch has other validators.');
     const instance = await instanceOf(known.chainID, next);
-    const epoch = { epoch: next.epoch, instance, validators };
+    const epoch = { epoch: next.epoch, instance, validators, start: next };
     epochs = [...epochs.filter((each) => each.epoch !== epoch.epoch), epoch].slice(-epochsKept);
     hasMore = Boolean(end);
     if (!end) break;
@@ -70,6 +70,13 @@ export async function follow(known, bytes) {
   }
   return { known: { ...known, next, epochs }, hasMore };
 }
+
+/**
+ * The state to persist after verifying a block of `epoch`. It omits validator sets, so it resumes
+ * at the start of that epoch: the chain's head can still be the epoch's last block after a reload.
+ */
+export const persistable = (known, epoch) => ({ ...known, epochs: [],
+  next: known.epochs.find((each) => each.epoch === epoch)?.start ?? known.next });
 
 /** Whether the epochs from `known.next` on have to be followed before a proof can be checked. */
 export const isAhead = (known, proof) => {

@@ -9,7 +9,8 @@ import { caution, icon } from '../parts.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
-import { check, follow, fromCheckpoint, fromGenesis, isAhead, unbondingOf } from './chain.js';
+import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable,
+  unbondingOf } from './chain.js';
 import { readParameters } from './genesis.js';
 import { ProvenState } from './state.js';
 
@@ -30,9 +31,9 @@ export function beginSeal(change) {
 }
 
 /** Validators are asked for again: of what is kept, the hash of their set suffices. */
-function keep(state) {
+function keep(state, epoch) {
   known = state;
-  localStorage.setItem('chain', JSON.stringify({ ...state, epochs: [] }));
+  localStorage.setItem('chain', JSON.stringify(persistable(state, epoch)));
 }
 
 async function open() {
@@ -66,7 +67,8 @@ async function confirm(proof) {
   const records = new ProvenState(block.header.stateRoot, proof.records);
   // Holders may have changed how long stake answers for votes.
   const parameters = records.keys('030000').length && await records.read('030000', readParameters);
-  keep(parameters ? { ...block.known, unbonding: unbondingOf(parameters) } : block.known);
+  keep(parameters ? { ...block.known, unbonding: unbondingOf(parameters) } : block.known,
+    block.header.epoch);
   return block;
 }
 
