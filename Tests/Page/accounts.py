@@ -188,7 +188,7 @@ def found_group(world):
     world.press("Add the group to the wallet")
     browser.wait("Act for an account")
     group = browser.run("return location.hash").split("=")[1]
-    world.run("send", group, "3000alt", "--from", "alice")
+    world.run("send", group, "5000alt", "--from", "alice")
     world.act_for("laptop", group, "club")
     browser.wait("It takes 2 of these 3 keys")
     return group
@@ -206,7 +206,12 @@ def stake_together(world, group):
     world.look("sign")
     world.press("Sign")
     world.send()
-    assert world.account(group)["bonded"] == "2000000000"
+    event, = ask(world.net.node, f"accounts/{group}/history")["items"][0]["events"]
+    assert event == {"type": "delegated", "account": group, "validator": validator,
+                     "amount": "2000000000"}, event
+    # Shares round down by one base unit, and rewards compound every few seconds.
+    bonded = int(world.account(group)["bonded"])
+    assert 1_999_999_999 <= bonded < 2_000_100_000, bonded
     lane, = ask(world.net.node, f"accounts/{group}/lanes")["items"]
     assert 500_000 < lane["validUntil"] < 2_000_000, lane
 
@@ -222,8 +227,10 @@ def vote_together(world, group):
         world.press("Sign")
         world.send()
 
+    # Constitution votes open two warm-ups after the first epoch.
+    world.net.run("devnet", "warp", "2h")
     world.on("laptop", "/propose/param?name=gov.spendSmallDelay", "Change a parameter")
-    world.put("0.value", "7s")
+    world.put("0.value", "7h")
     world.put("title", "Wait less")
     world.press("Review my proposal")
     agree("“Wait less”, with a deposit of")
@@ -272,6 +279,7 @@ def vote_by_phone(world):
     world.run("send", holder, "500alt", "--from", "alice")
     validator = ask(net.node, "validators")["items"][0]["operator"]
     world.run("stake", "delegate", validator, "100alt", "--from", "holder")
+    net.run("devnet", "warp", "1h")
     world.bring("laptop", "holder")
     browser.wait("Add a second key or name guardians")
     world.act_for("phone", holder, "mine")
@@ -291,7 +299,7 @@ def vote_by_phone(world):
     world.press("Sign")
     world.send()
 
-    proposal = world.run("gov", "propose", "param", "gov.spendSmallDelay=8s", "--from", "alice")
+    proposal = world.run("gov", "propose", "param", "gov.spendSmallDelay=8h", "--from", "alice")
     world.on("phone", f"/do/vote?id={proposal}&answer=no", "With a session key")
     sign(browser, "Your vote counts")
     assert ask(net.node, f"gov/proposals/{proposal}/votes/{holder}")["ballot"]["weights"]["no"]
@@ -382,10 +390,10 @@ def name_guardians(world):
     browser.wait("How many must agree")
     for place, name in enumerate(("bob", "carol", "dave")):
         world.put(f"0.accounts.{place}.who", name)
-    world.put("0.delay", "2h")
+    world.put("0.delay", "1d")
     world.look("guardians")
     world.press("Review it")
-    browser.wait("2 of them can give it new keys, after 2 hours")
+    browser.wait("2 of them can give it new keys, after 1 day")
     sign(browser, "It is settled")
     return owner
 
@@ -449,7 +457,9 @@ def lose_everything(world, owner):
     last = world.bring("phone", "last")
     recover(world, owner, last)
     world.on("friend", "/wallet", "new keys on")
-    world.net.run("devnet", "warp", "3h")
+    world.net.run("devnet", "warp", "23h")
+    assert world.account(owner)["authority"]["publicKey"] != last
+    world.net.run("devnet", "warp", "1h")
     until(lambda: world.account(owner)["authority"]["publicKey"] == last,
           lambda: f"The recovery does not count: {world.account(owner)}")
     world.on("phone", f"/accounts/{owner}", "Act for it")
@@ -489,7 +499,9 @@ def keep_book(world):
 
 def tell(folder):
     step("a network with four validators")
-    with visit(folder, "gov.paramPeriod=1h") as (browser, net), contextlib.ExitStack() as stack:
+    # story.py covers the default warm-up. A multisig file's expiry depends on the block time.
+    settings = "staking.warmUp=1h", "consensus.idleInterval=500ms"
+    with visit(folder, *settings) as (browser, net), contextlib.ExitStack() as stack:
         world = stack.enter_context(World(browser, net, folder, {
             device: stack.enter_context(Proxy(net.node, port, cache="max-age=600"))
             for port, device in enumerate(DEVICES, PORTS + 185)}))

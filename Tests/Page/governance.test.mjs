@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { isReopenable, outflowWaitEnd } from '../../Sources/PageFiles/www/js/governance.js';
+import {
+  eligibleVotes,
+  isReopenable,
+  outflowWaitEnd,
+} from '../../Sources/PageFiles/www/js/governance.js';
 
 test('a fast-track vote is reopenable only if the node says so', () => {
   const proposal = (track, reopened, open) => ({
@@ -19,4 +23,10 @@ test('only the last history entry announces an outflow wait', () => {
   assert.equal(outflowWaitEnd({ history: [other, wait] }), 1_800_000_000_000);
   assert.equal(outflowWaitEnd({ history: [wait, other] }), null);
   assert.equal(outflowWaitEnd({ history: [] }), null);
+});
+
+test('new stake votes immediately only on a chain without a warm-up', () => {
+  const describe = (warmUpMs) => eligibleVotes({ parameter: () => warmUpMs });
+  assert.equal(describe('0'), 'votes that open from now on');
+  assert.equal(describe('604800000'), 'votes that open after a warm-up of about 7 days');
 });

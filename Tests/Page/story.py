@@ -1,8 +1,7 @@
 """A new person uses the page: a wallet, tokens, stake, a representative, a proposal, a vote.
 
-Everything happens in a real browser, by keyboard alone, against a network of its own with
-$ALTHING. Then a validator is killed and the rest of the story goes on without it; a node lies; and
-the page comes by https under a name.
+Everything happens in a real browser, by keyboard alone, against a devnet of $ALTHING with mainnet
+rules. Later steps run with one validator down, against a Byzantine node, and over HTTPS.
 """
 
 import contextlib
@@ -28,6 +27,7 @@ from proxy import Proxy
 PROGRAM = os.environ["ALTHING"]
 PORTS = int(os.environ.get("PORTS", 20000 + os.getpid() % 60 * 200))
 NAME = "page.test"
+WARM_UP = "votes that open after a warm-up of about 7 days"
 DESCRIPTIONS = """
 import('./js/kit.js').then((kit) => arguments[0](Object.keys(kit.descriptions).length));
 """
@@ -61,7 +61,7 @@ def wait_for_block(node, height):
 
 
 class Devnet:
-    """Four validators of their own, and the commands for them."""
+    """A devnet with mainnet rules, which require at least four validators."""
 
     def __init__(self, folder, settings):
         self.settings = [word for setting in settings for word in ("--set", setting)]
@@ -69,7 +69,7 @@ class Devnet:
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder)}
 
     def __enter__(self):
-        answer = self.run("devnet", "up", "--ports", PORTS, "--set", "consensus.blockInterval=500ms",
+        answer = self.run("devnet", "up", "--ports", PORTS, "--rules", "mainnet",
                           *self.settings, "-o", "json")
         self.node = json.loads(answer.splitlines()[-1])["node"]
         self.environment |= {"ALTHING_NODE": self.node, "ALTHING_HOME": str(self.home)}
@@ -141,12 +141,14 @@ def stake(browser, net):
     browser.wait("validators signed block", "footer")
     browser.press("Validators")
     browser.wait("What follows")
+    browser.wait(WARM_UP)
     browser.fill("How much", "2,000")
     browser.press("Review my stake")
     browser.wait_for_mistake("is ambiguous. Write 2000 if")
     browser.replace("How much", "2000,00")
     browser.press("Review my stake")
     browser.wait("You stake 2,000 ALT")
+    browser.wait(WARM_UP)
     sign(browser, "Your stake is there")
     browser.press("Open the wallet")
     browser.wait("Staked\n2,000 ALT")
@@ -158,23 +160,44 @@ def name_representative(browser):
     browser.fill("Who", "bob")
     browser.press("Review it")
     browser.wait("You choose who votes for you")
+    browser.wait(WARM_UP)
     sign(browser, "It is settled")
     browser.press("Open the wallet")
     browser.wait("bob with 100% of it")
 
 
-def decide(browser, net, value):
+def warm_up(browser, net):
+    """New stake cannot vote, and a new chain delays constitution votes."""
+    def check_proposal(change, *texts):
+        proposal = net.run("gov", "propose", "param", change, "--from", "alice", "-y", "-q")
+        browser.open(f"{net.page}/#/proposals/{proposal}")
+        for text in texts:
+            browser.wait(text)
+        assert "If the deposit is not there" not in browser.text(), browser.text()
+        net.run("gov", "cancel", proposal, "--from", "alice", "-y")
+
+    check_proposal("staking.minDelegation=3alt", "Your vote weighs\n\nNothing", WARM_UP)
+    check_proposal("gov.spendSmallDelay=1d", "stake has warmed up", "The deposit is complete")
+    browser.check()
+    # An open page reloads its data during a warp, which slows the warp down.
+    browser.leave()
+    net.run("devnet", "warp", "7d")
+    browser.open(f"{net.page}/#/wallet", "Staked")
+
+
+def decide(browser, net, name, value, period, timelock):
     """A parameter is changed: from the form to its execution."""
-    browser.go("#/propose/param?name=gov.spendSmallDelay", "Change a parameter")
+    before = net.run("query", "params", name, "-q")
+    browser.go(f"#/propose/param?name={name}", "Change a parameter")
     browser.fill("The new value", value)
-    browser.fill("Title", f"Wait {value}")
+    browser.fill("Title", f"Use {value}")
     browser.press("Review my proposal")
     browser.wait("You propose")
     sign(browser, "Your proposal is there")
     browser.press("See all proposals")
     browser.wait("Holders with stake decide")
-    browser.wait(f"Wait {value}")
-    browser.press(f"Wait {value}")
+    browser.wait(f"Use {value}")
+    browser.press(f"Use {value}")
     browser.wait("Not yet: nobody has voted")
     browser.focus("Yes", "input")
     browser.type(Keys.SPACE)
@@ -186,9 +209,12 @@ def decide(browser, net, value):
     net.run("gov", "vote", proposal, "yes", "--from", "@validators", "-y")
     browser.press("See the proposal")
     browser.wait("Yes, as it stands")
-    net.run("devnet", "warp", "1h")
+    net.run("devnet", "warp", period)
+    browser.wait("It happens in")
+    assert net.run("query", "params", name, "-q") == before
+    net.run("devnet", "warp", timelock)
     browser.wait("It happened, exactly as it was voted on")
-    assert net.run("query", "params", "gov.spendSmallDelay", "-q") == value
+    assert net.run("query", "params", name, "-q") == value
     browser.check()
 
 
@@ -196,7 +222,7 @@ def read_document(browser, net, folder):
     """A document is saved as it was proposed, and a voter is told where the node lacks it."""
     file = folder / "budget.csv"
     file.write_bytes(random.Random(1).randbytes(600_000))
-    proposal = net.run("gov", "propose", "param", "gov.spendSmallDelay=8s", "--attach", file,
+    proposal = net.run("gov", "propose", "param", "gov.spendSmallDelay=8h", "--attach", file,
                        "--from", "alice", "-q")
     browser.driver.execute_cdp_cmd(
         "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(folder / "saved")})
@@ -391,7 +417,7 @@ def borrow(browser, net):
     browser.check()
 
 
-PAGES = ["", "proposals", "proposals/1", "propose", "propose/stream", "validators", "wallet", "send",
+PAGES = ["", "proposals", "proposals/3", "propose", "propose/stream", "validators", "wallet", "send",
          "represent", "blocks", "blocks/2", "epochs/latest", "parameters", "treasury", "streams",
          "assets", "assets/0", "token", "contracts", "network", "devnet", "search?q=1", "nowhere"]
 
@@ -511,6 +537,7 @@ def visit(folder, *settings):
         try:
             # Pages ask for the newest block, and one of them shows the second.
             wait_for_block(net.node, 2)
+            assert ask(net.node, "chain")["rules"] == "mainnet"
             yield browser, net
         except BaseException:
             browser.driver.save_screenshot(os.environ.get("SCREENSHOT", "/tmp/althing-page.png"))
@@ -519,18 +546,21 @@ def visit(folder, *settings):
 
 def tell(folder):
     step("a network with four validators")
-    # No vote ends while it is looked at.
-    with visit(folder, "gov.constitutionPeriod=1h", "gov.paramPeriod=1h") as (browser, net):
+    # The constitution track's default of 35 days would take minutes to warp.
+    settings = "gov.constitutionConfirm=30m", "gov.constitutionPeriod=1h", "gov.constitutionDelay=1h"
+    with visit(folder, *settings) as (browser, net):
         step("a wallet")
         address = make_wallet(browser, net)
         step("tokens, stake, a representative")
         stake(browser, net)
         name_representative(browser)
+        step("stake warm-up")
+        warm_up(browser, net)
         step("a proposal, from the form to its execution")
-        decide(browser, net, "6s")
+        decide(browser, net, "staking.minDelegation", "2 alt", period="7d", timelock="3d")
         step("the same while a validator is gone")
         net.run("devnet", "kill", 4)
-        decide(browser, net, "7s")
+        decide(browser, net, "gov.spendSmallDelay", "7h", period="1h", timelock="1h")
         step("a token and a pool")
         pool = trade(browser, net)
         read_chart(browser, net, pool)
@@ -552,7 +582,8 @@ def tell(folder):
         else:
             print("skipped: https under a name, since nginx is missing (apt-get install nginx)")
     step("a link with a checkpoint")
-    with visit(folder, "consensus.epochLength=16") as (browser, net):
+    with visit(folder) as (browser, net):
+        net.run("devnet", "warp", "1h")
         follow_link(browser, net)
     step("done")
 

@@ -3,6 +3,7 @@
 
 import { argumentBytes, contentHash } from './actions.js';
 import { caveat, held } from './documents.js';
+import { eligibleVotes } from './governance.js';
 import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
@@ -134,7 +135,7 @@ export async function delegate({ validator, amount: text }) {
     back: ['validators', 'Back to the validators'],
     title: `You stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
     terms: [['With', inFull(validator)], ['It earns', html`from the election at about
-      <b>${counts}</b> on`, 'It votes in all votes that open from now on.']],
+      <b>${counts}</b> on`, `It counts in ${eligibleVotes(chain)}.`]],
     after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
       risk],
     action: { type: 'delegate', validator, amount },
@@ -160,7 +161,7 @@ async function putBack(query) {
   const exitEpoch = parseQuery('epoch', epoch, parseInteger);
   return {
     title: 'You put stake back', lead: html`to ${who(validator)}.`,
-    terms: [['It earns and votes', 'again from now on']],
+    terms: [['It earns', 'again from now on', `It counts in ${eligibleVotes(chain)}.`]],
     action: { type: 'cancelUnbonding', validator, exitEpoch,
       origin: place(query).origin, amount: amountFrom(query) },
     command: `stake cancel ${named(validator)} all`, done: 'Your stake is back',
@@ -284,7 +285,7 @@ export async function represent({ topic, account = '', weight = '' }) {
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
     costRemark,
     after: [['You can change it',
-      'any day. It counts in votes that open later, and your own vote always wins.']],
+      `any day. It counts in ${eligibleVotes(chain)}, and your own vote always wins.`]],
     action: { type: 'setRepresentatives', topic, representatives: chosen },
     command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
       ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],

@@ -1,5 +1,7 @@
 // Governance rules that the web app derives from API responses.
 
+import { duration } from './format.js';
+
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 
 /**
@@ -19,4 +21,17 @@ export const isReopenable = ({ track, petitions }) =>
 export function outflowWaitEnd({ history }) {
   const step = history.at(-1);
   return step?.code === 'gov.outflow_wait' ? Number(step.facts?.until?.value) || null : null;
+}
+
+/**
+ * Describes the votes in which a change of stake or representatives counts. The warm-up is
+ * approximate because it starts at the end of the current epoch.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @returns {string}
+ */
+export function eligibleVotes(chain) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  return warmUpMs
+    ? `votes that open after a warm-up of about ${duration(warmUpMs)}`
+    : 'votes that open from now on';
 }

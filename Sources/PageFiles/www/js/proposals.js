@@ -9,7 +9,7 @@ export const phases = {
   deposit: { name: 'Before the vote', icon: 'ring', past: 'Proposed',
     remark: 'It needs a deposit before anybody can vote.' },
   voting: { name: 'Vote open', past: 'Vote opened',
-    remark: 'Stake from before that counts. What anybody buys later does not.' },
+    remark: 'Only stake that had completed any warm-up by then counts.' },
   queued: { name: 'Passed, waiting', icon: 'clock', past: 'It passed' },
   executed: { name: 'Done', icon: 'check', tone: 'good', past: 'It happened' },
   failed: { name: 'Could not be done', icon: 'alert', tone: 'bad', past: 'Given up' },

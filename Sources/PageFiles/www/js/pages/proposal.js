@@ -2,7 +2,7 @@
 
 import { chainNow } from '../clock.js';
 import { documentList, held } from '../documents.js';
-import { isReopenable, outflowWaitEnd } from '../governance.js';
+import { eligibleVotes, isReopenable, outflowWaitEnd } from '../governance.js';
 import { answered, answers, asked, bar, bdi, bytesGiven, capital, caution, chain, changes, check,
   date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
   list, listed, me, numbered, outflowWarning, paragraph, phases, proven, refund, section, small,
@@ -61,8 +61,11 @@ function next(proposal, canReopen) {
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
   switch (status) {
-    case 'deposit': return [now('Waits for its vote', 'Anybody can add to the deposit.'),
-      later(depositUntilMs, 'Ends without a vote', 'If the deposit is not there by then.')];
+    case 'deposit': return proposal.deposit.missing === '0'
+      ? [now('Waits for its vote', 'The deposit is complete.'),
+        later(depositUntilMs, 'Ends without a vote', 'If the vote has not opened by then.')]
+      : [now('Waits for its vote', 'Anybody can add to the deposit.'),
+        later(depositUntilMs, 'Ends without a vote', 'If the deposit is not there by then.')];
     case 'voting': return [now('Holders vote', 'You can change your answer until the end.'),
       later(endsAtMs, 'Vote ends', rules.endsEarly ? 'Or as soon as it passes.'
         : 'If the outcome flips at the last moment, it goes on a little.'),
@@ -163,8 +166,8 @@ function bystander({ proposal, weight }) {
   }
   if (weight.power !== '0') return null;
   return weighs('Your vote weighs', 'Nothing', html`${whoText(me.address)} had no stake before block
-    ${proposal.snapshot + 1}, and only that counts here. What you stake now counts in the votes that
-    open next.`, link('validators', 'Stake for the next votes', 'button plain'));
+    ${proposal.snapshot + 1}, and only that counts here. What you stake now counts in
+    ${eligibleVotes(chain)}.`, link('validators', 'Stake for future votes', 'button plain'));
 }
 
 const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,

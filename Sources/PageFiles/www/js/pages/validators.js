@@ -6,6 +6,7 @@ import { answerText, bdi, button, caution, chain, check, duration, field, form, 
   nativeOf, note, numbered, paragraphs, parseField, part, percent, proven, quiet, reading, section,
   select, small, soft, sure, table, terminal, terms, time, times } from '../kit.js';
 import { chainNow } from '../clock.js';
+import { eligibleVotes } from '../governance.js';
 import { parsePositiveAmount } from '../numbers.js';
 import { ballots } from './account.js';
 
@@ -105,7 +106,7 @@ function columns({ state, set }, most) {
 function consequences({ exit, nextElection }, { moniker, commission }) {
   const until = ({ atMs }) => Math.max(0, atMs - chainNow());
   return html`<aside class="panel"><h2 class="small soft">What follows</h2>${times([
-    ['now', 'Now', 'It votes', 'In every vote that opens from now on'],
+    ['now', 'Now', 'It is staked', `It counts in ${eligibleVotes(chain)}`],
     ['', duration(until(nextElection.expected)), 'It earns', `From the next election on. Of every
       100, ${moniker} keeps ${commission / 100}`],
     ['', duration(until(exit.free)), 'To get it back',
