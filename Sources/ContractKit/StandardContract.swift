@@ -9,6 +9,11 @@ public enum StandardContract: String, CaseIterable, Sendable {
         return image
     }
 
+    /// The hexadecimal code digests that earlier releases deployed under this name.
+    public var earlierCodes: [String] {
+        self == .lending ? ["12f12dfda71910cbc404f80853d9149da7f8d441795debb4d2ed334fddc8960f"] : []
+    }
+
     public var summary: String {
         switch self {
         case .prices: "tells the median of the prices that its feeders post"

@@ -104,7 +104,9 @@ struct ContractCode {
 
     /// The standard contract that has a digest.
     static func standardName(of digest: Digest) -> String? {
-        StandardContract.allCases.first { Digest(.code, $0.image) == digest }?.rawValue
+        StandardContract.allCases.first {
+            Digest(.code, $0.image) == digest || $0.earlierCodes.contains(digest.hex)
+        }?.rawValue
     }
 
     var lines: [String] {

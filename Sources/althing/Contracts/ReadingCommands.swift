@@ -66,10 +66,17 @@ extension ContractCommand {
         func run() async throws {
             let (client, chain) = try await options.connect()
             let names = NameBook(chain, home: options.home)
-            let standard = code.flatMap(StandardContract.init).map { Digest(.code, $0.image).hex }
-            let query = (standard ?? code).map { [("code", $0)] } ?? []
+            let standard = code.flatMap(StandardContract.init)
+            let codes: [String?] =
+                standard.map { [Digest(.code, $0.image).hex] + $0.earlierCodes } ?? [code]
+            var contracts: [Answered<ContractJSON>] = []
+            for code in codes where contracts.isEmpty || contracts.count < limit {
+                contracts += try await client.list(
+                    Routes.contracts, query: code.map { [("code", $0)] } ?? [],
+                    limit: limit - contracts.count)
+            }
             options.output.show(
-                list: try await client.list(Routes.contracts, query: query, limit: limit),
+                list: contracts,
                 id: { printable($0.address) }, header: ["contract", "code", "creator", "keeper"]
             ) { contract in
                 [

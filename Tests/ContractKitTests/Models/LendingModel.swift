@@ -95,7 +95,9 @@ struct LendingModel: Model {
 
     private mutating func accrue(until now: Wide) {
         if debt > 0 {
-            let rate: Wide = 20_000 + 180_000 * debt / (cash + debt)
+            let used: Wide = 1_000_000 * debt / (cash + debt)
+            var rate: Wide = 20_000 + 180_000 * debt / (cash + debt)
+            if used > 900_000 { rate += 10 * (used - 900_000) }
             exactInterest += debt * rate * (now - time)
         }
         let total = exactInterest / Self.year

@@ -20,9 +20,12 @@ struct Books: Value {
         return Loan(collateral: position.collateral, debt: owed)
     }
 
-    /// Charges 2 % a year and 18 % of the share that is lent out; a tenth of it is reserve.
+    /// Charges 2 % a year and 18 % of the share that is lent out; a tenth of it is reserve. Above
+    /// 90 % the rate rises by another 100 % a year, so that borrowers repay and lenders can redeem.
     mutating func addInterest() {
-        let millionths = 20_000 + share(180_000, debt, of: max(cash + debt, 1))
+        let total = max(cash + debt, 1)
+        let excess = max(share(1_000_000, debt, of: total), 900_000) - 900_000
+        let millionths = 20_000 + share(180_000, debt, of: total) + 10 * excess
         let unit = UInt128(1_000_000 * 365 * Milliseconds.day)
         let exact = product(debt, millionths * (now - time)) + UInt128(interestRest)
         // Interest ends at the greatest supply of an asset, or an overflow would stop every call.
