@@ -164,6 +164,7 @@ struct Handlers: Sendable {
     let validatorIndex = ValidatorIndexCache()
     let names = NameIndexCache()
     let paidPrices = PaidPricesCache()
+    let clearingPrices = ClearingPriceCache()
     let process = ProcessMetrics()
     let start = ContinuousClock.now
 

@@ -111,20 +111,30 @@ public final class NodeClient: Sendable {
         let chain = ChainDescription(genesis)
         let intent = Intent(
             sender: sender.text(prefix: genesis.prefix),
-            actions: actions.map { ActionJSON($0, chain) }, memo: memo, lane: lane)
+            actions: actions.map { ActionJSON($0, chain) }, memo: memo, lane: lane,
+            rightsVersion: try await rightsVersion(for: actions, of: sender))
         var request = try connection.request(Routes.build)
         request.post(API.json(intent), as: "application/json")
         let built: BuildJSON = try await answer(to: request)
         guard built.simulation.code == ReceiptStatus.ok.code else {
             throw NodeClientError.wouldFail(built.simulation)
         }
-        let wanted = Transaction(
+        var wanted = Transaction(
             chainID: genesis.chainID, sender: sender, sequence: built.sequence.value, lane: lane,
             validUntil: built.validUntil, maxFee: built.maxFee, gasLimit: built.gasLimit.value,
             actions: actions, memo: Array(memo.utf8))
+        wanted.rightsVersion = intent.rightsVersion
         guard built.unsigned == wanted.encoded().hex else { throw NodeClientError.otherTransaction }
         guard wanted.maxFee <= feeLimit else { throw NodeClientError.feeTooHigh(wanted.maxFee) }
         return wanted
+    }
+
+    private func rightsVersion(for actions: [Action], of sender: Address) async throws -> UInt64? {
+        guard actions.contains(where: \.changesRights),
+            Revision(version: try await get(Routes.upgrade).version)?.checksPreconditions != false
+        else { return nil }
+        return try await get(Routes.account, sender.text(prefix: genesis.prefix)).rightsVersion?
+            .value ?? 0
     }
 
     private struct Intent: Encodable {
@@ -132,6 +142,7 @@ public final class NodeClient: Sendable {
         let actions: [ActionJSON]
         let memo: String
         let lane: UInt16
+        let rightsVersion: UInt64?
     }
 
     public func sign(_ transaction: Transaction, with key: borrowing SigningKey)

@@ -111,9 +111,10 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
     /// The first rules whose nodes can decode it.
     public var revision: Revision {
         switch self {
-        case .setParameter, .spend, .stream, .recallStream, .createAsset, .mint, .returnStake,
+        case .setParameter, .spend, .recallStream, .createAsset, .mint, .returnStake,
             .cancelQueued, .upgrade, .cancelUpgrade:
             .one
+        case .stream(let plan): plan.isRelative ? .three : .one
         case .pause(let pause): pause.module.revision
         case .resume(let module): module.revision
         case .contract, .pauseContract, .resumeContract: .two

@@ -8,6 +8,7 @@ public indirect enum Rejection: Error, Hashable, Sendable {
     case oversized(bytes: UInt64, limit: UInt64)
     case wrongChain(expected: String, found: String)
     case expired(validUntil: Height, height: Height)
+    case expiredAt(Timestamp)
     case validityTooLong(validUntil: Height, limit: Height)
     case sequenceTooLow(expected: UInt64, found: UInt64)
     case sequenceTooHigh(expected: UInt64, found: UInt64)
@@ -73,6 +74,7 @@ extension Rejection {
             Reason("tx.wrong_chain", ["found": .text(found), "expected": .text(expected)])
         case .expired(let validUntil, let height):
             Reason("tx.expired", ["validUntil": .height(validUntil), "height": .height(height)])
+        case .expiredAt(let time): Reason("tx.expired", ["expiresAt": .date(time)])
         case .validityTooLong(let validUntil, let limit):
             Reason(
                 "tx.validity_too_long",
@@ -158,7 +160,7 @@ extension Rejection {
         case .oversized, .wrongChain, .expired, .sequenceTooLow, .noActions, .tooManyActions,
             .memoTooLong, .wrongSigners, .badSignature, .moduleCannotSign,
             .notAnAccountAction, .gasLimitZero, .gasLimitTooLow, .outOfGas, .amountZero,
-            .recipientIsModule, .balanceTooSmall, .needsRevision, .contract:
+            .recipientIsModule, .balanceTooSmall, .needsRevision, .contract, .expiredAt:
             false
         case .account(let reason): reason.mayBeCuredByWaiting
         case .staking(let reason): reason.mayBeCuredByWaiting

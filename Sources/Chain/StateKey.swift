@@ -53,6 +53,9 @@ public enum StateKey: Hashable, Sendable {
     case supply(AssetID)
     /// `Amount` of the native asset: the deposit for a balance of another one.
     case balanceDeposit(Address, AssetID)
+    /// `Amount` of the native asset: the deposit for an account's session keys (0) or
+    /// representatives (1).
+    case recordDeposit(Address, kind: UInt8)
 
     // Parameters.
     /// `Parameters`.
@@ -116,7 +119,7 @@ public enum StateKey: Hashable, Sendable {
         switch self {
         case .chainFacts, .currentEpoch, .epoch, .chainClock, .revisions: .chain
         case .account, .lanes, .laneExpiry, .rights, .session, .rightsDue: .accounts
-        case .balance, .asset, .supply, .balanceDeposit: .bank
+        case .balance, .asset, .supply, .balanceDeposit, .recordDeposit: .bank
         case .parameters: .parameters
         case .validator, .operatorOfKey, .validatorSet, .validatorSetHash, .bondedTotal,
             .offence, .staking:
@@ -148,6 +151,7 @@ public enum StateKey: Hashable, Sendable {
         case .asset(let asset): writer.kind(1, asset)
         case .supply(let asset): writer.kind(2, asset)
         case .balanceDeposit(let address, let asset): writer.kind(3, address, asset)
+        case .recordDeposit(let address, let kind): writer.kind(4, address, kind)
         case .parameters: writer.kind(0)
         case .validator(let address): writer.kind(0, address)
         case .operatorOfKey(let key): writer.kind(1, key)
@@ -239,6 +243,7 @@ public struct StateKeyRange: Hashable, Sendable {
 
     public static let balances = StateKeyRange(.bank, kind: 0)
     public static let balanceDeposits = StateKeyRange(.bank, kind: 3)
+    public static let recordDeposits = StateKeyRange(.bank, kind: 4)
     public static let validators = StateKeyRange(.staking, kind: 0)
     public static let validatorSets = StateKeyRange(.staking, kind: 2)
     public static let offences = StateKeyRange(.staking, kind: 7)

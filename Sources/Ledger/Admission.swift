@@ -34,6 +34,7 @@ struct Admission {
         let missing = isUnsigned ? Signers.expected(for: transaction, session, in: state) : []
         let byteCount = signed.encodedByteCount + Signers.byteCount(of: missing)
         try checkForm(transaction, byteCount: byteCount, at: height, rules: rules)
+        if let end = transaction.expiresAt, time >= end { throw .expiredAt(end) }
         let p256Count =
             signed.signatures.count { $0.key.kind != .ed25519 } + missing.count { $0 != .ed25519 }
         guard p256Count == 0 || rules.revision >= .two else { throw .needsRevision(.two) }
@@ -54,10 +55,14 @@ struct Admission {
 
         let payer = transaction.feePayer ?? transaction.sender
         let balance = state.balance(of: payer)
-        guard balance >= transaction.maxFee else {
+        guard
+            balance >= transaction.maxFee
+                || isPaidByStake(transaction, beside: balance, at: time, rules, in: state)
+        else {
             throw .cannotPayFee(payer: payer, balance: balance, needed: transaction.maxFee)
         }
         if !isUnsigned { session = try Signers.check(signed, sender: account, in: state) }
+        try Custodies.checkVersion(of: transaction, in: state)
         if let session {
             try Sessions.check(transaction, by: session, at: time)
             intrinsicGas += GasSchedule.session
@@ -67,6 +72,19 @@ struct Admission {
             payer: payer, payerBalance: balance, intrinsicGas: intrinsicGas,
             leastGas: max(intrinsicGas, occupiedGas), account: account, lanes: lanes,
             nextSequence: next, session: session)
+    }
+
+    private static func isPaidByStake(
+        _ transaction: Transaction, beside balance: Amount, at time: Timestamp, _ rules: Rules,
+        in state: State
+    ) -> Bool {
+        guard rules.revision.paysFeesFromMaturedStake, transaction.otherPayer == nil else {
+            return false
+        }
+        let matured = Staking.matured(
+            of: transaction.sender, at: time.lowered(by: ChainTime.stood(in: state)),
+            unbonding: rules.parameters.unbonding, in: state)
+        return balance.advanced(by: matured.value) >= transaction.maxFee
     }
 
     /// What needs no state.
@@ -103,6 +121,9 @@ struct Admission {
         }
         for action in transaction.actions where action.revision > rules.revision {
             throw .needsRevision(action.revision)
+        }
+        if transaction.expiresAt != nil || transaction.rightsVersion != nil {
+            guard rules.revision.checksPreconditions else { throw .needsRevision(.three) }
         }
         var changeCount = 0
         for case .account(.setAuthority) in transaction.actions { changeCount += 1 }

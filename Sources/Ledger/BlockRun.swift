@@ -9,6 +9,8 @@ struct ActionContext {
     let block: BlockContext
     let rules: Rules
     var place = ActionPlace()
+    /// Whether the transaction has a `rightsVersion`.
+    var isGuarded = false
 }
 
 /// Where an action stands among all of its sender's. The address of what it creates follows from
@@ -134,15 +136,13 @@ struct BlockRun {
     private mutating func perform(_ signed: SignedTransaction, _ admission: Admission) -> Receipt {
         let transaction = signed.transaction
         countSequence(of: signed, admission)
-        settle { state throws(Rejection) in
-            try state.debit(
-                admission.payer, transaction.maxFee, having: admission.payerBalance)
-        }
-
-        // Kept whatever becomes of the actions.
-        Staking.settle(
+        // Kept whatever becomes of the actions. It comes first, because it may pay the fee.
+        let hasSettled = Staking.settle(
             transaction.sender, StakeClock(context, rules.parameters), in: &state)
-
+        let balance = hasSettled ? state.balance(of: admission.payer) : admission.payerBalance
+        settle { state throws(Rejection) in
+            try state.debit(admission.payer, transaction.maxFee, having: balance)
+        }
         state.checkpoint()
         let before = state.balance(of: transaction.sender)
         var gas = admission.intrinsicGas
@@ -243,7 +243,8 @@ struct BlockRun {
     ) throws(Rejection) {
         var action = ActionContext(
             sender: transaction.sender, block: context, rules: rules,
-            place: ActionPlace(lane: transaction.lane, sequence: transaction.sequence))
+            place: ActionPlace(lane: transaction.lane, sequence: transaction.sequence),
+            isGuarded: transaction.rightsVersion != nil)
         for value in transaction.actions {
             let before = state.spentGas
             var failure: Rejection?

@@ -11,7 +11,7 @@ enum BlockSteps {
     static func begin(_ state: inout State, context: BlockContext, rules: Rules) {
         Staking.raisePenalties(context, rules: rules, in: &state)
         Lanes.sweep(&state, at: context.height)
-        if rules.revision >= .two { Custodies.sweep(&state, at: context.now) }
+        if rules.revision >= .two { Custodies.sweep(&state, at: context) }
         Upgrades.take(context, in: &state)
         Staking.releaseEscrows(context, rules: rules, in: &state)
         Governance.beginBlock(&state, block: context, rules: rules)

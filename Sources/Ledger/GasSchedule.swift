@@ -28,6 +28,8 @@ public enum GasSchedule {
     /// from what those found.
     public static let search: UInt64 = 2_000
 
+    /// For a block that is full of bytes: the default block gas limit.
+    static let blockOfBytes: UInt64 = 60_000_000
     /// What the actions of one proposal may use, executed or tried (<doc:Governance#Execution>).
     public static let proposalLimit: UInt64 = 10_000_000
 
@@ -96,9 +98,9 @@ public enum GasSchedule {
     /// full of bytes costs as much as one that is full of gas.
     static func occupied(byteCount: Int, _ rules: Rules) -> UInt64 {
         guard rules.revision >= .two else { return 0 }
-        return multiplyDividingUp(
-            UInt64(byteCount), rules.blockGasLimit, by: UInt64(Limits.transactionsBytesMax))
-            ?? rules.blockGasLimit
+        let gas = rules.revision.fixesBytePrice ? blockOfBytes : rules.blockGasLimit
+        return multiplyDividingUp(UInt64(byteCount), gas, by: UInt64(Limits.transactionsBytesMax))
+            ?? gas
     }
 
     /// What a transaction costs before anything that its actions write.

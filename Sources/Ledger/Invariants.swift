@@ -88,8 +88,10 @@ public enum Invariants {
         let storage = StorageDeposits.recount(in: state)
         violations += storage.miscounted.map { .usage($0) }
         var owed = storage.held
-        state.forEach(in: .balanceDeposits) { _, value in
-            owed += UInt128(State.decode(value, as: Amount.self).value)
+        for range in [StateKeyRange.balanceDeposits, .recordDeposits] {
+            state.forEach(in: range) { _, value in
+                owed += UInt128(State.decode(value, as: Amount.self).value)
+            }
         }
         let balance = state.balance(of: BalanceDeposits.account).value
         if UInt128(balance) < owed {

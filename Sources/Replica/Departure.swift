@@ -6,6 +6,7 @@ import Cryptography
 public enum Departure: Hashable, Sendable {
     /// No block can contain it any more.
     case expired(validUntil: Height)
+    case expiredAt(Timestamp)
     /// Another transaction took its sequence in the pool; only once that one is in a final block it
     /// is certain which of the two happens.
     case replaced(by: Digest, isFinal: Bool)
@@ -19,6 +20,8 @@ public enum Departure: Hashable, Sendable {
     init?(_ rejection: Rejection) {
         if case .wrongSigners(let account) = rejection {
             self = .lostRight(account)
+        } else if case .expiredAt(let time) = rejection {
+            self = .expiredAt(time)
         } else if case .cannotPayFee = rejection {
             self = .dropped(.refused)
         } else if case .account = rejection {
@@ -34,6 +37,7 @@ public enum Departure: Hashable, Sendable {
     private var reason: Reason {
         switch self {
         case .expired(let validUntil): Reason("tx.expired", ["validUntil": .height(validUntil)])
+        case .expiredAt(let time): Rejection.expiredAt(time).reason
         case .replaced(let other, let isFinal):
             Reason(isFinal ? "tx.superseded" : "tx.replaced", ["other": .word(other.hex)])
         case .lostRight(let account): Reason("tx.wrong_signers", ["changed": .account(account)])
@@ -44,7 +48,7 @@ public enum Departure: Hashable, Sendable {
     /// Whether a block may still contain it, from this node's pool or another's.
     public var mayStillHappen: Bool {
         switch self {
-        case .expired, .lostRight, .replaced(_, isFinal: true): false
+        case .expired, .expiredAt, .lostRight, .replaced(_, isFinal: true): false
         case .replaced(_, isFinal: false), .dropped: true
         }
     }

@@ -41,10 +41,16 @@ extension GeneralParameter {
         case .epochLength: "After how many blocks the validators can change and rewards are paid."
         case .blockGasLimit: "How much work the transactions of one block may be."
         case .priceFloor: "The least fee for each unit of gas, in base units."
-        case .minSelfBond: "What an operator must stake to make its node a validator."
-        case .minDelegation: "The least stake that an account can have with a validator."
+        case .minSelfBond:
+            "What an operator must stake to make its node a validator; from protocol "
+                + "version 3, a vote can raise it to 1 % of the supply at most."
+        case .minDelegation:
+            "The least stake that an account can have with a validator; from protocol "
+                + "version 3, a vote can raise it to 0.01 % of the supply at most."
         case .minValidators: "With fewer candidates the validators stay those that they were."
-        case .maxValidators: "How many validators there can be at once."
+        case .maxValidators:
+            "How many validators there can be at once; from protocol version 3, "
+                + "lowering it takes the constitution track."
         case .unbonding: "How long stake that leaves is still liable, and not free to be spent."
         case .warmUp: "How long before a vote opens its voters must have had their stake."
         case .exitPeriod: "For how many epochs stake that leaves a validator is put together."
@@ -56,6 +62,9 @@ extension GeneralParameter {
         case .bondedGoal: "The part of the supply in stake at which inflation stays as it is."
         case .equivocationCut: "The part of its stake that a validator loses for voting twice."
         case .downtimeCut: "The part of its stake that a validator loses for being away often."
+        case .yieldMax: "The most that inflation mints in a year, as a share of the bonded stake."
+        case .secondCall:
+            "Whether a vote with clear support but low turnout gets a second call (1) or not (0)."
         case .depositBase: "The unit in which the deposits of all tracks are counted."
         case .depositPeriod: "How long a proposal waits for its deposit."
         case .outflowFloorSmall:

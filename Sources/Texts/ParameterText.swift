@@ -158,6 +158,9 @@ public enum ParameterText {
     public static func parse(
         _ text: String, for id: ParameterID, symbol: String, decimals: UInt8
     ) throws(ValueTextError) -> ParameterValue {
+        if id == .general(.secondCall), let value = ["off", "on"].firstIndex(of: text) {
+            return .integer(UInt64(value))
+        }
         switch id.definition.unit {
         case .milliseconds:
             return .integer(try DurationText.parse(text))

@@ -16,6 +16,13 @@ extension Sentences {
         account.exists
             The account {account}, which this would create, is there already.
             - Send it in another lane.
+        account.rights_changed
+            The transaction was signed for version {signed} of the account's keys and guardians;
+            the current version is {current}.
+            - Review them with `althing account show ACCOUNT`, then create a new transaction.
+        account.rights_version_missing
+            This account accepts a change of rights only with the rights version that was reviewed.
+            - Create the transaction again with a current client, or set its `rightsVersion`.
         account.session
             A session key needs a permission, an end to come and a lane of its own; it is no signer.
             - An account has at most 8 of them, each with sums for at most 4 assets.

@@ -27,6 +27,9 @@ public enum Sentences {
         tx.expired
             The transaction was valid until height {validUntil}; the next block is {height}.
             - Sign it again with a later height.
+        tx.expired
+            The transaction expired on {expiresAt}.
+            - Check that it was not executed earlier, then create and sign a new one.
         tx.validity_too_long
             The transaction is valid until height {validUntil}; its lane allows {limit}.
             - Use a lower height, or lane 0.
@@ -572,6 +575,8 @@ public enum Sentences {
             by the proposer
         gov.outflow_wait
             the treasury's outflow limit is expected to delay the payment until {until}
+        gov.second_call
+            second call: turnout was too low, so the vote stays open for another period
         gov.by_petition
             by petition
         gov.by_proposal

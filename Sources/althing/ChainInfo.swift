@@ -52,6 +52,9 @@ final class ChainInfo: Sendable {
         self.parameters = answer.rules == "mainnet" ? parameters.rehearsal : parameters
     }
 
+    /// The protocol version in force, as its list of parameters shows it.
+    var revision: Revision { parameters.revision }
+
     func amount(_ text: String, _ name: String) throws -> Amount {
         try AmountHint.parse(text, name, symbol: symbol, decimals: decimals)
     }

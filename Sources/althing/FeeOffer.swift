@@ -8,17 +8,18 @@ struct FeeOffer {
     /// The highest fee that the person named.
     let named: Amount?
     let floor: Ratio
-    /// The cheapest offer of the node's pool where that is full.
+    /// The offer to outbid while the node's mempool or recent blocks are full.
     let toExceed: GasOffer?
 
     /// - Parameter mempool: the node's answer about it, if it was asked; one of release 0.1 names
     ///   no offer.
-    init(named: Amount?, floor: Ratio, mempool: MempoolJSON? = nil) {
+    init(named: Amount?, floor: Ratio, mempool: MempoolJSON? = nil, congestion: GasOffer? = nil) {
         self.named = named
         self.floor = floor
-        toExceed = mempool?.offerToExceed.map {
+        let cheapest = mempool?.offerToExceed.map {
             GasOffer(maxFee: $0.maxFee, gasLimit: $0.gasLimit.value)
         }
+        toExceed = [cheapest, congestion].compactMap(\.self).max { $0.isLess(than: $1) }
     }
 
     /// The highest fee for a gas limit.

@@ -49,7 +49,10 @@ struct GovernanceCommand: ParsableCommand {
             try await builder.send(
                 [.addDeposit(proposal: ProposalID(id), amount: amount)],
                 summary: "add \(text) to the deposit of proposal \(id)",
-                effects: amount == missing ? ["next         its vote opens \(next)"] : [])
+                effects: [
+                    "at risk      a fifth if the vote ends without a quorum, all if it is vetoed"
+                ]
+                    + (amount == missing ? ["next         its vote opens \(next)"] : []))
         }
     }
 
@@ -151,13 +154,20 @@ struct GovernanceCommand: ParsableCommand {
             let builder = try await TransactionBuilder(options)
             try await builder.send(
                 [.cancelProposal(ProposalID(id))], summary: "cancel proposal \(id)",
-                details: { simulation in
-                    simulation.events.compactMap { event in
-                        guard case .depositForfeited(_, let amount) = event else { return nil }
-                        return "lost         \(builder.chain.text(amount)) of "
-                            + "deposit: they go to the treasury"
-                    }
-                })
+                details: { Self.losses(in: $0.events, builder.chain) })
+        }
+
+        /// The ledger takes the proposer's own deposit first.
+        private static func losses(in events: [EventJSON], _ chain: ChainInfo) -> [String] {
+            var lines: [String] = []
+            for case .depositForfeited(_, let amount) in events {
+                let owner = lines.isEmpty ? "your deposit" : "others' deposits"
+                lines.append("  lost         \(chain.text(amount)) of \(owner), to the treasury")
+            }
+            for case .depositDestroyed(_, let amount) in events {
+                lines.append("  burned       \(chain.text(amount)) of others' deposits")
+            }
+            return lines
         }
     }
 

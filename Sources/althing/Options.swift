@@ -119,7 +119,11 @@ final class WriteOptions: ParsableArguments {
             """)
     var save: String?
 
-    @Option(help: "For how long such a file is valid, like 2h; else about 7 days.")
+    @Option(
+        help: """
+            How long such a file is valid, like 2h (default: 7d). Before protocol version 3 this \
+            is counted in blocks, and lasts much longer on a quiet chain.
+            """)
     var valid: String?
 
     @Option(help: "What to wait for: none, pool or final.")

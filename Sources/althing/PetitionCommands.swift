@@ -9,7 +9,8 @@ extension GovernanceCommand {
             commandName: "petition",
             abstract: "Ask for a decision to be reopened or dropped while it is queued.",
             discussion: """
-                A tenth of all stake reopens the vote, once; a third drops the decision.
+                A tenth of all stake reopens the vote, once; a third drops the decision. After \
+                a second call less may be enough: `gov show` lists what each petition needs.
 
                 Examples:
                   althing gov petition reopen 1 --from alice
@@ -67,6 +68,12 @@ extension GovernanceCommand {
                         + "\(builder.chain.text(petition.needed)) so far",
                     "counts       your own stake, once; what you are lent does not",
                 ],
+                details: { simulation in
+                    for case .proposalStatusChanged in simulation.events {
+                        return ["  decides      this signature is enough to \(kind.name) it"]
+                    }
+                    return []
+                },
                 excuse: { results in
                     // Of a group the first may have enough stake already.
                     guard results.contains(where: isTooLate) else { return { _ in nil } }

@@ -21,11 +21,14 @@ struct ProposalView {
         let time = { (time: Timestamp?) in WhenText.print(at: time, isFixed: isFixed) }
         switch proposal.status.value {
         case .deposit: return "deposit, " + deposit(proposal)
-        case .voting: return "voting until \(time(proposal.endsAtMs))"
+        case .voting:
+            return "voting until \(time(proposal.endsAtMs))"
+                + (proposal.tally.secondCall?.started == true ? " (second call)" : "")
         case .queued:
             return proposal.failure.map {
                 "queued, its execution failed; given up at \(time($0.untilMs))"
             } ?? "queued until \(time(proposal.etaMs))"
+                + (proposal.history.last?.code == "gov.outflow_wait" ? " (outflow limit)" : "")
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil:
             return printable(proposal.status)
         }
@@ -36,7 +39,8 @@ struct ProposalView {
         let line = line(proposal, isFixed: true)
         guard let total = proposal.totalPower else { return line }
         let parts = proposal.tally.answers.map { "\($0.name) \(share($0.power, of: total))" }
-        let passing = proposal.tally.passing ? "passing" : "not passing"
+        let prospect = proposal.tally.secondCall?.met == true ? ", heading for a second call" : ""
+        let passing = proposal.tally.passing ? "passing" : "not passing" + prospect
         return "\(line)  \(parts.joined(separator: "  "))  \(passing)"
     }
 
@@ -164,6 +168,11 @@ struct ProposalView {
                 + dates(rules, from: opening?.time ?? .now),
             "  deposit      \(deposit(proposal))",
         ]
+        if chain.revision.hasSecondCall, chain.parameters.allowsSecondCall, proposal.track != .fast
+        {
+            lines.append(
+                "  low turnout  once the vote opens, `gov show` says if a second call applies")
+        }
         // Behind labels as wide as the others.
         lines += (actionLines(proposal) + dryRunLines(of: proposal)).map { line in
             "  \(line.prefix(10))   \(line.dropFirst(10))"
@@ -214,6 +223,7 @@ struct ProposalView {
         if let step = proposal.history.last, step.code == "gov.outflow_wait" {
             lines.append("WARNING   \(printable(step.reason))")
         }
+        lines += proposal.actions.compactMap(sideEffect).map { "WARNING   \($0)" }
         if let error = run.error {
             lines.append("WARNING   it would fail now: \(reason(error))")
         }
@@ -227,6 +237,18 @@ struct ProposalView {
     }
 
     // MARK: Parts
+
+    /// A consequence that the dry run's changes do not show.
+    private func sideEffect(of action: ActionJSON) -> String? {
+        if case .decision(.pauseContract) = action, chain.revision.stopsContractClock {
+            return "deadlines and interest stop in all contracts during the pause"
+        }
+        guard case .decision(.setParameter(let name, .digits(let bond), _, _, _)) = action,
+            name == ParameterID.general(.minSelfBond).name,
+            bond.value > chain.parameters.minSelfBond.value
+        else { return nil }
+        return "a validator with a smaller self-bond must add to it before it can leave jail"
+    }
 
     private func deposit(_ proposal: ProposalJSON) -> String {
         "\(chain.text(proposal.deposit.sum)) of \(chain.text(proposal.deposit.required))"
@@ -278,7 +300,18 @@ struct ProposalView {
         }
             + VoteCount(proposal.tally, total: total).bars.map {
                 $0.line(isOver: proposal.status != .voting, chain.text)
-            }
+            } + secondCallLines(proposal)
+    }
+
+    private func secondCallLines(_ proposal: ProposalJSON) -> [String] {
+        guard let call = proposal.tally.secondCall,
+            call.started || proposal.status == .voting && !proposal.tally.passing
+        else { return [] }
+        return [
+            "2nd call  needs \(chain.text(call.yesNeeded)) of yes and 80 % of the non-abstaining "
+                + "votes, \(call.met ? "met" : "not met")"
+                + (call.decisive ? "; the timelock is doubled" : "")
+        ]
     }
 
     private func petitionLines(_ petitions: PetitionsJSON) -> [String] {

@@ -116,7 +116,7 @@ struct QueryCommand: ParsableCommand {
                     now,
                     "scheduled  \(printable(scheduled.name))  \(scheduled.version), of proposal "
                         + "\(scheduled.proposal)",
-                    "window     epochs \(scheduled.firstEpoch) to \(scheduled.lastEpoch), now "
+                    "window     \(scheduled.window), now "
                         + "\(upgrade.epoch), postponed \(scheduled.postponements) of "
                         + "\(scheduled.postponementsMax) times",
                     "ready      \(scheduled.share) of the power; 80 % are needed",
@@ -135,6 +135,11 @@ struct QueryCommand: ParsableCommand {
 }
 
 extension UpgradeJSON.Scheduled {
+    var window: String {
+        windowEndMs.map { "epochs from \(firstEpoch) until \(WhenText.time($0))" }
+            ?? "epochs \(firstEpoch) to \(lastEpoch)"
+    }
+
     /// Of the power, that is ready.
     var share: String { PercentText.print(readyPower.value, of: totalPower.value) }
 }
@@ -146,7 +151,8 @@ extension UpgradeJSON.Seat {
 extension ChainInfo {
     /// What no decision may go beyond.
     func bounds(of id: ParameterID) -> (least: ParameterValue, most: ParameterValue) {
-        id.definition.bounds.values(isDevelopment: parameters.rulesKind == .development)
+        parameters.bounds(of: id, revision, decimals: decimals)
+            .values(isDevelopment: parameters.rulesKind == .development)
     }
 
     /// The parameters that these decisions set to what they are already.
@@ -177,7 +183,7 @@ extension ChainInfo {
         let other = candidates.first { value in
             var changed = parameters
             return !value.isSame(as: now) && (try? changed.set(id, to: value)) != nil
-                && changed.validate().isEmpty
+                && changed.validate(supply: nil, revision, decimals: decimals).isEmpty
         }
         return other.map { text($0, of: id).replacing(" ", with: "").lowercased() }
     }

@@ -19,7 +19,7 @@ final class TransactionBuilder {
     let keystore: Keystore
     /// The keys that sign, by name.
     let senders: [String]
-    let planner: TransactionPlanner
+    var planner: TransactionPlanner
     /// The node's answer about its chain, and when it was asked.
     private let answer: (chain: ChainJSON, time: Timestamp)
 
@@ -184,8 +184,34 @@ final class TransactionBuilder {
                     + (transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
                         ?? ""),
             ])
+            if plan.simulation.congestion != nil {
+                options.note(["  congestion   blocks are full, so the minimum fee is not enough"])
+            }
+            options.note(storageCosts(of: plan))
+            if let end = transaction.expiresAt {
+                options.note(["  expires      \(WhenText.print(at: end))"])
+            }
             if plan.replaces { options.note(["  replaces     what waits with this sequence"]) }
         }
+    }
+
+    /// What the ledger takes besides the fee. Contract and token commands list every movement.
+    private func storageCosts(of plan: TransactionPlan) -> [String] {
+        let actions = plan.transaction.actions
+        for case .contract in actions { return [] }
+        for case .token in actions { return [] }
+        let deposits = chain.text(ModuleAccounts.deposits)
+        var lines: [String] = []
+        for case .transferred(let from, let to, _, let amount) in plan.simulation.events {
+            if to.text == deposits {
+                lines.append("  deposit      \(chain.text(amount)) for storage")
+            } else if from.text == deposits {
+                lines.append("  refund       \(chain.text(amount)) of storage deposit")
+            } else if !plan.transaction.newSigners.isEmpty {
+                lines.append("  storage fee  \(chain.text(amount)), paid to the treasury")
+            }
+        }
+        return lines
     }
 
     private func showDryRun(_ plan: TransactionPlan) {

@@ -179,14 +179,15 @@ struct TransactionCommand: ParsableCommand {
             try shared.checkIsWhole(file)
             let (client, chain) = try await options.connect()
             let parties = try await shared.parties(client, chain)
+            let trial = try await client.simulate(shared.transaction)
             guard let signed = shared.signed(parties) else {
+                if let error = CommandError.spent(trial.code) { throw error }
                 let names = NameBook(chain, home: options.home)
                 let missing = parties.missing(beside: shared.keys, for: shared.transaction, names)
                 throw CommandError(
                     "tx.signatures_missing", "more must sign " + missing.joined(separator: "; "),
                     hint: "each adds a signature with the command `tx sign`", exit: .refused)
             }
-            let trial = try await client.simulate(shared.transaction)
             // The very same bytes may be sent again: a script asks so what became of them.
             if let error = CommandError.spent(trial.code),
                 (try? await client.trusting.get(Routes.transaction, signed.id)) == nil

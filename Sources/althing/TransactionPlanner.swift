@@ -56,12 +56,15 @@ struct TransactionPlanner {
     /// Whether it takes the place of what is next in lane 0: a thief with the key could else keep
     /// the owner waiting behind his own transactions.
     let isUrgent: Bool
+    /// Of the account data that a change of rights was derived from.
+    var rightsVersion: UInt64?
 
     /// What an account's next transaction has to follow.
     private struct Standing {
         var sequence: UInt64
         let balance: Amount
         var validUntil: Height
+        var expiresAt: Timestamp?
         var lane: UInt16 = 0
         var payer: Address?
         var parties = Parties()
@@ -127,12 +130,16 @@ struct TransactionPlanner {
         // The dry run asks for the floor of the price, whatever is offered later.
         let trialFee = try FeeOffer(named: nil, floor: chain.parameters.priceFloor)
             .fee(forGas: trialGas, chain.text)
-        let transaction = Transaction(
+        var transaction = Transaction(
             chainID: chain.chainID, sender: sender, sequence: standing.sequence,
             lane: standing.lane, validUntil: standing.validUntil, maxFee: trialFee,
             gasLimit: trialGas, feePayer: standing.payer,
             actions: try actions(standing.payer == nil ? trialFee : .zero, standing.balance),
             memo: Array(options.memo.utf8))
+        transaction.expiresAt = standing.expiresAt
+        if transaction.actions.contains(where: \.changesRights) {
+            transaction.rightsVersion = rightsVersion
+        }
         let simulation = try await client.simulate(transaction)
         guard simulation.code == "ok" else {
             throw NameBook(chain, home: options.client.home).relabel(
@@ -152,7 +159,8 @@ struct TransactionPlanner {
         plan.transaction.gasLimit = min(
             GasTrial.limit(simulated: simulation.gasUsed.value, of: transaction.actions),
             chain.parameters.blockGasLimit)
-        let offer = try await offer(isFull: plan.isUnwelcome)
+        let offer = try await offer(
+            isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
         if isUrgent, plan.isUnwelcome { try await outbid(&plan) }
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
@@ -212,10 +220,14 @@ struct TransactionPlanner {
     /// What gets into the node's pool now, unless the person named a fee.
     ///
     /// - Parameter isFull: whether the pool may ask for more than the least price.
-    func offer(isNamed: Bool = true, isFull: Bool) async throws -> FeeOffer {
+    func offer(isNamed: Bool = true, isFull: Bool, congestion: GasOffer? = nil) async throws
+        -> FeeOffer
+    {
         let named = isNamed ? try options.fee.map { try chain.amount($0, "--fee") } : nil
         let mempool = isFull ? try await client.get(Routes.mempool).value : nil
-        return FeeOffer(named: named, floor: chain.parameters.priceFloor, mempool: mempool)
+        return FeeOffer(
+            named: named, floor: chain.parameters.priceFloor, mempool: mempool,
+            congestion: congestion)
     }
 
     // MARK: Keys, lane and sequence
@@ -256,7 +268,7 @@ struct TransactionPlanner {
         standing.parties.session = session?.accountKey
         let isShared = options.save != nil || standing.parties.choose(from: own, for: draft) == nil
         if options.valid != nil || isShared && options.file != nil {
-            try await prolong(&standing, of: account, at: sender, after: height)
+            try await prolong(&standing, of: account, at: sender, after: status.value)
         }
         if let session {
             standing.lane = session.lane
@@ -303,17 +315,20 @@ struct TransactionPlanner {
     /// Gives a file the time to go from signer to signer, and a lane of its own.
     private func prolong(
         _ standing: inout Standing, of account: AccountJSON, at address: Address,
-        after height: Height
+        after status: StatusJSON
     ) async throws {
         let version = try await client.trusting.get(Routes.upgrade).version
         let most = Limits.laneValidityHeightsMax(Revision(version: version) ?? .newest)
-        let asked = try options.valid.map {
-            chain.blocks(in: try DurationHint.parse($0, "--valid"))
+        let span = try DurationHint.parse(options.valid ?? "7d", "--valid")
+        var blocks = chain.blocks(in: span)
+        if chain.revision.checksPreconditions {
+            standing.expiresAt = max(.now, status.timeMs).advanced(by: span)
+            // The height must not end it first, even if the node lags a little.
+            blocks = blocks.advanced(clampingBy: Self.validityHeights.lowerBound)
         }
-        let week = chain.blocks(in: 7 * Milliseconds.day)
         // Under the first rules a lane lives for hours, which is too short for people.
-        let blocks = asked ?? (version == Revision.one.version ? week : min(week, most))
-        standing.validUntil = height.advanced(by: blocks)
+        if options.valid == nil, version != Revision.one.version { blocks = min(blocks, most) }
+        standing.validUntil = status.height.advanced(by: blocks)
         // The ledger lets only a transaction of lane 0 be valid for longer.
         guard blocks <= most else { return }
         let (live, reserved) = (

@@ -43,6 +43,10 @@ struct TransactionWaiter {
             guard clock.now < deadline else {
                 if let pending, let missing = await missingSequence(before: pending) {
                     reason = "it has sequence \(pending.sequence.value), and \(missing) is missing"
+                } else if pending != nil,
+                    (try? await client.trusting.get(Routes.gas))?.congestion != nil
+                {
+                    reason = "blocks are full, and transactions with a higher --fee go first"
                 }
                 throw CommandError(
                     "tx.timeout", "\(hash) is not final yet; \(reason)",
@@ -81,11 +85,12 @@ struct TransactionWaiter {
 
     private func checkExpiry(of sent: SignedTransaction) async throws {
         let validUntil = sent.transaction.validUntil
-        guard let height = try? await client.get(Routes.status).height, height > validUntil else {
-            return
-        }
+        guard let status = try? await client.get(Routes.status) else { return }
+        let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
+        guard time != nil || status.height > validUntil else { return }
+        let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
-            "tx.expired", "\(sent.id) was valid until height \(validUntil) and is in no block",
+            "tx.expired", "\(sent.id) was valid until \(end) and is in no block",
             hint: "nothing of it happened; send it again")
     }
 }

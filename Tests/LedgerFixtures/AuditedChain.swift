@@ -18,10 +18,12 @@ struct AuditedChain {
     private(set) var instance: Instance
     /// The seat whose votes are missing from participation records.
     var absentSeat: UInt16?
+    var software = SoftwareVersions()
     private var lastVotes: [Verified<Certificate>] = []
     private let genesisHash: Digest
     /// The native supply according to the genesis and all events since.
     private var supply: UInt64
+    private(set) var books: EventBooks
 
     init(_ genesis: Genesis) {
         self.genesis = genesis
@@ -29,6 +31,7 @@ struct AuditedChain {
         head = genesis.summary
         genesisHash = head.hash
         supply = genesis.supply?.value ?? 0
+        books = EventBooks(genesis: state)
         instance = Self.instance(after: head, over: state)
     }
 
@@ -96,13 +99,14 @@ struct AuditedChain {
         lastVotes = [.restored(votes(for: executed.block.header))]
         if head.height == instance.boundary { instance = Self.instance(after: head, over: state) }
         for event in executed.events { record(event) }
+        books.book(executed)
         return executed
     }
 
     private func execute(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
         var builder = BlockExecutor(
             genesisHash: genesisHash, instance: instance, committed: head, base: state,
-            signatures: SignatureCheck { _, _, _ in true }, election: .byStake)
+            signatures: SignatureCheck { _, _, _ in true }, election: .byStake, software: software)
         var verifier = builder
         guard let built = builder.build(draft, shouldStop: { false }), !built.isSubstitute,
             verifier.execute(built.block, verified: { .restored($0) }) == .valid,
@@ -157,6 +161,9 @@ struct AuditedChain {
         try require(violations.isEmpty, "\(violations)")
         let recorded = Queries.supply(over: state).value
         try require(recorded == supply, "the supply is \(recorded), events explain \(supply)")
+        if genesis.revision.reportsEveryMovement {
+            try require(books.agrees(with: state), "events do not explain every balance")
+        }
         let owed = (0...GovernanceQueries.lastProposal(over: state).value)
             .compactMap { GovernanceQueries.proposal(ProposalID($0), over: state) }
             .reduce(0) { $0 + $1.proposal.deposit.escrowed.value }

@@ -17,11 +17,16 @@ enum Community {
     static let members = Array(accounts[6...])
     static let signature = Signature([UInt8](repeating: 7, count: 64))
 
-    private static let validators = operators.indices.map { index in
-        GenesisEntry(
-            chainID: chainID, operatorKey: signingKey(index), consensusKey: signingKey(100 + index),
-            networkKey: signingKey(200 + index).publicKey, endpoint: "", moniker: "v\(index)",
-            commission: 500, selfBond: Amount(100_000 * token))
+    private static let founders = validators(selfBond: Amount(100_000 * token))
+
+    static func validators(selfBond: Amount) -> [GenesisEntry] {
+        operators.indices.map { index in
+            GenesisEntry(
+                chainID: chainID, operatorKey: signingKey(index),
+                consensusKey: signingKey(100 + index),
+                networkKey: signingKey(200 + index).publicKey, endpoint: "", moniker: "v\(index)",
+                commission: 500, selfBond: selfBond)
+        }
     }
 
     static func signingKey(_ number: Int) -> SigningKey {
@@ -35,7 +40,7 @@ enum Community {
             chainID: chainID, revision: revision, time: Timestamp(1_700_000_000_000),
             prefix: "alth", nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: parameters,
             accounts: accounts.map { GenesisAccount(address: $0, balances: funds) },
-            treasury: funds, validators: validators,
+            treasury: funds, validators: founders,
             delegations: zip(members, operators).map {
                 GenesisDelegation(delegator: $0, validator: $1, amount: Amount(100_000 * token))
             })

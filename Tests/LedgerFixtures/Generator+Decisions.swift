@@ -19,8 +19,7 @@ extension Generator {
         switch kind {
         case .setParameter: .setParameter(parameterChange())
         case .spend: .spend(TreasurySpend(payments: dice.list(upTo: 3, payment)))
-        case .stream:
-            .stream(StreamPlan(recipient: recipient(), asset: asset(), schedule: schedule()))
+        case .stream: .stream(streamPlan())
         case .recallStream: .recallStream(stream().id)
         case .createAsset: .createAsset(assetCreation())
         case .mint:
@@ -76,7 +75,15 @@ extension Generator {
             amount: dice.oneIn(4) ? Amount(large) : amount())
     }
 
-    private func schedule() -> StreamSchedule {
+    private func streamPlan() -> StreamPlan {
+        guard dice.oneIn(3) else {
+            return StreamPlan(recipient: recipient(), asset: asset(), schedule: schedule(time))
+        }
+        let offsets = schedule { Timestamp(duration()) }
+        return StreamPlan(recipient: recipient(), asset: asset(), afterExecution: offsets)
+    }
+
+    private func schedule(_ time: () -> Timestamp) -> StreamSchedule {
         let times = [time(), time(), time()].sorted()
         return dice.pick([
             .linear(amount: amount(), start: times[0], cliff: times[1], end: times[2]),
@@ -97,6 +104,7 @@ extension Generator {
         let first = dice.number(chain.instance.epoch.value + 10)
         // Nobody signals readiness for the unknown version, so it is postponed and then dropped.
         let name = dice.pick(ProtocolVersion.names + ["unknown"])
+        if dice.oneIn(4) { return UpgradePlan(name: name, version: ProtocolVersion.hash(of: name)) }
         return UpgradePlan(
             name: name, version: ProtocolVersion.hash(of: name), firstEpoch: Epoch(first),
             lastEpoch: Epoch(first &+ dice.number(2, 100)))

@@ -9,6 +9,8 @@ import StateTree
 struct Generator {
     let chain: AuditedChain
     let dice: Dice
+    /// The accounts that most actions are drawn for.
+    var actors = Community.accounts
 
     var state: MemoryState { chain.state }
 
@@ -26,7 +28,12 @@ struct Generator {
         case 3: transaction.validUntil = Height(dice.number())
         case 4: transaction.sequence = dice.number()
         case 5, 6: transaction.feePayer = recipient()
+        case 7: transaction.expiresAt = time()
         default: break
+        }
+        if first.changesRights, chain.parameters.revision.checksPreconditions, !dice.oneIn(4) {
+            let rights = Queries.rights(of: sender, over: state)
+            transaction.rightsVersion = dice.number(rights?.version ?? 0)
         }
         let signed = chain.signed(transaction, sessionKey: lane == 1 ? sessionKey : nil)
         return try? SignedTransaction(decoding: signed.encoded())
@@ -42,7 +49,7 @@ struct Generator {
 
     var sessionKey: AccountKey { .ed25519(Community.keys[11]) }
 
-    func account() -> Address { dice.pick(Community.accounts) }
+    func account() -> Address { dice.pick(actors) }
 
     func recipient() -> Address {
         guard dice.oneIn(5) else { return account() }

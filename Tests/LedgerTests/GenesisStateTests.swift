@@ -14,7 +14,7 @@ import Testing
         #expect(Queries.chainFacts(over: state) == genesis.facts)
         // The state also lists the parameters that the genesis leaves at their defaults.
         var parameters = genesis.parameters
-        parameters.revision = .two
+        parameters.revision = .newest
         #expect(Queries.parameters(over: state) == parameters)
         #expect(Queries.asset(.native, over: state) == genesis.nativeAsset)
         #expect(Queries.supply(over: state) == genesis.supply)

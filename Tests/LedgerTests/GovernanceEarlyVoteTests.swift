@@ -138,7 +138,7 @@ import Testing
         world.advance()
         slash(&world)
         let id = try world.submit([.returnStake(Self.escrow)])
-        let other = try world.submit([.set("staking.maxValidators", 20)])
+        let other = try world.submit([.set("staking.maxValidators", 22)])
         #expect(world.proposal(id).track == world.proposal(other).track)
         world.advance()
         // The newest epoch that is old enough ended before the slash.

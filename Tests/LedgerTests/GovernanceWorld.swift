@@ -53,6 +53,12 @@ struct GovernanceWorld {
         }
         state.write(.supply(.native), Amount(supply))
         if revision > .one { upgrade(to: revision) }
+        if revision.hasSecondCall {
+            // Unlike an upgrade, a genesis keeps its `gov.secondCall`.
+            var listed = parameters
+            listed.revision = revision
+            state.write(.parameters, listed)
+        }
     }
 
     /// All stake is with one validator.

@@ -115,7 +115,7 @@ import Testing
     /// Decides back everything, under the rules and beside a proposal that takes the first place.
     private func rescue(_ parameters: Parameters, _ revision: Revision) throws -> String? {
         var parameters = parameters
-        parameters.revision = min(revision, .two)
+        parameters.revision = revision
         var world = GovernanceWorld(
             powers: Self.powers, parameters: parameters, revision: revision)
         // The chain is no longer young: spends and changes of the treasury's limits may open.
@@ -135,7 +135,7 @@ import Testing
         let places = parameters.row(.text).places
         try world.submit([.set("gov.textPlaces", places == 1 ? 2 : 1)], by: world.voters[1])
         var wanted = Parameters(kind: parameters.kind)
-        wanted.revision = min(revision, .two)
+        wanted.revision = revision
         // An outflow floor comes back one doubling at a time.
         for floor in [GeneralParameter.outflowFloorSmall, .outflowFloorLarge]
         where revision.raisesFloorsGradually {

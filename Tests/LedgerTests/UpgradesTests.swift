@@ -33,7 +33,7 @@ private struct Fleet {
         instance = world.instance
         if let plan {
             var changed = State(over: state)
-            try Upgrades.schedule(plan, of: ProposalID(9), in: &changed)
+            try Upgrades.schedule(plan, of: ProposalID(9), at: Timestamp(0), in: &changed)
             // The genesis once more, with the upgrade in it.
             let first: [UInt8] = []
             let last = [UInt8](repeating: .max, count: 4)
@@ -170,10 +170,11 @@ private struct Fleet {
     @Test func `a chain has at most one upgrade`() throws {
         var world = GovernanceWorld()
         world.state.write(.currentEpoch, Epoch(0))
-        try Upgrades.schedule(plan(), of: ProposalID(1), in: &world.state)
+        try Upgrades.schedule(plan(), of: ProposalID(1), at: Timestamp(0), in: &world.state)
         let error = #expect(throws: Rejection.self) {
             try Upgrades.schedule(
-                plan("three", ProtocolVersion.hash(of: "3")), of: ProposalID(2), in: &world.state)
+                plan("three", ProtocolVersion.hash(of: "3")), of: ProposalID(2), at: Timestamp(0),
+                in: &world.state)
         }
         #expect(error?.code == "gov.upgrade_scheduled")
         let kept: ScheduledUpgrade? = world.state.read(.upgrades(.upgrade))
@@ -186,7 +187,7 @@ private struct Fleet {
     private func scheduled() throws -> GovernanceWorld {
         var world = GovernanceWorld()
         world.state.write(.currentEpoch, Epoch(0))
-        try Upgrades.schedule(plan(), of: ProposalID(7), in: &world.state)
+        try Upgrades.schedule(plan(), of: ProposalID(7), at: Timestamp(0), in: &world.state)
         world.advance()
         return world
     }
@@ -259,7 +260,9 @@ private struct Fleet {
             let id = try decided([.cancelUpgrade(Fleet.version)], in: &world)
             world.state.remove(.upgrades(.upgrade))
             let other = plan("3", ProtocolVersion.hash(of: "3"))
-            if isReplaced { try Upgrades.schedule(other, of: ProposalID(8), in: &world.state) }
+            if isReplaced {
+                try Upgrades.schedule(other, of: ProposalID(8), at: Timestamp(0), in: &world.state)
+            }
             world.advance()
             #expect(world.status(id) == .expired)
             #expect(world.reason(id).contains("gov.upgrade_not_scheduled"))
@@ -361,7 +364,7 @@ private struct Fleet {
                 name: "back", version: revision.version, firstEpoch: Epoch(2),
                 lastEpoch: Epoch(4))
             let error = #expect(throws: Rejection.self) {
-                try Upgrades.schedule(plan, of: ProposalID(1), in: &state)
+                try Upgrades.schedule(plan, of: ProposalID(1), at: Timestamp(0), in: &state)
             }
             #expect(error?.code == "gov.upgrade_active")
         }

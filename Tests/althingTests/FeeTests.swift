@@ -40,6 +40,14 @@ import Testing
         }
     }
 
+    @Test func `full blocks raise the offer unless a fee is named`() throws {
+        let price = GasOffer(maxFee: Amount(8), gasLimit: 1_000)
+        for (named, fee) in [(nil, 360), (Amount(50), 50)] as [(Amount?, UInt64)] {
+            let offer = FeeOffer(named: named, floor: floor, congestion: price)
+            #expect(try offer.fee(forGas: 40_000, text) == Amount(fee))
+        }
+    }
+
     /// Tries until a limit is neither too dear nor too little.
     private func search(used: UInt64, payable: UInt64, most: UInt64 = 60_000_000) -> UInt64? {
         var trial = GasTrial(most: most)

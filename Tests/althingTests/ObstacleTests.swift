@@ -25,7 +25,7 @@ import Testing
         let error = await #expect(throws: CommandError.self) { try await waiter.result(of: .zero) }
         #expect(error?.code == "tx.timeout")
         #expect(error?.message == "\(Digest.zero) is not final yet; \(reason)")
-        #expect(node.requests.count == 2)
+        #expect(node.requests.count == (next < 7 ? 2 : 3))
     }
 
     @Test(.timeLimit(.minutes(1)))

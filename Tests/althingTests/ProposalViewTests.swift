@@ -21,6 +21,19 @@ import Testing
             """)
     }
 
+    @Test(arguments: [(false, 120), (true, 20)] as [(Bool, UInt64)])
+    func `in a second call the missing Yes follows the reduced test`(started: Bool, missing: UInt64)
+        throws
+    {
+        let tally: TallyJSON = try Sample.value(
+            """
+            {"yes": "60", "no": "20", "quorum": {"numerator": 1, "denominator": 5},
+             "secondCall":
+                {"started": \(started), "yesNeeded": "67", "met": false, "decisive": false}}
+            """)
+        #expect(VoteCount(tally, total: Amount(1_000)).missingYes == Amount(missing))
+    }
+
     @Test func `of a vote whose ballots are gone nobody is said not to have voted`() async throws {
         let node = try StubNode { _ in .answer(500, "") }
         let weights = try await OwnWeights(

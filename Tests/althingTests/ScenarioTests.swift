@@ -64,7 +64,7 @@ import Testing
         let text = try #require(ScenarioLibrary.text("crashes"))
         let runs = [try await play(text, seed: 7), try await play(text, seed: 7)]
         #expect(runs[0] == runs[1])
-        let other = try await play(text, seed: 9)
+        let other = try await play(text, seed: 10)
         #expect(other.time != runs[0].time)
         #expect(other.trace != runs[0].trace)
     }

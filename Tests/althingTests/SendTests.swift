@@ -40,7 +40,9 @@ import Testing
         case "GET /v1/chain": answer(ChainJSON.self, TestChain.changes())
         case "GET /v1/status": answer(StatusJSON.self, #"{"height": 10}"#)
         case "POST /v1/txs/simulate":
-            answer(SimulationJSON.self, #"{"code": "ok", "gasUsed": "20000", "pool": null}"#)
+            answer(
+                SimulationJSON.self,
+                #"{"code": "ok", "gasUsed": "20000", "pool": null, "congestion": null}"#)
         case "POST /v1/txs": final()
         case let line where line.hasPrefix("GET /v1/accounts/"):
             answer(

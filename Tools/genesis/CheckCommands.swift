@@ -45,6 +45,7 @@ extension GenesisCommand {
                 for part in advice.supplyParts { Console.write("            \(part)") }
             }
             for line in Self.firstVotes(of: genesis) { Console.write(line) }
+            Console.write("turnout     \(advice.turnout)")
             Console.write("hash        \(genesis.hash)")
             for warning in advice.warnings {
                 Console.note("warning: " + warning)

@@ -84,8 +84,8 @@ extension GenesisCommand {
                 chainID: id, revision: revision, time: try startTime(), prefix: prefix,
                 nativeAsset: Asset(symbol: symbol, decimals: decimals),
                 parameters: rules == .mainnet
-                    ? Parameters(kind: .main, decimals: decimals).rehearsal
-                    : Parameters(kind: kind, decimals: decimals))
+                    ? Parameters(kind: .main, decimals: decimals, for: revision).rehearsal
+                    : Parameters(kind: kind, decimals: decimals, for: revision))
             // The file could not be read again.
             if let problem = genesis.check().first(where: {
                 ["prefix", "nativeAsset"].contains($0.path)

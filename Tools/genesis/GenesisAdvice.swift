@@ -48,8 +48,32 @@ struct GenesisAdvice {
             + " only send all of it away, or receive more"
     }
 
+    /// The share of the stake that must vote for the community to decide anything.
+    var turnout: String {
+        func quorum(_ track: Track, dividedBy divisor: UInt64 = 1) -> String {
+            let ratio = genesis.parameters.row(track).quorum
+            return percent(UInt64(ratio.numerator), of: divisor * UInt64(ratio.denominator))
+        }
+        let full =
+            "\(quorum(.spendSmall)) for small spends, \(quorum(.constitution)) to lower a quorum"
+        guard genesis.revision.hasSecondCall, genesis.parameters.allowsSecondCall else {
+            return full
+        }
+        return full + "; \(quorum(.spendSmall, dividedBy: 3)) and "
+            + "\(quorum(.constitution, dividedBy: 3)) at a second call"
+    }
+
     /// One line each.
-    var warnings: [String] { accountWarnings + endpointWarnings + powerWarnings }
+    var warnings: [String] { accountWarnings + endpointWarnings + powerWarnings + feeWarnings }
+
+    private var feeWarnings: [String] {
+        guard genesis.nativeAsset.decimals < 4, genesis.revision >= .two else { return [] }
+        return [
+            "with so few decimals, the minimum balance is \(genesis.print(genesis.leastBalance)) "
+                + "and each byte of contract storage locks "
+                + genesis.print(genesis.parameters.byteDeposit)
+        ]
+    }
 
     private var accountWarnings: [String] {
         let poor = genesis.accounts.filter { account in

@@ -17,6 +17,7 @@ public enum DecisionJSON: Codable, Sendable {
         supply: [AllotmentJSON])
     case mint(asset: AssetID, amount: Amount, recipient: AddressJSON)
     case returnStake(escrow: EscrowID)
+    /// With both epochs 0, the window opens at execution and is measured in time.
     case upgrade(name: String, version: Digest, firstEpoch: Epoch, lastEpoch: Epoch)
     case cancelUpgrade(version: Digest)
     /// The duration is in milliseconds.
@@ -40,12 +41,14 @@ public enum DecisionJSON: Codable, Sendable {
                     expected: expected.wrappedValue.map { ParameterValue($0) }))
         case .spend(let payments): return .spend(try chain.spend(payments))
         case .stream(let recipient, let asset, let schedule):
+            let recipient = try chain.address(recipient, "recipient")
+            let times = try at("schedule") { () throws(IntentProblem) in
+                try StreamSchedule(schedule)
+            }
             return .stream(
-                StreamPlan(
-                    recipient: try chain.address(recipient, "recipient"), asset: asset,
-                    schedule: try at("schedule") { () throws(IntentProblem) in
-                        try StreamSchedule(schedule)
-                    }))
+                schedule.isRelative
+                    ? StreamPlan(recipient: recipient, asset: asset, afterExecution: times)
+                    : StreamPlan(recipient: recipient, asset: asset, schedule: times))
         case .recallStream(let stream): return .recallStream(stream)
         case .createAsset(let name, let symbol, let decimals, let authority, let supply):
             return .createAsset(
@@ -107,7 +110,7 @@ extension ActionJSON {
         case .stream(let plan):
             json = .stream(
                 recipient: chain.text(plan.recipient), asset: plan.asset,
-                schedule: ScheduleJSON(plan.schedule))
+                schedule: ScheduleJSON(plan))
         case .recallStream(let id): json = .recallStream(stream: id)
         case .createAsset(let creation):
             json = .createAsset(
@@ -165,8 +168,9 @@ extension ActionSentences {
         case .returnStake(let escrow):
             "Let those whose stake escrow \(escrow) holds claim it back."
         case .upgrade(let name, let version, let first, let last):
-            "Upgrade to \(line(name)) (\(version)) at the first start of an epoch from "
-                + "\(first) to \(last) at which four fifths of the power are ready."
+            "Upgrade to \(line(name)) (\(version)) at the first start of an epoch "
+                + (last == .zero ? "after execution" : "from \(first) to \(last)")
+                + " at which four fifths of the power are ready."
         case .cancelUpgrade(let version): "Drop the scheduled upgrade to \(version)."
         case .pause(let module, let duration):
             "Pause \(line(module.text)) for \(DurationText.print(duration.value))."
@@ -205,8 +209,18 @@ extension ActionSentences {
         case .tranches(_, let tranches):
             tranches.map { "\(amount($0.amount, asset)) at \(time($0.time))" }
                 .joined(separator: ", ")
+        case .relativeLinear(_, let start, let cliff, let end):
+            "from \(moment(after: start)) until \(moment(after: end))"
+                + (cliff == start ? "" : ", nothing until \(moment(after: cliff))")
+        case .relativeTranches(let tranches):
+            tranches.map { "\(amount($0.amount, asset)) at \(moment(after: $0.afterMs))" }
+                .joined(separator: ", ")
         case .unknown(let fields): raw(fields)
         }
+    }
+
+    private func moment(after span: Number) -> String {
+        span.value == 0 ? "execution" : "\(DurationText.print(span.value)) after execution"
     }
 }
 
@@ -250,7 +264,16 @@ extension ScheduleJSON {
         switch self {
         case .linear(let amount, _, _, _, _, _, _): amount
         case .tranches(let amount, _): amount.wrappedValue
+        case .relativeLinear(let amount, _, _, _): amount
+        case .relativeTranches: try? StreamSchedule(self).total
         case .unknown: nil
+        }
+    }
+
+    fileprivate var isRelative: Bool {
+        switch self {
+        case .relativeLinear, .relativeTranches: true
+        case .linear, .tranches, .unknown: false
         }
     }
 }
@@ -262,6 +285,14 @@ extension StreamSchedule {
             self = .linear(amount: amount, start: start, cliff: cliff, end: end)
         case .tranches(_, let tranches):
             self = .tranches(tranches.map { StreamTranche(time: $0.timeMs, amount: $0.amount) })
+        case .relativeLinear(let amount, let start, let cliff, let end):
+            self = .linear(
+                amount: amount, start: Timestamp(start.value), cliff: Timestamp(cliff.value),
+                end: Timestamp(end.value))
+        case .relativeTranches(let tranches):
+            self = .tranches(
+                tranches.map { StreamTranche(time: Timestamp($0.afterMs.value), amount: $0.amount) }
+            )
         case .unknown(let fields):
             throw IntentProblem("kind", "there is no schedule `\(fields["kind"]?.plain ?? "")`")
         }

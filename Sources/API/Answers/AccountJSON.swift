@@ -126,6 +126,8 @@ public struct AccountJSON: Codable, Sendable {
     @Nullable public var recovery: RecoveryJSON?
     /// The session keys that have not ended.
     public let sessions: [SessionJSON]?
+    /// What a change of rights must name as its `rightsVersion`; absent for 0.
+    public var rightsVersion: Number?
 
     /// - Parameter signer: the key of an account that signs in other lanes than 0 alone.
     public init(
@@ -145,6 +147,7 @@ public struct AccountJSON: Codable, Sendable {
         sessions = account.sessions.filter { time < $0.session.until }
             .map { SessionJSON($0, at: time) }
         guard let rights = account.rights else { return }
+        rightsVersion = rights.version > 0 ? Number(rights.version) : nil
         guardians = rights.custody.guardians.map { GuardiansJSON($0, chain) }
         change = rights.planned.map { PlannedChangeJSON($0, chain, dates) }
         recovery = RecoveryJSON(rights, now: time.lowered(by: status.stood), chain, dates)

@@ -87,7 +87,10 @@ public struct DryRunChangeJSON: Codable, Sendable {
 
     private static func text(_ plan: UpgradePlan?) -> String {
         guard let plan else { return "none" }
-        return "\(plan.name) (\(plan.version)), epochs \(plan.firstEpoch) to \(plan.lastEpoch)"
+        return "\(plan.name) (\(plan.version)), "
+            + (plan.lastEpoch == .zero
+                ? "once the validators are ready"
+                : "epochs \(plan.firstEpoch) to \(plan.lastEpoch)")
     }
 }
 
@@ -128,11 +131,7 @@ public struct PetitionsJSON: Codable, Sendable {
         init(_ kind: PetitionKind, _ view: ProposalView) {
             let proposal = view.proposal
             power = Amount(proposal.petitions[kind])
-            let total = proposal.vote?.totalPower ?? 0
-            let ratio = kind.threshold
-            let (quotient, rest) = total.quotientAndRemainder(
-                dividingBy: UInt64(ratio.denominator))
-            needed = Amount(quotient + (rest > 0 ? 1 : 0))
+            needed = Amount(proposal.vote?.powerNeeded(to: kind) ?? 0)
             open =
                 proposal.status == .queued && proposal.failure == nil
                 && (kind != .reopen || view.isReopenable)

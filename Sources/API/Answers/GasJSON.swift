@@ -5,7 +5,11 @@ public struct GasPriceJSON: Codable, Hashable, Sendable {
     public let numerator: Number
     public let denominator: Number
 
-    init(_ offer: GasOffer) {
+    public var offer: GasOffer {
+        GasOffer(maxFee: Amount(numerator.value), gasLimit: denominator.value)
+    }
+
+    public init(_ offer: GasOffer) {
         numerator = Number(offer.maxFee.value)
         denominator = Number(offer.gasLimit)
     }
@@ -51,6 +55,8 @@ public struct GasJSON: Codable, Sendable {
     public let entering: GasPriceJSON
     /// null where none of the last blocks had a transaction.
     @Nullable public var paid: Paid?
+    /// While blocks are full, the price to exceed by an eighth; absent otherwise.
+    public var congestion: GasPriceJSON?
 
     /// - Parameter offer: the cheapest one of a pool that is full.
     public init(floor: Ratio, toExceed offer: GasOffer?, paid blocks: [PaidPrices]) {

@@ -224,7 +224,9 @@ enum GovernanceKinds {
                 .integer("firstEpoch", "the first epoch that may begin with the new rules"),
                 .integer(
                     "lastEpoch",
-                    "the last one, at most \(UpgradePlan.windowMax) epochs in all"),
+                    "the last one, at most \(UpgradePlan.windowMax) epochs in all; from protocol "
+                        + "version 3, 0 for both opens a window of gov.executionWindow at execution"
+                ),
             ]),
         KindJSON(
             "cancel-upgrade", "cancelUpgrade", "Drop the scheduled upgrade before it is active.",
@@ -311,7 +313,8 @@ enum GovernanceKinds {
     private static let schedule: [FieldJSON] = [
         FieldJSON(
             name: "kind", type: .choice,
-            description: "linear: in proportion to time; tranches: each at once at its time",
+            description: "linear: in proportion to time; tranches: each at once at its time; "
+                + "the OpenAPI schema also has the kinds that count from execution",
             choices: ["linear", "tranches"]),
         FieldJSON(
             name: "amount", type: .amount, description: "all of it, of a linear one",

@@ -17,14 +17,25 @@ public struct ParameterJSON: Codable, Sendable {
     /// What it does, in a sentence.
     public let description: String?
 
-    /// - Parameter isRehearsal: whether a `dev` chain has mainnet bounds.
-    public init(
+    /// With the bounds of protocol version 2.
+    public init(_ id: ParameterID, _ value: ParameterValue, _ chain: ChainDescription) {
+        let isDevelopment = chain.kind == ChainKind.development.name
+        self.init(id, value, chain, id.definition.bounds.values(isDevelopment: isDevelopment))
+    }
+
+    public init(_ id: ParameterID, of parameters: Parameters, _ chain: ChainDescription) {
+        let bounds = parameters.bounds(of: id, parameters.revision, decimals: chain.decimals)
+        self.init(
+            id, parameters[id], chain,
+            bounds.values(isDevelopment: parameters.rulesKind == .development))
+    }
+
+    private init(
         _ id: ParameterID, _ value: ParameterValue, _ chain: ChainDescription,
-        isRehearsal: Bool = false
+        _ bounds: (ParameterValue, ParameterValue)
     ) {
         let definition = id.definition
-        let (min, max) = definition.bounds.values(
-            isDevelopment: chain.kind == ChainKind.development.name && !isRehearsal)
+        let (min, max) = bounds
         name = definition.name
         self.value = ParameterValueJSON(value, id)
         text = chain.text(of: value, id)
@@ -135,7 +146,7 @@ public struct ChainJSON: Codable, Sendable {
         asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
         (genesisTime, genesisTimeMs) = chain.genesisTime.told
         self.parameters = parameters.all.map {
-            ParameterJSON($0.id, $0.value, chain, isRehearsal: parameters.isRehearsal)
+            ParameterJSON($0.id, of: parameters, chain)
         }
     }
 }

@@ -30,6 +30,26 @@ public struct ThresholdJSON: Codable, Hashable, Sendable {
     }
 }
 
+/// A vote's prospects under the reduced test of a second call.
+public struct SecondCallJSON: Codable, Hashable, Sendable {
+    /// Whether the second call has begun.
+    public let started: Bool
+    /// The Yes power that is needed: a third of the quorum.
+    public let yesNeeded: Amount
+    /// Whether Yes has that much, 4/5 of the non-abstaining votes and the track's approval.
+    public let met: Bool
+    /// Whether the vote passes by this test alone, which doubles its timelock.
+    public let decisive: Bool
+
+    init?(_ vote: ProposalVote?) {
+        guard let vote, vote.allowsSecondCall else { return nil }
+        started = vote.isSecondCall
+        yesNeeded = Amount(vote.reducedQuorum)
+        met = vote.meetsReducedTest
+        decisive = vote.passesReduced
+    }
+}
+
 /// Where a vote stands, against the lines that it has to pass.
 public struct TallyJSON: Codable, Hashable, Sendable {
     public let yes: Amount
@@ -45,6 +65,8 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     public let vetoed: Bool
     /// What the outcome would be if the vote ended now.
     public let passing: Bool
+    /// Absent unless the vote has opened and may get a second call.
+    public let secondCall: SecondCallJSON?
 
     init(_ view: ProposalView) {
         let vote = view.proposal.vote
@@ -63,7 +85,11 @@ public struct TallyJSON: Codable, Hashable, Sendable {
         minYes = ThresholdJSON(
             row.minYes, isMet: total > 0 && Tally.hasMinYes(tally, total: total, row: row))
         vetoed = Tally.isVetoed(tally)
-        passing = Tally.isPassing(tally, total: total, row: row)
+        // A receipt does not record a second call.
+        passing =
+            vote?.isPassing
+            ?? (view.proposal.status == .executed || Tally.isPassing(tally, total: total, row: row))
+        secondCall = SecondCallJSON(vote)
     }
 }
 

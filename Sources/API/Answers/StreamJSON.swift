@@ -10,21 +10,35 @@ public enum ScheduleJSON: Codable, Sendable {
         end: TimeJSON, endMs: Timestamp)
     /// Each from its own time on. The amount of all is null if no amount can be so large.
     case tranches(amount: Nullable<Amount>, tranches: [TrancheJSON])
+    /// In a proposal: like `linear`, in milliseconds after the execution.
+    case relativeLinear(
+        amount: Amount, startAfterMs: Number, cliffAfterMs: Number, endAfterMs: Number)
+    /// In a proposal: like `tranches`, in milliseconds after the execution.
+    case relativeTranches(tranches: [RelativeTrancheJSON])
     case unknown([String: AnyJSON])
 
     enum CodingKeys: String, CodingKey, CaseIterable {
-        case linear, tranches, unknown = "*"
+        case linear, tranches, relativeLinear, relativeTranches, unknown = "*"
     }
 
-    init(_ schedule: StreamSchedule) {
-        switch schedule {
+    init(_ plan: StreamPlan) {
+        switch plan.schedule {
+        case .linear(let amount, let start, let cliff, let end) where plan.isRelative:
+            self = .relativeLinear(
+                amount: amount, startAfterMs: Number(start.value),
+                cliffAfterMs: Number(cliff.value), endAfterMs: Number(end.value))
+        case .tranches(let tranches) where plan.isRelative:
+            self = .relativeTranches(
+                tranches: tranches.map {
+                    RelativeTrancheJSON(afterMs: Number($0.time.value), amount: $0.amount)
+                })
         case .linear(let amount, let start, let cliff, let end):
             self = .linear(
                 amount: amount, start: TimeJSON(start), startMs: start, cliff: TimeJSON(cliff),
                 cliffMs: cliff, end: TimeJSON(end), endMs: end)
         case .tranches(let tranches):
             self = .tranches(
-                amount: Nullable(schedule.total),
+                amount: Nullable(plan.schedule.total),
                 tranches: tranches.map {
                     TrancheJSON(time: TimeJSON($0.time), timeMs: $0.time, amount: $0.amount)
                 })
@@ -47,6 +61,11 @@ extension Encoder {
 public struct TrancheJSON: Codable, Sendable {
     public let time: TimeJSON
     public let timeMs: Timestamp
+    public let amount: Amount
+}
+
+public struct RelativeTrancheJSON: Codable, Sendable {
+    public let afterMs: Number
     public let amount: Amount
 }
 
@@ -74,7 +93,7 @@ public struct StreamJSON: Codable, Sendable {
         total = record.total
         claimed = record.claimed
         claimable = view.claimable
-        schedule = ScheduleJSON(record.plan.schedule)
+        schedule = ScheduleJSON(record.plan)
         proposal = record.proposal
         (created, createdMs) = record.createdAt.told
         account = chain.text(view.id.account)

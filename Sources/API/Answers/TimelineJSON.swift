@@ -132,21 +132,23 @@ public struct TimelineJSON: Codable, Sendable {
                 Next("expires", at: dates.date(of: until), "if no place was free until then"),
             ]
         case .voting:
-            guard let row = proposal.vote?.row, let vote = dates.dates(of: proposal) else {
+            guard let count = proposal.vote, let vote = dates.dates(of: proposal) else {
                 return []
             }
-            let passes = Tally.isPassing(view.tally, total: view.totalPower, row: view.row)
             let end = Next(
                 "voteEnds", at: vote.end,
                 proposal.vote?.endsEarly == true
                     ? "or in the first block in which it passes"
                     : "a late change of "
                         + "the outcome moves it, to \(TimeText.print(vote.hardEnd)) at most")
-            guard passes else { return [end] }
+            guard count.isPassing else {
+                guard count.meetsReducedTest else { return [end] }
+                return [end, Next("secondCall", at: vote.end, "if turnout is still too low then")]
+            }
             return [
                 end,
                 Next(
-                    "execution", at: vote.end.advanced(by: row.delay),
+                    "execution", at: vote.end.advanced(by: count.timelock),
                     "if it still passes then"),
             ]
         case .queued(let eta):

@@ -85,6 +85,9 @@ public struct TransactionJSON: Codable, Sendable {
     public let lane: UInt16
     public let sequence: Digits<UInt64>
     public let validUntil: Height
+    /// Its preconditions; each is absent unless the transaction has it.
+    public let expiresAtMs: Timestamp?
+    public let rightsVersion: Number?
     /// The memo's bytes in hexadecimal digits, and its text if it is UTF-8.
     public let memo: String
     @Nullable public var memoText: String?
@@ -114,6 +117,8 @@ public struct TransactionJSON: Codable, Sendable {
         lane = transaction.lane
         sequence = Digits(transaction.sequence)
         validUntil = transaction.validUntil
+        expiresAtMs = transaction.expiresAt
+        rightsVersion = transaction.rightsVersion.map { Number($0) }
         memo = transaction.memo.hex
         memoText = String(validating: transaction.memo, as: UTF8.self)
         actions = transaction.actions.map { ActionJSON($0, chain) }
@@ -156,6 +161,8 @@ public struct SimulationJSON: Codable, Sendable {
     @Nullable public var pool: Pool?
     /// What would work, but is hardly meant; absent for nothing.
     public var warnings: [String]?
+    /// While blocks are full, the gas price to exceed by an eighth; absent otherwise.
+    public var congestion: GasPriceJSON?
 
     public init(
         _ answer: SimulationAnswer, isSigned: Bool, objection: Refusal?,

@@ -19,7 +19,9 @@ public struct UpgradeJSON: Codable, Sendable {
         public let version: Digest
         public let proposal: ProposalID
         public let firstEpoch: Epoch
+        /// 0 if the window ends at `windowEndMs`, which is absent otherwise.
         public let lastEpoch: Epoch
+        public let windowEndMs: Timestamp?
         public let postponements: UInt8
         public let postponementsMax: UInt8
         public let readyPower: Amount
@@ -52,7 +54,8 @@ public struct UpgradeJSON: Codable, Sendable {
             Scheduled(
                 name: upgrade.plan.name, version: upgrade.plan.version,
                 proposal: upgrade.proposal, firstEpoch: upgrade.firstEpoch,
-                lastEpoch: upgrade.lastEpoch, postponements: upgrade.postponements,
+                lastEpoch: upgrade.lastEpoch, windowEndMs: view.windowEnd,
+                postponements: upgrade.postponements,
                 postponementsMax: ScheduledUpgrade.postponementsMax,
                 readyPower: Amount(view.readyPower), totalPower: Amount(view.totalPower),
                 isReady: view.isReady,

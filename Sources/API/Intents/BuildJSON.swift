@@ -14,6 +14,8 @@ public struct BuildJSON: Codable, Sendable {
     public let sequence: Digits<UInt64>
     /// The last height at which a block may contain it.
     public let validUntil: Height
+    /// Absent unless the transaction has one.
+    public let rightsVersion: Number?
     public let gasLimit: Digits<UInt64>
     public let maxFee: Amount
     /// What would come of it now.
@@ -35,6 +37,7 @@ public struct BuildJSON: Codable, Sendable {
             ]
         sequence = Digits(transaction.sequence)
         validUntil = transaction.validUntil
+        rightsVersion = transaction.rightsVersion.map { Number($0) }
         gasLimit = Digits(transaction.gasLimit)
         maxFee = transaction.maxFee
         self.simulation = simulation

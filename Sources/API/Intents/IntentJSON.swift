@@ -18,11 +18,17 @@ public struct IntentJSON: Codable, Sendable {
     public let sequence: Digits<UInt64>?
     /// The last height at which a block may contain it; without it some thousand blocks ahead.
     public let validUntil: Height?
+    /// The time from which no block may contain it. Needs protocol version 3.
+    public let expiresAtMs: Timestamp?
+    /// The sender's `rightsVersion` that the signers reviewed. Needs protocol version 3. If it is
+    /// left out, the current one is used where the account requires it.
+    public let rightsVersion: Number?
     /// Who pays, if not the sender; signs too.
     public let feePayer: AddressJSON?
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case sender, actions, memo, maxFee, lane, sequence, feePayer, validUntil
+        case expiresAtMs, rightsVersion
     }
 }
 
@@ -60,6 +66,8 @@ public struct TransactionIntent: Sendable {
     public let sequence: UInt64?
     public let feePayer: Address?
     public let validUntil: Height?
+    public let expiresAt: Timestamp?
+    public let rightsVersion: UInt64?
 
     public static let bytesMax = 256 * 1_024
 
@@ -80,7 +88,8 @@ public struct TransactionIntent: Sendable {
             try chain.address(address, "feePayer")
         }
         (maxFee, lane, sequence) = (intent.maxFee, intent.lane ?? 0, intent.sequence?.value)
-        validUntil = intent.validUntil
+        (validUntil, expiresAt) = (intent.validUntil, intent.expiresAtMs)
+        rightsVersion = intent.rightsVersion?.value
         memo = Array((intent.memo ?? "").utf8)
         guard memo.count <= Limits.memoBytesMax else {
             throw IntentProblem("memo", "it has more than \(Limits.memoBytesMax) bytes")

@@ -42,12 +42,23 @@ extension Handlers {
                 ?? status.height.advanced(by: .random(in: Handlers.validityHeights)),
             maxFee: .zero, gasLimit: 0, feePayer: intent.feePayer, actions: intent.actions,
             memo: intent.memo)
+        (transaction.expiresAt, transaction.rightsVersion) = (
+            intent.expiresAt, intent.rightsVersion
+        )
+        // Only where it is required, because older clients compare the bytes with their own.
+        if intent.rightsVersion == nil, intent.actions.contains(where: \.changesRights),
+            let rights = Queries.rights(of: intent.sender, over: state), rights.isGuarded
+        {
+            transaction.rightsVersion = rights.version
+        }
         let parameters = Queries.parameters(over: state)
         transaction.gasLimit = min(
             await gasLimit(of: transaction, parameters, context), parameters.blockGasLimit)
+        let rivals = [status.offerToExceed, await congestionPrice()].compactMap(\.self)
         transaction.maxFee =
             intent.maxFee
-            ?? leastFee(forGas: transaction.gasLimit, parameters, status.offerToExceed)
+            ?? leastFee(
+                forGas: transaction.gasLimit, parameters, rivals.max { $0.isLess(than: $1) })
         let signed = SignedTransaction(transaction: transaction, signatures: [])
         let answer = await trial(of: signed, context)
         var simulation = SimulationJSON(

@@ -43,9 +43,11 @@ extension Handlers {
     func addGasRoute(to table: inout RouteTable) {
         table.answer(Routes.gas) { _, _ in
             let blocks = await paidPrices.blocks(upTo: await head()) { await finalizedBlock($0) }
-            return GasJSON(
+            var json = GasJSON(
                 floor: Queries.parameters(over: await node.state()).priceFloor,
                 toExceed: await node.status().offerToExceed, paid: blocks)
+            json.congestion = await congestionPrice().map { GasPriceJSON($0) }
+            return json
         }
     }
 }

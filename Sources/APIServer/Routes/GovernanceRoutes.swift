@@ -77,7 +77,7 @@ extension Handlers {
             let parameters = Queries.parameters(over: await node.state())
             return try page(
                 of: parameters.all.map {
-                    ParameterJSON($0.id, $0.value, node.chain, isRehearsal: parameters.isRehearsal)
+                    ParameterJSON($0.id, of: parameters, node.chain)
                 },
                 request.query)
         }
@@ -90,8 +90,7 @@ extension Handlers {
                     .parameterNotFound, "There is no parameter of this name.",
                     hint: "The names are at /v1/gov/params.")
             }
-            return ParameterJSON(
-                id, parameters[id], node.chain, isRehearsal: parameters.isRehearsal)
+            return ParameterJSON(id, of: parameters, node.chain)
         }
     }
 

@@ -22,6 +22,7 @@ extension Handlers {
                 answer, isSigned: !transaction.signatures.isEmpty,
                 objection: await objection(to: transaction, answer), node.chain, await dates())
             json.warnings = await warnings(about: transaction.transaction)
+            json.congestion = await congestionPrice().map { GasPriceJSON($0) }
             return json
         }
         table.respond(Routes.transaction) { request, context in

@@ -66,3 +66,14 @@ extension Transaction {
     /// The fee payer, if it is not the sender.
     public var otherPayer: Address? { feePayer == sender ? nil : feePayer }
 }
+
+extension Action {
+    /// Whether it lets a key or a guardian act for the sender, and so needs a `rightsVersion`.
+    public var changesRights: Bool {
+        guard case .account(let action) = self else { return false }
+        return switch action {
+        case .setAuthority, .grant: true
+        case .stop, .recover, .create, .revoke: false
+        }
+    }
+}

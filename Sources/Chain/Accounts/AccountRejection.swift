@@ -14,6 +14,8 @@ public enum AccountRejection: Error, Hashable, Sendable {
     case notAllowed(action: String)
     case otherLane(UInt16)
     case dailyLimit(asset: AssetID, left: Amount, needed: Amount)
+    case rightsChanged(signed: UInt64, current: UInt64)
+    case rightsVersionMissing
 
     var reason: Reason {
         switch self {
@@ -23,6 +25,10 @@ public enum AccountRejection: Error, Hashable, Sendable {
         case .notGuardian(let account):
             Reason("account.not_guardian", ["account": .account(account)])
         case .exists(let account): Reason("account.exists", ["account": .account(account)])
+        case .rightsChanged(let signed, let current):
+            Reason(
+                "account.rights_changed", ["signed": .number(signed), "current": .number(current)])
+        case .rightsVersionMissing: Reason("account.rights_version_missing")
         case .session: Reason("account.session")
         case .noSession: Reason("account.no_session")
         case .sessionEnded(let time): Reason("account.session_ended", ["until": .date(time)])
@@ -39,7 +45,7 @@ public enum AccountRejection: Error, Hashable, Sendable {
         switch self {
         case .dailyLimit: true
         case .signers, .passkeysAlone, .guardians, .notGuardian, .exists, .session, .noSession,
-            .sessionEnded, .notAllowed, .otherLane:
+            .sessionEnded, .notAllowed, .otherLane, .rightsChanged, .rightsVersionMissing:
             false
         }
     }

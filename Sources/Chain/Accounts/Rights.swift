@@ -133,6 +133,10 @@ public struct Rights: CanonicalCodable, Hashable, Sendable {
     /// Ascending by guardian.
     public var votes: [Vote] = []
     public var agreed: Agreement?
+    /// How many changes of custody were planned or made since protocol version 3.
+    public var version: UInt64 = 0
+    /// Whether one of them named the version. From then on every change of rights must.
+    public var isGuarded = false
 
     public init(_ custody: Custody) {
         self.custody = custody
@@ -142,12 +146,22 @@ public struct Rights: CanonicalCodable, Hashable, Sendable {
         (custody, planned) = try reader.read()
         votes = try reader.readList(limit: Guardians.counts.upperBound, minimumElementSize: 72)
         agreed = try reader.read()
+        // Records from before version 3 end here.
+        guard reader.remaining > 0 else { return }
+        (version, isGuarded) = try reader.read()
+        guard version > 0 else { throw .invalidValue(type: "Rights.version") }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(custody, planned)
         writer.writeList(votes)
         writer.writeOptional(agreed)
+        if version > 0 { writer.write(version, isGuarded) }
+    }
+
+    /// Whether the guardians have agreed on exactly this custody.
+    public func isAgreed(_ new: Custody) -> Bool {
+        agreed?.signers == new.signers && new.guardians == custody.guardians
     }
 
     /// When a block has to look at the account next.

@@ -3,6 +3,11 @@ import Cryptography
 
 /// What an account asks of the ledger: actions that happen in order, all or none.
 public struct Transaction: CanonicalCodable, Hashable, Sendable {
+    /// Which optional fields follow. Before version 3 only a fee payer could.
+    private enum Flag {
+        static let feePayer: UInt8 = 1, expiresAt: UInt8 = 2, rightsVersion: UInt8 = 4
+    }
+
     public var chainID: ChainID
     public var sender: Address
     /// The next number of the sender's lane.
@@ -17,6 +22,10 @@ public struct Transaction: CanonicalCodable, Hashable, Sendable {
     public var gasLimit: UInt64
     /// Who pays the fee, if not the sender; signs too.
     public var feePayer: Address?
+    /// No block with this header time or a later one may contain the transaction.
+    public var expiresAt: Timestamp?
+    /// The transaction is valid only while the sender's `Rights.version` is this one.
+    public var rightsVersion: UInt64?
     /// 1 to 64.
     public var actions: [Action]
     /// At most 256 bytes.
@@ -41,7 +50,12 @@ public struct Transaction: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (chainID, sender, sequence, lane) = try reader.read()
-        (validUntil, maxFee, gasLimit, feePayer) = try reader.read()
+        (validUntil, maxFee, gasLimit) = try reader.read()
+        let flags = try reader.readUInt8()
+        guard flags < 8 else { throw .unknownTag(type: "Transaction.flags", tag: UInt64(flags)) }
+        if flags & Flag.feePayer != 0 { feePayer = try Address(from: &reader) }
+        if flags & Flag.expiresAt != 0 { expiresAt = try Timestamp(from: &reader) }
+        if flags & Flag.rightsVersion != 0 { rightsVersion = try reader.readUInt64() }
         actions = try reader.readList(limit: Limits.transactionActionsMax)
         guard !actions.isEmpty else { throw .invalidValue(type: "Transaction.actions") }
         memo = try reader.readByteVector(limit: Limits.memoBytesMax)
@@ -49,7 +63,13 @@ public struct Transaction: CanonicalCodable, Hashable, Sendable {
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(chainID, sender, sequence, lane)
-        writer.write(validUntil, maxFee, gasLimit, feePayer)
+        var flags = feePayer == nil ? 0 : Flag.feePayer
+        if expiresAt != nil { flags |= Flag.expiresAt }
+        if rightsVersion != nil { flags |= Flag.rightsVersion }
+        writer.write(validUntil, maxFee, gasLimit, flags)
+        if let feePayer { writer.write(feePayer) }
+        if let expiresAt { writer.write(expiresAt) }
+        if let rightsVersion { writer.write(rightsVersion) }
         writer.writeList(actions)
         writer.writeByteVector(memo)
     }

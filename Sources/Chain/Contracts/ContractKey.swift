@@ -14,6 +14,8 @@ public enum ContractKey: Hashable, Sendable {
     case ofCode(Digest, Address)
     /// `TokenRecord`.
     case token(AssetID)
+    /// `ContractClock`; absent until the first pause.
+    case clock
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
@@ -23,6 +25,7 @@ public enum ContractKey: Hashable, Sendable {
         case .storage(let contract, let table, let key): writer.kind(3, contract, table, key)
         case .ofCode(let code, let contract): writer.kind(4, code, contract)
         case .token(let asset): writer.kind(5, asset)
+        case .clock: writer.kind(6)
         }
     }
 }

@@ -20,7 +20,8 @@ extension Genesis {
             problems.add("parameters.\(id.name)", "needs version \(id.revision.name)")
         }
         if let continuation { return problems + self.problems(of: continuation) }
-        for problem in parameters.validate(supply: supply) {
+        for problem in parameters.validate(supply: supply, revision, decimals: nativeAsset.decimals)
+        {
             problems.add("parameters.\(problem.parameter)", problem.message)
         }
         problems += accountProblems()

@@ -207,6 +207,12 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public let spendTrack: Track?
     /// Whether the vote ends as soon as it passes.
     public var endsEarly: Bool
+    /// Whether low turnout can be followed by a second call; decided at the opening.
+    public var allowsSecondCall = false
+    /// Whether the second call has begun. It stays set after the vote.
+    public var isSecondCall = false
+    /// Whether this passed as an emergency decision, which no petition can reopen.
+    public var isEmergency = false
     /// No ballot counts from this time on; changes of the outcome near it move it.
     public var end: Timestamp
     /// What `end` can never pass.
@@ -237,12 +243,18 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (openedHeight, openedAt, snapshot, totalPower, row, spendTrack) = try reader.read()
-        (endsEarly, end, hardEnd, tally, ballots, isPassing) = try reader.read()
+        let flags = try reader.readUInt8()
+        guard flags < 16 else { throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags)) }
+        (endsEarly, allowsSecondCall) = (flags & 1 != 0, flags & 2 != 0)
+        (isSecondCall, isEmergency) = (flags & 4 != 0, flags & 8 != 0)
+        (end, hardEnd, tally, ballots, isPassing) = try reader.read()
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(openedHeight, openedAt, snapshot, totalPower, row, spendTrack)
-        writer.write(endsEarly, end, hardEnd, tally, ballots, isPassing)
+        let flags = [isEmergency, isSecondCall, allowsSecondCall, endsEarly]
+            .reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) }
+        writer.write(flags, end, hardEnd, tally, ballots, isPassing)
     }
 
     /// The end before any extension: until then the proposer may cancel.

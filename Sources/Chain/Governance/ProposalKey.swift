@@ -23,6 +23,8 @@ public enum ProposalKey: Hashable, Sendable {
     case documents(ProposalID)
     /// `UInt64`: the lengths of all documents together; absent for none.
     case documentBytes
+    /// `Ratio`: the value that a threshold had until a second call lowered it at this time.
+    case thresholdBeforeCut(ParameterID, Timestamp)
 
     /// The height within the key of a snapshot.
     public static func snapshotHeight(_ key: [UInt8]) -> Height {
@@ -47,6 +49,7 @@ public enum ProposalKey: Hashable, Sendable {
             writer.kind(43, UInt64(track.rawValue), deposit.value, id)
         case .documents(let id): writer.kind(96, id)
         case .documentBytes: writer.kind(97)
+        case .thresholdBeforeCut(let id, let time): writer.kind(98, UInt64(id.rawValue), time)
         }
     }
 }

@@ -80,12 +80,14 @@ public enum GeneralParameter: UInt16, CaseIterable, Hashable, Sendable {
     case bondedGoal = 44
     case equivocationCut = 45
     case downtimeCut = 46
+    case yieldMax = 47
     case depositBase = 48
     case depositPeriod = 49
     case outflowFloorSmall = 50
     case outflowFloorLarge = 51
     case executionWindow = 52
     case petitionPeriod = 53
+    case secondCall = 54
     case byteDeposit = 64
 }
 
@@ -119,7 +121,10 @@ public enum ParameterID: CaseIterable, Hashable, Sendable {
     public var name: String { definition.name }
 
     /// The first rules that have the parameter.
-    public var revision: Revision { self == .general(.byteDeposit) ? .two : .one }
+    public var revision: Revision {
+        if self == .general(.yieldMax) || self == .general(.secondCall) { return .three }
+        return self == .general(.byteDeposit) ? .two : .one
+    }
 
     /// The parameter's row in the table.
     public var definition: ParameterDefinition { ParameterID.definitions[index] }
@@ -225,6 +230,11 @@ extension GeneralParameter {
             .ratio("staking.equivocationCut", (1, 20), (1, 1_000), (1, 1), .constitution)
         case .downtimeCut:
             .ratio("staking.downtimeCut", (1, 10_000), (0, 1), (1, 100), .constitution)
+        case .yieldMax:
+            // The default is what the highest inflation pays at the bonded goal.
+            .ratio("staking.yieldMax", (30, 100), (1, 100), (10, 1), .constitution)
+        case .secondCall:
+            .integer("gov.secondCall", .count, 1, dev: 1, 0...1, .constitution)
         case .depositBase:
             .integer(
                 "gov.depositBase", .baseUnits, 100, dev: 10, 1...1_000_000_000_000_000,

@@ -43,6 +43,17 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
         }
     }
 
+    /// The defaults of a new chain. From version 3 on, fees and deposits cost as many tokens
+    /// whatever the decimals, as far as base units can express that.
+    public init(kind: ChainKind, decimals: UInt8, for revision: Revision) {
+        self.init(kind: kind, decimals: decimals)
+        guard revision.boundsCosts else { return }
+        self.revision = revision
+        let scale = FeeScale(decimals: decimals)
+        values[ParameterID.general(.priceFloor).index] = ParameterValue(scale.priceFloor)
+        values[ParameterID.general(.byteDeposit).index] = .integer(scale.byteDeposit)
+    }
+
     /// Those of a main chain whose asset has six decimals.
     public static let standard = Parameters(kind: .main)
 
@@ -192,6 +203,9 @@ extension Parameters {
     /// What an equivocation costs at least.
     public var equivocationCut: Ratio { ratio(.general(.equivocationCut)) }
     public var downtimeCut: Ratio { ratio(.general(.downtimeCut)) }
+    /// Of the bonded stake, a year.
+    public var yieldMax: Ratio { ratio(.general(.yieldMax)) }
+    public var allowsSecondCall: Bool { integer(.general(.secondCall)) != 0 }
     public var depositBase: Amount { Amount(integer(.general(.depositBase))) }
     public var depositPeriod: UInt64 { integer(.general(.depositPeriod)) }
     /// What spends on rows below spend-L may take in 30 days, whatever the treasury has.
@@ -219,9 +233,17 @@ extension Parameters {
     ///
     /// - Parameter supply: of the native asset; nil leaves out the rule that needs it.
     public func validate(supply: Amount? = nil) -> [ParameterProblem] {
+        validate(supply: supply, revision, decimals: 6)
+    }
+
+    /// The same under a protocol version, for a native asset with any number of decimals.
+    public func validate(supply: Amount?, _ revision: Revision, decimals: UInt8)
+        -> [ParameterProblem]
+    {
         var problems: [ParameterProblem] = []
         for (id, value) in all {
-            if let rule = boundProblem(of: value, for: id.definition) {
+            let bounds = bounds(of: id, revision, decimals: decimals)
+            if let rule = boundProblem(of: value, within: bounds) {
                 problems.append(ParameterProblem(id.name, rule))
             }
         }
@@ -230,9 +252,9 @@ extension Parameters {
     }
 
     private func boundProblem(
-        of value: ParameterValue, for definition: ParameterDefinition
+        of value: ParameterValue, within bounds: ParameterBounds
     ) -> ParameterProblem.Rule? {
-        switch (definition.bounds, value) {
+        switch (bounds, value) {
         case (.integer(let range, let developmentMinimum), .integer(let number)):
             let least = rulesKind == .development ? developmentMinimum : range.lowerBound
             guard number < least || number > range.upperBound else { return nil }

@@ -64,6 +64,8 @@ public enum StakingKey: Hashable, Sendable {
     case downtimes(Address)
     /// `UInt64`: what elections count of a validator's weight.
     case countedStake(Address)
+    /// `Epoch`: ends the current exit period early, because epochs are long.
+    case earlyExit
     /// `Epoch`: the last one in which a validator was fetched out of jail.
     case unjailed(Address)
     /// `Address`: the operator whose validator has this name.
@@ -116,6 +118,7 @@ public enum StakingKey: Hashable, Sendable {
         case .inflationRate: writer.kind(50)
         case .rewardPot(let epoch): writer.kind(51, epoch)
         case .downtimes(let validator): writer.kind(52, validator)
+        case .earlyExit: writer.kind(62)
         case .countedStake(let validator): writer.kind(59, validator)
         case .unjailed(let validator): writer.kind(61, validator)
         case .operatorOfMoniker(let moniker): writer.kind(60, Array(moniker.utf8))

@@ -48,7 +48,11 @@ public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
     public static let spanMax = 3_653 * Milliseconds.day
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        switch try reader.readULEB128() {
+        try self.init(tag: reader.readULEB128(), from: &reader)
+    }
+
+    fileprivate init(tag: UInt32, from reader: inout ByteReader) throws(DecodeError) {
+        switch tag {
         case 0: self = try reader.read(Self.linear)
         case 1:
             self = .tranches(
@@ -65,6 +69,18 @@ public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
         case .tranches(let tranches):
             writer.writeULEB128(1)
             writer.writeList(tranches)
+        }
+    }
+
+    fileprivate func delayed(by span: UInt64) -> StreamSchedule {
+        switch self {
+        case .linear(let amount, let start, let cliff, let end):
+            .linear(
+                amount: amount, start: start.advanced(by: span), cliff: cliff.advanced(by: span),
+                end: end.advanced(by: span))
+        case .tranches(let parts):
+            .tranches(
+                parts.map { StreamTranche(time: $0.time.advanced(by: span), amount: $0.amount) })
         }
     }
 
@@ -129,9 +145,14 @@ public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
 
 /// Tokens of the treasury that one account may claim over time.
 public struct StreamPlan: CanonicalCodable, Hashable, Sendable {
+    /// Precedes a relative schedule, where the schedule's own tag would be.
+    private static let relativeTag: UInt32 = 2
+
     public let recipient: Address
     public let asset: AssetID
     public let schedule: StreamSchedule
+    /// Whether the schedule's times are milliseconds after the execution instead of dates.
+    public private(set) var isRelative = false
 
     public init(recipient: Address, asset: AssetID = .native, schedule: StreamSchedule) {
         self.recipient = recipient
@@ -139,12 +160,29 @@ public struct StreamPlan: CanonicalCodable, Hashable, Sendable {
         self.schedule = schedule
     }
 
+    public init(recipient: Address, asset: AssetID = .native, afterExecution: StreamSchedule) {
+        self.init(recipient: recipient, asset: asset, schedule: afterExecution)
+        isRelative = true
+    }
+
     public init(from reader: inout ByteReader) throws(DecodeError) {
-        (recipient, asset, schedule) = try reader.read()
+        (recipient, asset) = try reader.read()
+        let tag = try reader.readULEB128()
+        isRelative = tag == Self.relativeTag
+        schedule = try StreamSchedule(tag: isRelative ? reader.readULEB128() : tag, from: &reader)
     }
 
     public func encode(into writer: inout ByteWriter) {
-        writer.write(recipient, asset, schedule)
+        writer.write(recipient, asset)
+        if isRelative { writer.write(Tag(Self.relativeTag)) }
+        writer.write(schedule)
+    }
+
+    /// The plan with the dates that it gets from an execution at this time.
+    public func executed(at time: Timestamp) -> StreamPlan {
+        StreamPlan(
+            recipient: recipient, asset: asset,
+            schedule: schedule.delayed(by: isRelative ? time.value : 0))
     }
 
     /// What it takes from the treasury, as payments: a stream counts in full when it is created.

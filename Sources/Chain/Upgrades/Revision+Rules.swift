@@ -26,4 +26,43 @@ extension Revision {
 
     /// A proposal that is withdrawn free of charge leaves only its receipt in the state.
     public var prunesWithdrawnProposals: Bool { self >= .three }
+
+    /// A transaction can expire at a time, and be bound to the rights that its signers saw.
+    public var checksPreconditions: Bool { self >= .three }
+
+    /// Streams and upgrade windows can be counted in time from the execution of their proposal.
+    public var countsFromExecution: Bool { self >= .three }
+
+    /// An exit period lasts about a day at most, however slow blocks are.
+    public var boundsExitPeriodInTime: Bool { self >= .three }
+
+    /// Fee bounds follow the decimals, and no vote can make fees zero or price out validators.
+    public var boundsCosts: Bool { self >= .three }
+
+    /// Lowering the number of validator seats takes the constitution track.
+    public var protectsValidatorSeats: Bool { self >= .three }
+
+    /// Inflation is limited to `staking.yieldMax` of the bonded stake.
+    public var capsStakingYield: Bool { self >= .three }
+
+    /// The gas per transaction byte does not depend on the block gas limit.
+    public var fixesBytePrice: Bool { self >= .three }
+
+    /// A vote with clear support but low turnout can get a second call.
+    public var hasSecondCall: Bool { self >= .three }
+
+    /// Deposits of a cancelled vote are settled by its tally.
+    public var settlesCancelledVotes: Bool { self >= .three }
+
+    /// Balance deposits and rounding remainders emit events, as all other movements do.
+    public var reportsEveryMovement: Bool { self >= .three }
+
+    /// Stake that has finished unbonding can pay the fee of the transaction that claims it.
+    public var paysFeesFromMaturedStake: Bool { self >= .three }
+
+    /// Multisigs, guardians, session keys and representative lists pay for their state.
+    public var chargesAccountRecords: Bool { self >= .three }
+
+    /// The `now` of contracts stops while any contract is paused.
+    public var stopsContractClock: Bool { self >= .three }
 }

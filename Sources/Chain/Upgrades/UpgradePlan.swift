@@ -23,6 +23,15 @@ public struct UpgradePlan: CanonicalCodable, Hashable, Sendable {
         self.lastEpoch = lastEpoch
     }
 
+    /// A plan whose window opens at execution and lasts for `gov.executionWindow`. It is encoded
+    /// with both epochs 0, which no window of epochs can have.
+    public init(name: String, version: Digest) {
+        self.init(name: name, version: version, firstEpoch: .zero, lastEpoch: .zero)
+    }
+
+    /// Whether the window is measured in chain time instead of epochs.
+    public var isTimed: Bool { firstEpoch == .zero && lastEpoch == .zero }
+
     public init(from reader: inout ByteReader) throws(DecodeError) {
         name = try reader.readString(limit: UpgradePlan.nameBytesMax)
         (version, firstEpoch, lastEpoch) = try reader.read()
@@ -46,6 +55,8 @@ public struct ScheduledUpgrade: CanonicalCodable, Hashable, Sendable {
     public var firstEpoch: Epoch
     public var lastEpoch: Epoch
     public var postponements: UInt8
+    /// Ends the window of a timed plan, whose `lastEpoch` stays 0.
+    public var windowEnd = Timestamp(0)
 
     public init(plan: UpgradePlan, proposal: ProposalID) {
         self.plan = plan
@@ -57,10 +68,12 @@ public struct ScheduledUpgrade: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (plan, proposal, firstEpoch, lastEpoch, postponements) = try reader.read()
+        if plan.isTimed { windowEnd = try reader.read() }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(plan, proposal, firstEpoch, lastEpoch, postponements)
+        if plan.isTimed { writer.write(windowEnd) }
     }
 }
 

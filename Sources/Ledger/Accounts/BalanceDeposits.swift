@@ -39,15 +39,26 @@ enum BalanceDeposits {
                 throw .balanceTooSmall(account: recipient, found: amount, minimum: least)
             }
         } else {
-            try state.move(least, from: context.sender, to: account)
+            try move(least, from: context.sender, to: account, context.rules.revision, in: &state)
             state.write(.balanceDeposit(recipient, asset), least)
         }
     }
 
     /// Pays the deposit for another asset back to who has nothing left of it.
-    static func end(of owner: Address, _ asset: AssetID, in state: inout State) throws(Rejection) {
+    static func end(
+        of owner: Address, _ asset: AssetID, _ revision: Revision, in state: inout State
+    ) throws(Rejection) {
         guard let deposit = release(of: owner, asset, in: &state) else { return }
-        try state.move(deposit, from: account, to: owner)
+        try move(deposit, from: account, to: owner, revision, in: &state)
+    }
+
+    private static func move(
+        _ amount: Amount, from sender: Address, to recipient: Address, _ revision: Revision,
+        in state: inout State
+    ) throws(Rejection) {
+        try state.move(amount, from: sender, to: recipient)
+        guard revision.reportsEveryMovement else { return }
+        state.emit(.transferred(from: sender, to: recipient, asset: .native, amount: amount))
     }
 
     /// Forgets the deposit of a balance that is empty; the caller pays it back.

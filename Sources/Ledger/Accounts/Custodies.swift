@@ -15,13 +15,17 @@ enum Custodies {
         _ action: AccountAction, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         switch action {
-        case .setAuthority(let custody): try set(custody, context, in: &state)
+        case .setAuthority(let custody):
+            try set(custody, context, in: &state)
+            countChange(of: context.sender, isGuarded: context.isGuarded, context.block, in: &state)
         case .stop: stop(context.sender, in: &state)
         case .recover(let account, let signers):
             try vote(for: signers, of: account, context, in: &state)
         case .create(let custody): try create(custody, context, in: &state)
         case .grant(let session): try Sessions.grant(session, context, in: &state)
-        case .revoke(let key): try Sessions.revoke(key, of: context.sender, in: &state)
+        case .revoke(let key):
+            try Sessions.revoke(key, of: context.sender, in: &state)
+            countChange(of: context.sender, isGuarded: false, context.block, in: &state)
         }
     }
 
@@ -29,12 +33,39 @@ enum Custodies {
     static func begin(_ custody: Custody, of account: Address, in state: inout State) {
         let sequence = state.read(.account(account), as: Account.self)?.sequence ?? 0
         state.write(.account(account), Account(sequence: sequence, authority: .rights))
-        write(Rights(custody), of: account, in: &state)
+        var rights = Rights(custody)
+        if let old: Rights = state.read(.rights(account)) {
+            (rights.version, rights.isGuarded) = (old.version, old.isGuarded)
+        }
+        write(rights, of: account, in: &state)
+    }
+
+    /// Rejects a change of rights that was signed before the latest one, which it could undo.
+    ///
+    /// Accepting the guardians' signers needs no version. Otherwise a thief with a copy of the key
+    /// could keep invalidating the owner's transaction by planning changes.
+    static func checkVersion(of transaction: Transaction, in state: State) throws(Rejection) {
+        let changes = transaction.actions.filter(\.changesRights)
+        guard transaction.rightsVersion != nil || !changes.isEmpty else { return }
+        let rights: Rights? = state.read(.rights(transaction.sender))
+        if changes.count == 1, case .account(.setAuthority(let custody)) = changes[0],
+            rights?.isAgreed(custody) == true
+        {
+            return
+        }
+        let current = rights?.version ?? 0
+        if let signed = transaction.rightsVersion {
+            if signed != current {
+                throw .account(.rightsChanged(signed: signed, current: current))
+            }
+        } else if rights?.isGuarded == true {
+            throw .account(.rightsVersionMissing)
+        }
     }
 
     /// Lets what is due take effect, the oldest first. Each account that is looked at leaves the
     /// line, or goes back into it with a later step.
-    static func sweep(_ state: inout State, at now: Timestamp) {
+    static func sweep(_ state: inout State, at block: BlockContext) {
         for _ in 0..<sweptPerBlockMax {
             guard let entry = state.firstEntry(in: .rightsDue) else { return }
             // Module, kind and time come before the address.
@@ -42,7 +73,7 @@ enum Custodies {
             guard var rights: Rights = state.read(.rights(account)), let due = rights.due else {
                 preconditionFailure("an account in line has a change on its way: \(account)")
             }
-            guard due <= now else { return }
+            guard due <= block.now else { return }
             // Of two at one moment the signers' change is first.
             if let plan = rights.planned, plan.at == due {
                 change(to: plan.custody, of: account, from: rights, in: &state)
@@ -52,7 +83,9 @@ enum Custodies {
             } else {
                 rights.agreed = nil
                 write(rights, of: account, in: &state)
+                continue
             }
+            countChange(of: account, isGuarded: false, block, in: &state)
         }
     }
 
@@ -68,8 +101,12 @@ enum Custodies {
         try isKept
             ? check(custody.signers, in: &state)
             : check(custody, of: account, context.rules, in: &state)
+        // Replacing a single key stays free: a thief may have emptied the account.
+        if !custody.isSingleKey, old?.custody.isSingleKey ?? true {
+            try RecordDeposits.chargeCustody(of: account, context, in: &state)
+        }
         guard var rights = old, let guardians = rights.custody.guardians,
-            rights.agreed?.signers != custody.signers || custody.guardians != guardians
+            !rights.isAgreed(custody)
         else { return change(to: custody, of: account, from: old, in: &state) }
         let time = context.block.now.advanced(by: guardians.delay)
         rights.planned = Rights.Plan(custody, at: time)
@@ -121,6 +158,7 @@ enum Custodies {
         // A lane that has expired begins at 0 again; its owner must not get the group's account.
         guard !state.contains(.account(account)) else { throw .account(.exists(account)) }
         try check(custody, of: account, context.rules, in: &state)
+        try RecordDeposits.chargeCustody(of: account, context, in: &state)
         begin(custody, of: account, in: &state)
         tell(.created(by: context.sender), of: account, to: [custody.guardians], in: &state)
     }
@@ -170,6 +208,16 @@ enum Custodies {
         tell(.changed, of: account, to: [old?.custody.guardians, custody.guardians], in: &state)
     }
 
+    private static func countChange(
+        of account: Address, isGuarded: Bool, _ block: BlockContext, in state: inout State
+    ) {
+        guard block.revision.checksPreconditions, var rights: Rights = state.read(.rights(account))
+        else { return }
+        rights.version += 1
+        if isGuarded { rights.isGuarded = true }
+        write(rights, of: account, in: &state)
+    }
+
     /// Keeps the account's one place in the line of what is due.
     private static func write(_ rights: Rights, of account: Address, in state: inout State) {
         let before = state.read(.rights(account), as: Rights.self)?.due
@@ -187,4 +235,8 @@ enum Custodies {
         let all = Set(guardians.flatMap { $0?.accounts ?? [] }).sorted()
         state.emit(.account(AccountEvent(step, of: account, guardians: all)))
     }
+}
+
+extension Custody {
+    fileprivate var isSingleKey: Bool { signers.keys.count == 1 && guardians == nil }
 }

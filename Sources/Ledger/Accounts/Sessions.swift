@@ -31,7 +31,8 @@ enum Sessions {
         let (account, time) = (context.sender, context.block.headerTime)
         var record = SessionRecord(session)
         var others: [Session] = []
-        for old in all(of: account, in: state) {
+        let existing = all(of: account, in: state)
+        for old in existing {
             try state.work(GasSchedule.search)
             if old.session.key == session.key {
                 // The day's count stays.
@@ -49,6 +50,8 @@ enum Sessions {
             !(signers?.contains(session.key) ?? session.key.isFirst(of: account)),
             try Custodies.isOnCurve(session.key, in: &state)
         else { throw .account(.session) }
+        try RecordDeposits.sessions.update(
+            from: existing.count, to: others.count + 1, context, in: &state)
         state.write(.session(account, session.key), record)
         state.emit(.account(AccountEvent(.granted(session.key), of: account)))
     }
@@ -57,12 +60,16 @@ enum Sessions {
         _ key: AccountKey, of account: Address, in state: inout State
     ) throws(Rejection) {
         guard state.contains(.session(account, key)) else { throw .account(.noSession) }
+        let count = all(of: account, in: state).count
+        RecordDeposits.sessions.refund(1, of: count, to: account, in: &state)
         state.remove(.session(account, key))
         state.emit(.account(AccountEvent(.revoked(key), of: account)))
     }
 
     static func endAll(of account: Address, in state: inout State) {
-        for record in all(of: account, in: state) {
+        let records = all(of: account, in: state)
+        RecordDeposits.sessions.refund(records.count, of: records.count, to: account, in: &state)
+        for record in records {
             state.remove(.session(account, record.session.key))
         }
     }

@@ -16,7 +16,7 @@ enum Transfers {
         let isNew = try beginsBalance(of: recipient, asset, in: state)
         try transfer(amount, of: asset, from: context.sender, to: recipient, in: &state)
         // First back, so that one who has nothing else can pass an asset on.
-        try BalanceDeposits.end(of: context.sender, asset, in: &state)
+        try BalanceDeposits.end(of: context.sender, asset, context.rules.revision, in: &state)
         if isNew {
             try BalanceDeposits.begin(of: recipient, asset, with: amount, context, in: &state)
         }

@@ -9,11 +9,14 @@ import Machine
 struct Calls {
     let origin: CallOrigin
     var deposits: StorageDeposits
+    /// What contracts see as `now`.
+    private(set) var now: Timestamp
     /// The frames that wait for a result, the outermost first.
     private var waiting: [Frame] = []
 
     init(_ origin: CallOrigin) {
         self.origin = origin
+        now = origin.block.now
         deposits = StorageDeposits(origin.parameters)
     }
 
@@ -30,6 +33,9 @@ struct Calls {
 
     /// - Precondition: the state has a budget, which is all that ends a program's loop.
     mutating func run(_ call: Call, in state: inout State) throws(Rejection) -> [UInt8] {
+        if let clock: ContractClock = state.read(.contracts(.clock)) {
+            now = clock.now(at: origin.block.now)
+        }
         var frame = try enter(call, from: origin.sender, in: &state)
         while true {
             let number = try frame.runToHost(in: &state)

@@ -88,7 +88,7 @@ extension Calls {
     private func facts(of frame: Frame) -> [UInt8] {
         var writer = ByteWriter()
         let block = origin.block
-        writer.write(frame.call.contract, frame.caller, block.height, block.headerTime, block.now)
+        writer.write(frame.call.contract, frame.caller, block.height, block.headerTime, now)
         for payment in frame.call.payments { writer.write(payment) }
         for _ in frame.call.payments.count..<Limits.Contract.paymentsMax {
             writer.write(AssetBalance(amount: .zero))

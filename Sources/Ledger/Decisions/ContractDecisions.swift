@@ -79,6 +79,7 @@ struct ContractPause: DecisionRules {
         let until = max(now.advanced(by: duration), record.pausedUntil ?? now)
         record.pausedUntil = until
         state.write(.contracts(.contract(contract)), record)
+        Pauses.stopContractClock(for: contract, until: until, at: context.block, in: &state)
         state.emit(.contract(.paused(contract, until: until)))
     }
 }
@@ -106,6 +107,8 @@ struct ContractResumption: DecisionRules {
         var record = try Contracts.record(of: contract, in: state)
         record.pausedUntil = nil
         state.write(.contracts(.contract(contract)), record)
+        Pauses.stopContractClock(
+            for: contract, until: context.block.now, at: context.block, in: &state)
         state.emit(.contract(.resumed(contract)))
     }
 }

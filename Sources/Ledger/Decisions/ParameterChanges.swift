@@ -45,6 +45,14 @@ extension ParameterChange: DecisionRules {
     /// `ParameterChanges.enact` does it.
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {}
 
+    /// The new value, if this change sets that parameter to a number.
+    func integer(of parameter: GeneralParameter) -> UInt64? {
+        guard name == ParameterID.general(parameter).name, case .integer(let number) = value else {
+            return nil
+        }
+        return number
+    }
+
     fileprivate func set(in parameters: inout Parameters) throws(Rejection) {
         do {
             try parameters.set(name, to: value)
@@ -71,10 +79,31 @@ enum ParameterChanges {
         }
         guard let first else { return nil }
         let supply = state.supply()
-        let known = current.validate(supply: supply)
-        let problem = merged.validate(supply: supply).first { !known.contains($0) }
-        guard let problem else { return merged }
+        let decimals = state.read(.asset(.native), as: Asset.self)?.decimals ?? 6
+        let known = current.validate(supply: supply, current.revision, decimals: decimals)
+        var problems = merged.validate(supply: supply, current.revision, decimals: decimals)
+        if current.revision.boundsCosts { problems += barriers(in: merged, over: current, supply) }
+        guard let problem = problems.first(where: { !known.contains($0) }) else { return merged }
         throw .governance(.parameterInvalid(first, problem))
+    }
+
+    /// Raises that would keep new validators or delegators out: a minimum self-bond above 1 % of
+    /// the supply, or a minimum delegation above 0.01 %.
+    private static func barriers(in new: Parameters, over old: Parameters, _ supply: Amount)
+        -> [ParameterProblem]
+    {
+        let limits: [(GeneralParameter, value: Amount, limit: Amount)] = [
+            (.minSelfBond, new.minSelfBond, max(old.minSelfBond, Amount(supply.value / 100))),
+            (
+                .minDelegation, new.minDelegation,
+                max(old.minDelegation, Amount(supply.value / 10_000))
+            ),
+        ]
+        return limits.filter { $0.value > $0.limit }.map { parameter, value, limit in
+            ParameterProblem(
+                ParameterID.general(parameter).name,
+                .bounds(.integer(value.value), least: .integer(1), most: .integer(limit.value)))
+        }
     }
 
     /// The transactions of this block still follow the rules that were read before it.

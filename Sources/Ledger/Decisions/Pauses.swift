@@ -56,6 +56,16 @@ enum Pauses {
         write(table, in: &state)
     }
 
+    /// - Parameter contract: nil for the whole module.
+    static func stopContractClock(
+        for contract: Address?, until end: Timestamp, at block: BlockContext, in state: inout State
+    ) {
+        guard block.revision.stopsContractClock else { return }
+        var clock = state.read(.contracts(.clock)) ?? ContractClock()
+        clock.setPause(of: contract, until: end, at: block.now)
+        state.write(.contracts(.clock), clock)
+    }
+
     fileprivate static func write(_ table: PauseTable, in state: inout State) {
         state.write(.pauses, table, removingIf: table.entries.isEmpty)
     }
@@ -83,6 +93,9 @@ extension ModulePause: DecisionRules {
         if let present = table[module] { until = max(until, present.until) }
         table.set(PauseTable.Entry(module: module, until: until, proposal: context.proposal))
         Pauses.write(table, in: &state)
+        if module == .contracts {
+            Pauses.stopContractClock(for: nil, until: until, at: context.block, in: &state)
+        }
         state.emit(.governance(.pause(context.proposal, .paused(module, until: until))))
     }
 }
@@ -109,6 +122,10 @@ struct ModuleResumption: DecisionRules {
         guard table[module] != nil else { throw .pause(.notPaused(module)) }
         table.remove(module)
         Pauses.write(table, in: &state)
+        if module == .contracts {
+            Pauses.stopContractClock(
+                for: nil, until: context.block.now, at: context.block, in: &state)
+        }
         state.emit(.governance(.pause(context.proposal, .resumed(module))))
     }
 }

@@ -196,11 +196,13 @@ extension StreamPlan: DecisionRules {
 
     func check(_ context: DecisionContext, in state: State) throws(Rejection) {
         try Streams.checkForm(self, in: state)
-        try Streams.checkTimes(schedule, at: context.block.headerTime)
+        let now = context.block.headerTime
+        try Streams.checkTimes(executed(at: now).schedule, at: now)
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Streams.create(self, of: context.proposal, at: context.block, in: &state)
+        let plan = executed(at: context.block.headerTime)
+        try Streams.create(plan, of: context.proposal, at: context.block, in: &state)
     }
 }
 

@@ -46,6 +46,12 @@ enum Tracks {
             group = need.group
             if let track = need.track { needs.append((track, need.isAtOnce)) }
         }
+        // With fewer seats, less stake is enough to halt or control the chain.
+        for case .setParameter(let change) in decisions
+        where parameters.revision.protectsValidatorSeats {
+            let seats = change.integer(of: .maxValidators) ?? .max
+            if seats < parameters.maxValidators { needs.append((.constitution, false)) }
+        }
         let payments = payments(of: decisions)
         let spendTrack = payments.isEmpty ? nil : spendTrack(of: payments, treasury: balance)
         if let spendTrack { needs.append((spendTrack, false)) }

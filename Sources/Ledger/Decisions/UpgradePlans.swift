@@ -13,7 +13,8 @@ extension Upgrades {
         }
         let current = Epochs.current(in: state)
         let (first, last) = (plan.firstEpoch, plan.lastEpoch)
-        guard first <= last, last > current,
+        let isTimed = plan.isTimed && revision(in: state)?.countsFromExecution == true
+        guard first <= last, last > current || isTimed,
             first <= current.advanced(by: UpgradePlan.aheadMax),
             last.value - first.value < UpgradePlan.windowMax
         else {
@@ -36,11 +37,27 @@ extension Upgrades {
     }
 
     static func schedule(
-        _ plan: UpgradePlan, of proposal: ProposalID, in state: inout State
+        _ plan: UpgradePlan, of proposal: ProposalID, at now: Timestamp, in state: inout State
     ) throws(Rejection) {
         try check(plan, in: state)
-        state.write(.upgrades(.upgrade), ScheduledUpgrade(plan: plan, proposal: proposal))
+        var upgrade = ScheduledUpgrade(plan: plan, proposal: proposal)
+        if plan.isTimed { openWindow(&upgrade, after: Epochs.current(in: state), now, in: state) }
+        state.write(.upgrades(.upgrade), upgrade)
         state.emit(.governance(.upgrade(proposal, .upgradeScheduled(plan))))
+    }
+
+    /// Starts a window of the plan's length with the next epoch.
+    static func openWindow(
+        _ upgrade: inout ScheduledUpgrade, after epoch: Epoch, _ now: Timestamp, in state: State
+    ) {
+        let plan = upgrade.plan
+        upgrade.firstEpoch = epoch.advanced(by: 1)
+        if plan.isTimed {
+            upgrade.windowEnd = now.advanced(by: Decisions.parameters(in: state).executionWindow)
+        } else {
+            let length = plan.lastEpoch.value - plan.firstEpoch.value
+            upgrade.lastEpoch = upgrade.firstEpoch.advanced(by: length)
+        }
     }
 
     static func isScheduled(_ version: Digest, in state: State) -> Bool {
@@ -74,7 +91,7 @@ extension UpgradePlan: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Upgrades.schedule(self, of: context.proposal, in: &state)
+        try Upgrades.schedule(self, of: context.proposal, at: context.block.now, in: &state)
     }
 }
 

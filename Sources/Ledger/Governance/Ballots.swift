@@ -45,8 +45,10 @@ extension Governance {
                 height: context.block.height, reason: cast.reason))
         state.emit(.governance(.ballotCast(old.id, voter: context.sender, amounts: amounts)))
 
-        let isPassing = Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row)
-        if isPassing != vote.isPassing {
+        let isPassing =
+            Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) || vote.passesReduced
+        let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
+        if isPassing != vote.isPassing || losesSecondCall && !isPassing {
             vote.isPassing = isPassing
             extend(&vote, of: old.id, at: context.block, in: &state)
         }

@@ -29,7 +29,18 @@ extension Governance {
             let end = limits.endOfWait(
                 for: content(of: proposal.id, in: state).decisions, in: state)
         else { return nil }
-        let latest = vote.end.advanced(by: vote.row.delay).advanced(by: OutflowLimits.waitMax)
-        return end <= latest ? end : nil
+        return end <= latestPayment(after: vote) ? end : nil
+    }
+
+    /// Retries of a failed execution do not prolong a wait beyond its limit.
+    static func endOfRetries(of proposal: Proposal, _ usual: Timestamp) -> Timestamp {
+        guard let vote = proposal.vote,
+            proposal.steps.last?.reason?.code == Reason.outflowWait(until: usual).code
+        else { return usual }
+        return min(usual, latestPayment(after: vote))
+    }
+
+    private static func latestPayment(after vote: ProposalVote) -> Timestamp {
+        vote.end.advanced(by: vote.timelock).advanced(by: OutflowLimits.waitMax)
     }
 }

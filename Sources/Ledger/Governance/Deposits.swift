@@ -99,11 +99,35 @@ extension Governance {
         try release(payment, of: &proposal, to: context.sender, in: &state)
         if proposal.deposit.depositors == 0 {
             // What rounding left.
-            try release(
-                proposal.deposit.escrowed, of: &proposal, to: ModuleAccounts.treasury, in: &state)
+            let rest = proposal.deposit.escrowed
+            try release(rest, of: &proposal, to: ModuleAccounts.treasury, in: &state)
+            if rest > .zero, context.block.revision.reportsEveryMovement {
+                state.emit(.governance(.depositForfeited(id, amount: rest)))
+            }
         }
         state.emit(.governance(.depositClaimed(id, account: context.sender, amount: payment)))
         store(proposal, replacing: old, in: &state)
+    }
+
+    /// Decides what comes back of the deposits of a vote that ends without passing.
+    static func settleDeposits(
+        of proposal: inout Proposal, by vote: ProposalVote, _ revision: Revision,
+        in state: inout State
+    ) throws(Rejection) {
+        proposal.deposit.refund = .all
+        // The deposits of a reopened vote have been claimable since it first passed.
+        guard proposal.petitions.reopenedFrom == nil, proposal.deposit.escrowed > .zero else {
+            return
+        }
+        if !Tally.hasQuorum(vote.tally, total: vote.totalPower, row: vote.row) {
+            try forfeitFifth(&proposal, in: &state)
+            proposal.deposit.refund = .fourFifths
+        } else if Tally.destroysDeposits(
+            vote.tally, total: vote.totalPower, row: vote.row, revision: revision)
+        {
+            try destroyDeposits(of: &proposal, in: &state)
+            proposal.deposit.refund = .none
+        }
     }
 
     /// The proposer's own deposit goes to the treasury.
@@ -118,7 +142,7 @@ extension Governance {
 
     /// A fifth of all deposits goes to the treasury; each depositor claims the rest of its own.
     static func forfeitFifth(_ proposal: inout Proposal, in state: inout State) throws(Rejection) {
-        let fifth = Amount(proposal.deposit.sum.value / 5)
+        let fifth = Amount(proposal.deposit.escrowed.value / 5)
         try release(fifth, of: &proposal, to: ModuleAccounts.treasury, in: &state)
         state.emit(.governance(.depositForfeited(proposal.id, amount: fifth)))
     }

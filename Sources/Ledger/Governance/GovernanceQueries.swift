@@ -136,8 +136,7 @@ public enum GovernanceQueries {
             row: proposal.vote?.row ?? presentRow(of: content, proposal.track, in: state),
             dryRun: state.read(.proposals(.dryRun(proposal.id))),
             documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [],
-            isReopenable: proposal.status == .queued
-                && proposal.isReopenable(Queries.revision(over: state.base)))
+            isReopenable: proposal.status == .queued && proposal.isReopenable)
     }
 
     private static func presentRow(

@@ -15,7 +15,7 @@ extension Governance {
         let old = try proposal(id, in: state)
         guard case .queued(let eta) = old.phase, let vote = old.vote, old.failure == nil,
             context.block.now < eta,
-            kind != .reopen || old.isReopenable(context.block.revision)
+            kind != .reopen || old.isReopenable
         else { throw .petition(.petitionClosed(id)) }
         let key = StateKey.proposals(.petition(id, kind, context.sender))
         guard !state.contains(key) else {
@@ -32,7 +32,7 @@ extension Governance {
         state.emit(
             .governance(
                 .petitionSigned(id, kind, signer: context.sender, power: power)))
-        if kind.threshold.isReached(by: proposal.petitions[kind], of: vote.totalPower) {
+        if proposal.petitions[kind] >= vote.powerNeeded(to: kind) {
             grant(kind, &proposal, vote, eta: eta, at: context, in: &state)
         }
         store(proposal, replacing: old, in: &state)
@@ -51,8 +51,18 @@ extension Governance {
 }
 
 extension Proposal {
-    /// The revision is read only for the fast track, which keeps other proposals' proofs unchanged.
-    func isReopenable(_ revision: @autoclosure () -> Revision) -> Bool {
-        petitions.reopenedFrom == nil && !(track == .fast && revision().protectsEmergencyDecisions)
+    var isReopenable: Bool { petitions.reopenedFrom == nil && vote?.isEmergency != true }
+}
+
+extension ProposalVote {
+    /// The power that a petition needs. After a second call, as much as voted Yes cancels, and a
+    /// quarter of that reopens, so that representatives can still vote No with delegated power.
+    public func powerNeeded(to kind: PetitionKind) -> UInt64 {
+        let share = kind.threshold
+        let usual =
+            multiplyDividingUp(totalPower, UInt64(share.numerator), by: UInt64(share.denominator))
+            ?? totalPower
+        guard isSecondCall else { return usual }
+        return min(usual, kind == .cancel ? tally.yes : tally.yes.dividedUp(by: 4))
     }
 }

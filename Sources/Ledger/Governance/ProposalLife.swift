@@ -98,13 +98,14 @@ extension Governance {
     /// Ends a proposal on its proposer's wish, before the first end of the vote.
     ///
     /// While it waits for a place nobody loses anything; else the proposer's own deposit goes to
-    /// the treasury.
+    /// the treasury. Cancelling a vote spares the other deposits no penalty that its tally earns.
     static func cancel(
         _ id: ProposalID, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(id, in: state)
         guard old.proposer == context.sender else { throw .governance(.notProposer(id)) }
         var proposal = old
+        proposal.deposit.refund = .all
         switch old.phase {
         case .collecting:
             try forfeitOwn(&proposal, in: &state)
@@ -115,10 +116,12 @@ extension Governance {
                 throw .governance(.tooLateToCancel(id, old.status))
             }
             try forfeitOwn(&proposal, in: &state)
+            if context.block.revision.settlesCancelledVotes {
+                try settleDeposits(of: &proposal, by: vote, context.block.revision, in: &state)
+            }
         case .queued, .ended:
             throw .governance(.tooLateToCancel(id, old.status))
         }
-        proposal.deposit.refund = .all
         move(
             &proposal, to: .ended(.cancelled), .byProposer, at: context.block,
             in: &state)
@@ -135,9 +138,9 @@ extension Governance {
     static func open(
         _ proposal: inout Proposal, at block: BlockContext, rules: Rules, in state: inout State
     ) throws(Rejection) {
-        let kind = try Tracks.classify(
-            content(of: proposal.id, in: state).decisions, parameters: rules.parameters, in: state
-        ).adding(deposit: Documents.record(of: proposal.id, in: state)?.deposit ?? .zero)
+        let decisions = content(of: proposal.id, in: state).decisions
+        let kind = try Tracks.classify(decisions, parameters: rules.parameters, in: state)
+            .adding(deposit: Documents.record(of: proposal.id, in: state)?.deposit ?? .zero)
         proposal.track = kind.track
         guard kind.requiredDeposit <= proposal.deposit.sum else {
             proposal.deposit.required = kind.requiredDeposit
@@ -159,6 +162,8 @@ extension Governance {
             openedHeight: block.height, openedAt: block.now, snapshot: snapshot,
             totalPower: VotingPower.total(at: snapshot, in: state), row: kind.row,
             spendTrack: kind.spendTrack, endsEarly: kind.endsEarly)
+        proposal.vote?.allowsSecondCall = SecondCall.isAllowed(
+            for: decisions, kind, at: block, in: state)
         noteOpenDeposit(of: proposal, at: block, in: &state)
         state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
         let notice = waitNotice(for: proposal.id, kind, at: block, in: state)
@@ -176,7 +181,7 @@ extension Governance {
         if vote.isPassing {
             proposal.deposit.refund = .all
             // Nothing is executed in the block of its decision.
-            var eta = block.now.advanced(by: max(vote.row.delay, 1))
+            var eta = block.now.advanced(by: max(vote.timelock, 1))
             if let first = proposal.petitions.reopenedFrom {
                 eta = max(first.advanced(by: rules.parameters.petitionPeriod), eta)
             }
@@ -186,30 +191,35 @@ extension Governance {
                 &proposal, to: .queued(eta: wait ?? eta), wait.map(Reason.outflowWait), at: block,
                 in: &state)
             if block.revision.protectsEmergencyDecisions, proposal.track == .fast {
+                proposal.vote?.isEmergency = true
                 holdTargets(of: proposal.id, until: eta, in: &state)
             }
             return
         }
+        if vote.meetsReducedTest {
+            return beginSecondCall(&proposal, vote, at: block, in: &state)
+        }
         let hasQuorum = Tally.hasQuorum(vote.tally, total: vote.totalPower, row: vote.row)
         let isVetoed = Tally.isVetoed(vote.tally)
-        if proposal.petitions.reopenedFrom != nil {
-            // What was decided about the deposits when it passed stays: they were claimable since.
-            proposal.deposit.refund = .all
-        } else if !hasQuorum {
-            try forfeitFifth(&proposal, in: &state)
-            proposal.deposit.refund = .fourFifths
-        } else if Tally.destroysDeposits(
-            vote.tally, total: vote.totalPower, row: vote.row, revision: block.revision)
-        {
-            try destroyDeposits(of: &proposal, in: &state)
-            proposal.deposit.refund = .none
-        } else {
-            proposal.deposit.refund = .all
-        }
+        try settleDeposits(of: &proposal, by: vote, block.revision, in: &state)
         let outcome = hasQuorum && isVetoed ? ProposalStatus.vetoed : .rejected
         move(
             &proposal, to: .ended(outcome), hasQuorum ? nil : .quorumMissed,
             at: block, in: &state)
+    }
+
+    /// All ballots stay, so the vote is passing from here on unless new ones change that.
+    private static func beginSecondCall(
+        _ proposal: inout Proposal, _ first: ProposalVote, at block: BlockContext,
+        in state: inout State
+    ) {
+        var vote = first
+        (vote.isSecondCall, vote.isPassing) = (true, true)
+        vote.end = block.now.advanced(by: vote.row.period)
+        vote.hardEnd = vote.row.hardEnd(after: vote.end)
+        proposal.vote = vote
+        state.emit(.governance(.extended(proposal.id, end: vote.end)))
+        move(&proposal, to: .voting, .secondCall, at: block, in: &state)
     }
 
     // MARK: Decision
@@ -222,6 +232,8 @@ extension Governance {
         switch kind {
         case .reopen:
             var vote = vote
+            // A petition must not lower the bar for the decision that it contests.
+            vote.allowsSecondCall = vote.isSecondCall
             let period = context.rules.parameters.petitionPeriod
             vote.end = context.block.now.advanced(by: period)
             // A second vote that ended at once would not be one.
@@ -265,7 +277,8 @@ extension Governance {
             let reason = StoredReason(error, block.revision)
             proposal.failure = ExecutionFailure(
                 attempts: attempts, reason: reason, height: block.height,
-                until: proposal.failure?.until ?? eta.advanced(by: window))
+                until: proposal.failure?.until
+                    ?? endOfRetries(of: proposal, eta.advanced(by: window)))
             proposal.append(
                 ProposalStep(
                     status: .queued, height: block.height, timestamp: block.headerTime, reason))
@@ -286,6 +299,9 @@ extension Governance {
         var run = DecisionRun()
         try run.run(content, limits: limits(of: proposal, at: block), at: block, in: &state)
         state.write(.proposals(.dryRun(proposal.id)), DryRuns.report(on: run, at: block))
+        if proposal.vote?.passesReduced == true {
+            SecondCall.recordCuts(in: content.decisions, at: block.now, in: &state)
+        }
         move(&proposal, to: .ended(.executed), at: block, in: &state)
     }
 

@@ -7,6 +7,7 @@ extension Reason {
     static let noPlace = Reason("gov.no_place")
     static let depositRose = Reason("gov.deposit_rose")
     static let byProposer = Reason("gov.by_proposer")
+    static let secondCall = Reason("gov.second_call")
     static let byPetition = Reason("gov.by_petition")
 
     static func outflowWait(until end: Timestamp) -> Reason {

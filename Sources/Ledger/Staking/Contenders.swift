@@ -77,6 +77,7 @@ extension Staking {
             }
         }
         moveHorizon(clock, in: &state)
+        planExitPeriod(clock, in: &state)
     }
 
     /// Whether nothing of a leaving validator is bonded or liable any more.

@@ -114,13 +114,14 @@ extension Staking {
                 StakeOrigin(
                     validator: id.origin.validator, exit: exit(of: id.origin, clock, in: state))
             }
-        let bucket = BucketID(validator: place.validator, exit: clock.exit, origin: origin)
+        let bucket = BucketID(
+            validator: place.validator, exit: clock.exit(in: state), origin: origin)
         try deposit(tokens, of: context.sender, into: bucket, at: clock.height, in: &state)
         state.emit(
             .staking(
                 .undelegated(
                     account: context.sender, validator: place.validator, amount: Amount(tokens),
-                    exit: clock.exit)))
+                    exit: bucket.exit)))
     }
 
     /// A part of a position that leaves is not dust, and the self-bond of who stays is enough.
@@ -196,7 +197,7 @@ extension Staking {
         let tokens = try withdraw(
             amount, of: account, from: place, at: clock.height, in: &state)
         let lot = LotID(
-            validator: target, origin: StakeOrigin(validator: source, exit: clock.exit))
+            validator: target, origin: StakeOrigin(validator: source, exit: clock.exit(in: state)))
         try checkEntry(tokens, to: .lot(lot), context, in: &state)
         try deposit(tokens, of: account, into: lot, at: clock.height, in: &state)
         try checkBacking(of: target, context, in: state)
@@ -208,7 +209,7 @@ extension Staking {
             .staking(
                 .redelegated(
                     account: account, from: source, to: target, amount: Amount(tokens),
-                    exit: clock.exit)))
+                    exit: lot.origin.exit)))
     }
 
     /// Where stake rests that was named: a lot that became free is part of the pool.

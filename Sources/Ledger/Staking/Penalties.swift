@@ -82,7 +82,7 @@ extension Staking {
     /// that was cut for must not look as if it had been: if an earlier one comes out, what was cut
     /// so far is cut from just those that were spared.
     static func exit(of origin: StakeOrigin, _ clock: StakeClock, in state: State) -> Epoch {
-        var exit = max(origin.exit, clock.exit)
+        var exit = max(origin.exit, clock.exit(in: state))
         for (_, penalty) in penalties(of: origin.validator, from: liableSince(clock), in: state)
         where origin.exit.advanced(by: 1) < penalty.epoch {
             exit = min(exit, penalty.epoch.lowered(by: 2))

@@ -27,9 +27,13 @@ extension Rewards {
         let supply = state.supply().value
         let elapsed = end.value - min(start.value, end.value)
         let bonded = (state.read(.bondedTotal, as: Amount.self) ?? .zero).value
-        let rate = Inflation.rate(
+        var rate = Inflation.rate(
             after: Inflation.rate(in: state), bonded: bonded, supply: supply, elapsed: elapsed,
             rules: Inflation.Rules(parameters))
+        if clock.revision.capsStakingYield {
+            let yield = parameters.yieldMax.parts(of: Inflation.whole)
+            rate = min(rate, multiplyDividingDown(yield, bonded, by: supply) ?? rate)
+        }
         let new = Inflation.minted(rate: rate, supply: supply, elapsed: elapsed)
         let fees = state.balance(of: ModuleAccounts.feeCollector).value
         // Both are parts of a supply below 2^63.

@@ -189,9 +189,12 @@ extension Staking {
 
     /// Pays an account what is free of its buckets and merges what is free of its lots, a bounded
     /// number of records. It cannot fail.
-    static func settle(_ account: Address, _ clock: StakeClock, in state: inout State) {
+    ///
+    /// - Returns: whether anything was due.
+    @discardableResult
+    static func settle(_ account: Address, _ clock: StakeClock, in state: inout State) -> Bool {
         let summary = state.read(.staking(.account(account)), as: StakeAccount.self)
-        guard let next = summary?.nextExit, clock.isFree(next, in: state) else { return }
+        guard let next = summary?.nextExit, clock.isFree(next, in: state) else { return false }
         var left = settledPerTransactionMax
         for range in [StateKeyRange.bucketPositions(of: account), .lotPositions(of: account)] {
             for entry in state.entries(in: range, limit: left) {
@@ -206,6 +209,26 @@ extension Staking {
                 }
             }
         }
+        return true
+    }
+
+    /// What `settle` would pay to an account at a time.
+    static func matured(of account: Address, at now: Timestamp, unbonding: UInt64, in state: State)
+        -> Amount
+    {
+        var sum = Amount.zero
+        guard state.contains(.staking(.account(account))) else { return sum }
+        let buckets = StateKeyRange.bucketPositions(of: account)
+        for entry in state.entries(in: buckets, limit: settledPerTransactionMax) {
+            guard case .bucket(let id) = StakeHolding(positionKey: entry.key),
+                StakeClock.isFree(id.exit, at: now, unbonding: unbonding, in: state)
+            else { break }
+            guard let position = position(of: account, in: .bucket(id), state),
+                let record = bucket(id, in: state)
+            else { continue }
+            sum = sum.advanced(by: UInt64(clamping: record.value(of: position.shares)))
+        }
+        return sum
     }
 
     private static func pay(

@@ -375,7 +375,8 @@ public enum StakeQueries {
         let current = Queries.currentEpoch(over: reader)
         let parameters = Queries.parameters(over: reader)
         let pace = StakePace(now, in: state)
-        let exit = Staking.exit(of: current.epoch, period: parameters.exitPeriod)
+        let exit = Staking.exit(
+            of: current.epoch, period: parameters.exitPeriod, parameters.revision, in: state)
         return StakingView(
             bonded: Queries.bondedTotal(over: reader), supply: Queries.supply(over: reader),
             inflationRate: Queries.inflationRate(over: reader),

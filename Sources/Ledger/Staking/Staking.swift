@@ -52,7 +52,9 @@ struct StakeClock: Hashable, Sendable {
     }
 
     /// x of stake that leaves now: the last epoch of the present exit period.
-    var exit: Epoch { Staking.exit(of: epoch, period: exitPeriod) }
+    func exit(in state: State) -> Epoch {
+        Staking.exit(of: epoch, period: exitPeriod, revision, in: state)
+    }
 
     /// How long the epoch has lasted, or since genesis the chain.
     func elapsed(in state: State) -> UInt64 {
@@ -62,6 +64,11 @@ struct StakeClock: Hashable, Sendable {
 
     /// Whether no evidence can come any more that stake is liable for which left at `exit`.
     func isFree(_ exit: Epoch, in state: State) -> Bool {
+        Self.isFree(exit, at: now, unbonding: unbonding, in: state)
+    }
+
+    static func isFree(_ exit: Epoch, at now: Timestamp, unbonding: UInt64, in state: State) -> Bool
+    {
         let record = state.read(.epoch(exit.advanced(by: 1)), as: EpochRecord.self)
         guard let end = record?.endTime else { return false }
         return now > end.advanced(by: unbonding)
@@ -81,13 +88,6 @@ extension Staking {
         }
         let before: EpochRecord? = state.read(.epoch(epoch.lowered(by: 1)))
         return before?.endTime ?? Timestamp(0)
-    }
-
-    /// x of stake that leaves in an epoch: the last epoch of its exit period.
-    static func exit(of epoch: Epoch, period: UInt64) -> Epoch {
-        let period = max(1, period)
-        let (end, overflow) = (epoch.value / period + 1).multipliedReportingOverflow(by: period)
-        return Epoch(overflow ? .max : end - 1)
     }
 }
 

@@ -21,6 +21,8 @@ public struct UpgradeView: Hashable, Sendable {
     public let readiness: [ReadinessView]
     public let readyPower: UInt64
     public let totalPower: UInt64
+    /// The date on which a timed window ends, unless the chain stalls.
+    public var windowEnd: Timestamp?
 
     /// Whether the power that is ready is enough: ready·5 ≥ 4·total.
     public var isReady: Bool { UInt128(readyPower) * 5 >= UInt128(totalPower) * 4 }
@@ -69,6 +71,8 @@ extension Queries {
                     seat: UInt16(index), key: seat.key, power: seat.power,
                     version: table?.version(of: UInt16(index)))
             },
-            readyPower: ready, totalPower: set?.totalPower ?? 0)
+            readyPower: ready, totalPower: set?.totalPower ?? 0,
+            windowEnd: scheduled?.plan.isTimed == true
+                ? scheduled?.windowEnd.advanced(by: ChainTime.stood(in: state)) : nil)
     }
 }

@@ -56,10 +56,14 @@ public enum Upgrades {
         if revision.remembersEndedStreams, !previous.remembersEndedStreams {
             Streams.restoreEndedAccounts(in: &state)
         }
-        guard previous == .one, var parameters: Parameters = state.read(.parameters) else { return }
-        parameters.revision = .two
+        guard var parameters: Parameters = state.read(.parameters) else { return }
+        parameters.revision = revision
+        if revision.hasSecondCall, !previous.hasSecondCall, block.height > .genesis {
+            // An upgrade must not change how a community decides; that takes a constitution vote.
+            try? parameters.set(.general(.secondCall), to: .integer(0))
+        }
         state.write(.parameters, parameters)
-        Staking.beginRevisionTwo(at: block, parameters, in: &state)
+        if previous == .one { Staking.beginRevisionTwo(at: block, parameters, in: &state) }
     }
 
     // MARK: Steps of a block
@@ -112,7 +116,9 @@ public enum Upgrades {
         var upgrade = scheduled
         guard epoch >= upgrade.firstEpoch else { return false }
         let ready = table.power(readyFor: upgrade.plan.version, in: set)
-        if epoch <= upgrade.lastEpoch, UInt128(ready) * 5 >= UInt128(set.totalPower) * 4 {
+        let isTimed = upgrade.plan.isTimed
+        if isTimed || epoch <= upgrade.lastEpoch, UInt128(ready) * 5 >= UInt128(set.totalPower) * 4
+        {
             let before = version(in: state)
             let version = ProtocolVersion(
                 // A chain has fewer upgrades than this number has values.
@@ -123,7 +129,8 @@ public enum Upgrades {
             state.emit(.governance(.upgrade(upgrade.proposal, .upgradeActivated(version))))
             return true
         }
-        guard epoch >= upgrade.lastEpoch else { return false }
+        let now = Staking.start(of: epoch, in: state)
+        guard isTimed ? now >= upgrade.windowEnd : epoch >= upgrade.lastEpoch else { return false }
         guard upgrade.postponements < ScheduledUpgrade.postponementsMax else {
             state.remove(.upgrades(.upgrade))
             state.emit(
@@ -131,10 +138,8 @@ public enum Upgrades {
                     .upgrade(upgrade.proposal, .upgradeDropped(version: upgrade.plan.version))))
             return true
         }
-        let length = upgrade.plan.lastEpoch.value - upgrade.plan.firstEpoch.value
         upgrade.postponements += 1
-        upgrade.firstEpoch = epoch.advanced(by: 1)
-        upgrade.lastEpoch = upgrade.firstEpoch.advanced(by: length)
+        openWindow(&upgrade, after: epoch, now, in: state)
         state.write(.upgrades(.upgrade), upgrade)
         state.emit(
             .governance(

@@ -18,6 +18,9 @@ struct RightsDesk {
         builder = try await TransactionBuilder(options, hasOtherID: hasOtherID, isUrgent: isUrgent)
         address = try builder.account(of: try builder.onlySender(orElse: "account.one_sender"))
         account = try await builder.client.get(Routes.account, builder.chain.text(address)).value
+        if chain.revision.checksPreconditions {
+            builder.planner.rightsVersion = account.rightsVersion?.value ?? 0
+        }
     }
 
     func guardians() throws -> Guardians? { try account.guardians.map(chain.guardians) }

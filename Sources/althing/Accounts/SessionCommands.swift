@@ -22,7 +22,8 @@ extension AccountCommand {
                 """)
 
         /// What a key that moves nothing gets for fees: about a hundred votes.
-        private static let dailyGas: UInt64 = 20_000_000
+        private static let dailyVotes: UInt64 = 100
+        private static let voteGas: UInt64 = 200_000
 
         @Argument(help: "The name of a key, a public key, p256:HEX or passkey:HEX.") var key: String
         @Option(help: "Of vote, claim, pay and stake, with commas.") var may: String
@@ -86,8 +87,9 @@ extension AccountCommand {
             var sums = try daily.map { try book.parse($0, "--daily") }
             if !sums.contains(where: { $0.asset == .native }) {
                 let floor = desk.chain.parameters.priceFloor
-                let fees = Fees.minimumFee(gasLimit: Self.dailyGas, floor: floor) ?? .zero
-                sums.append(AssetBalance(amount: fees))
+                // Each fee is rounded up to a base unit.
+                let fee = Fees.minimumFee(gasLimit: Self.voteGas, floor: floor) ?? .zero
+                sums.append(AssetBalance(amount: Amount(Self.dailyVotes * fee.value)))
             }
             guard Set(sums.map(\.asset)).count == sums.count, sums.count <= Session.assetsMax else {
                 throw ValidationError(

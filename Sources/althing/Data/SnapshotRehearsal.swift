@@ -62,7 +62,12 @@ extension SnapshotCommand {
         func run() throws {
             let blocks = BlockStore(NodeTables(database: try Database(path: folder)))
             let (snapshot, chain) = (try SnapshotFile(file), try GenesisFile.readChecked(genesis))
-            if let problem = chain.parameters.validate(supply: nil).first {
+            // An upgraded chain keeps fees that only the bounds of version 2 allow.
+            let problems = [.two, chain.revision].map {
+                chain.parameters.validate(supply: nil, $0, decimals: chain.nativeAsset.decimals)
+            }
+            let broken = problems[0].map(\.parameter)
+            if let problem = problems[1].first(where: { broken.contains($0.parameter) }) {
                 return Console.write("\(problem.parameter) \(problem.message)")
             }
             // The caller takes the same steps next, and says why a file is refused.

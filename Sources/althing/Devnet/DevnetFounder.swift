@@ -42,7 +42,9 @@ struct DevnetFounder {
         parameters = (source?.parameters ?? .standard).rehearsal
         try parameters.set(.general(.blockInterval), to: .integer(20))
         try parameters.set(.general(.epochLength), to: .integer(16))
-        if let file, let problem = parameters.validate().first {
+        if let file,
+            let problem = parameters.validate(supply: nil, revision, decimals: decimals).first
+        {
             throw CommandError(
                 "devnet.parameters", "\(file) breaks a mainnet bound: \(problem)",
                 hint: "use the genesis of a main or test chain", exit: .refused)

@@ -91,7 +91,7 @@ extension DevnetCommand {
             guard founder.validators >= minimum else {
                 throw CommandError(
                     "devnet.validators", "staking.minValidators requires \(minimum) validators",
-                    hint: "raise --validators (32 at most), or lower that parameter in the genesis",
+                    hint: "raise --validators (32 at most); mainnet rules allow no fewer than 4",
                     exit: .usage)
             }
             return founder

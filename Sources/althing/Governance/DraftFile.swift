@@ -253,7 +253,7 @@ struct DraftReader {
         (name: "recipient", text: "account: who may claim it"),
         ("amount", "amount with its unit: all of it, due in proportion to time"),
         ("over", "duration: from the start until all is due"),
-        ("start", "time, may be left out: from when, like +1d; else from now"),
+        ("start", "time, may be left out: from when, like +1d; else from execution"),
         ("cliff", "duration, may be left out: nothing is due so long after the start"),
         ("tranches", "list, instead of the four above: parts that are due at once"),
         ("  time", "time: from when it is due"), ("  amount", "amount with its unit: how much"),
@@ -267,17 +267,16 @@ struct DraftReader {
         let recipient = account(fields, "recipient", path)
         guard isLinear else { return tranches(fields, path, recipient) }
         let amount = amount(fields, "amount", path)
-        let start = moment(fields, "start", path) ?? desk.now
+        let clock = StreamClock(for: [fields["start"]?.text ?? "now"], today: desk.now, desk.chain)
+        let start = moment(fields, "start", path, clock) ?? clock.now
         let cliff = duration(fields, "cliff", path) ?? 0
         guard let recipient, let amount, let over = duration(fields, "over", path) else {
             return nil
         }
-        return .stream(
-            StreamPlan(
-                recipient: recipient, asset: amount.asset,
-                schedule: .linear(
-                    amount: amount.amount, start: start, cliff: start.advanced(by: cliff),
-                    end: start.advanced(by: over))))
+        let schedule = StreamSchedule.linear(
+            amount: amount.amount, start: start, cliff: start.advanced(by: cliff),
+            end: start.advanced(by: over))
+        return clock.stream(schedule, of: amount.asset, to: recipient)
     }
 
     private mutating func tranches(
@@ -286,12 +285,14 @@ struct DraftReader {
         let place = StrictReader.path(path, "tranches")
         var tranches: [StreamTranche] = []
         var asset: AssetID?
-        for item in reader.items(
+        let items = reader.items(
             of: fields["tranches"], at: place, limit: StreamSchedule.tranchesMax)
-        {
+        let clock = StreamClock(
+            for: items.compactMap { $0.value["time"]?.text }, today: desk.now, desk.chain)
+        for item in items {
             let fields = reader.fields(
                 of: item.value, at: item.path, required: ["time", "amount"])
-            guard let time = moment(fields, "time", item.path),
+            guard let time = moment(fields, "time", item.path, clock),
                 let amount = amount(fields, "amount", item.path)
             else { return nil }
             guard asset == nil || asset == amount.asset else {
@@ -302,10 +303,8 @@ struct DraftReader {
             tranches.append(StreamTranche(time: time, amount: amount.amount))
         }
         guard let recipient, let asset else { return nil }
-        return .stream(
-            StreamPlan(
-                recipient: recipient, asset: asset,
-                schedule: .tranches(tranches.sorted { $0.time < $1.time })))
+        tranches.sort { $0.time < $1.time }
+        return clock.stream(.tranches(tranches), of: asset, to: recipient)
     }
 
     private mutating func asset(_ json: JSON, _ path: String) -> Decision? {
@@ -445,11 +444,9 @@ struct DraftReader {
     }
 
     private mutating func moment(
-        _ fields: [String: JSON], _ name: String, _ path: String
+        _ fields: [String: JSON], _ name: String, _ path: String, _ clock: StreamClock
     ) -> Timestamp? {
-        value(fields, name, path) { [desk] text in
-            try MomentText.parse(text, now: desk.now, "the time")
-        }
+        value(fields, name, path) { try MomentText.parse($0, now: clock.now, "the time") }
     }
 
     private mutating func duration(

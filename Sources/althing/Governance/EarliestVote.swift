@@ -79,7 +79,7 @@ struct EarliestVote {
     }
 
     private var afterWarmUp: (time: Timestamp, reason: String)? {
-        treasury.map { ($0, "on a young chain others than its founders get stake first") }
+        treasury.map { ($0, "a new chain waits until its members' stake has warmed up") }
     }
 
     private static func isAboutTreasury(_ action: ActionJSON) -> Bool {

@@ -48,6 +48,14 @@ struct NextText {
 
     private func voting(_ proposal: ProposalJSON) -> [String] {
         guard let total = proposal.totalPower else { return [] }
+        if let call = proposal.tally.secondCall, call.decisive {
+            let delay = proposal.rules.delay.value
+            return [
+                "as it stands it passes by the reduced test, and is executed "
+                    + "\(DurationText.print(delay.advanced(clampingBy: delay))) after the vote",
+                howToVote(proposal),
+            ] + moved(proposal)
+        }
         guard !proposal.tally.passing else {
             let delay = DurationText.print(proposal.rules.delay.value)
             return [
@@ -63,12 +71,16 @@ struct NextText {
         ]
             + (proposal.rules.endsEarly == true
                 ? ["it closes in the first block in which it passes"] : [])
-            + [
-                voters == []
-                    ? "a holder who had stake when it opened can vote; none of the keys here had"
-                    : "to vote yes, or else no, abstain or veto: "
-                        + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
-            ] + moved(proposal)
+            + (proposal.tally.secondCall?.met == true
+                ? ["otherwise it gets a second call: one more period, with a reduced test"] : [])
+            + [howToVote(proposal)] + moved(proposal)
+    }
+
+    private func howToVote(_ proposal: ProposalJSON) -> String {
+        voters == []
+            ? "a holder who had stake when it opened can vote; none of the keys here had"
+            : "to vote yes, or else no, abstain or veto: "
+                + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }
 
     /// Who can vote or sign a petition here.

@@ -57,7 +57,7 @@ struct VoteCount {
     }
 
     let bars: [Bar]
-    /// The least power of yes that meets every line; nil if no yes can.
+    /// The least power of yes that passes the vote by either test; nil if no yes can.
     let missingYes: Amount?
 
     /// - Parameter total: of all power.
@@ -101,8 +101,15 @@ struct VoteCount {
         // Each yes takes part, answers, and makes the part of the vetoes smaller.
         let drowning = 3 * veto > answers ? UInt64(clamping: 3 * veto - answers) : 0
         let needs = lines.map { $0.isMet ? .zero : $0.missing }
-        missingYes =
+        let full =
             needs.contains(nil)
             ? nil : max(needs.compactMap(\.self).max() ?? .zero, Amount(drowning))
+        guard let call = tally.secondCall, call.started, let full else {
+            missingYes = full
+            return
+        }
+        let needed = max(UInt128(call.yesNeeded.value), 4 * (answers - yes))
+        let approval = lines.first { $0.name == "approve" }?.missing ?? .zero
+        missingYes = min(full, max(approval, Amount(UInt64(clamping: needed - min(needed, yes)))))
     }
 }

@@ -156,6 +156,11 @@ extension CommandError {
                 "tx.expired", "the file has expired",
                 hint: "unless a copy of it was sent in time, write a new file")
         }
+        if let code, ["account.rights_changed", "account.rights_version_missing"].contains(code) {
+            return CommandError(
+                code, "the file was not signed for the account's current keys and guardians",
+                hint: "review them with `account show`, then write a new file")
+        }
         guard code == "tx.sequence_too_low" else { return nil }
         return CommandError(
             "tx.sequence_too_low",

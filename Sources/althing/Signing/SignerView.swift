@@ -137,7 +137,10 @@ struct SignerView {
     private func facts(of shared: SharedTransaction) async throws -> [String] {
         let transaction = shared.transaction
         var end = "height \(transaction.validUntil)"
-        if let status = try await client?.get(Routes.status), status.height < transaction.validUntil
+        if let time = transaction.expiresAt {
+            end = "\(WhenText.time(time)), or \(end) if that comes first"
+        } else if let status = try await client?.get(Routes.status),
+            status.height < transaction.validUntil
         {
             let (span, overflow) = transaction.validUntil.lowered(by: status.height.value).value
                 .multipliedReportingOverflow(by: chain.parameters.blockInterval)
@@ -150,6 +153,7 @@ struct SignerView {
             ("chain", "\(transaction.chainID.text), genesis \(shared.genesisHash.hex.prefix(16))…"),
             ("fee payer", transaction.otherPayer.map { names.long(chain.text($0)) }),
             ("highest fee", chain.text(transaction.maxFee)), ("valid until", end),
+            ("rights", transaction.rightsVersion.map { "version \($0); a key change voids it" }),
             ("memo", memo.isEmpty ? nil : memo),
         ]
         return rows.compactMap { name, value in value.map { "  " + name.padding(to: 13) + $0 } }

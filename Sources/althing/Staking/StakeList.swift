@@ -32,7 +32,7 @@ extension StakeCommand {
                 else { continue }
                 Console.note(
                     "\(name): bonded \(chain.text(sums.bonded)), leaving "
-                        + "\(chain.text(sums.unbonding)), to claim \(chain.text(sums.claimable)), "
+                        + "\(chain.text(sums.unbonding)), rewards \(chain.text(sums.claimable)), "
                         + "votes \(chain.text(sums.votingPower)) (height \(sums.snapshot))")
             }
             let names = try self.names(chain)

@@ -88,8 +88,8 @@ struct ValidatorCommand: ParsableCommand {
         private func scheduled(_ client: Client) async throws -> UpgradeJSON.Scheduled? {
             guard let upgrade = try await client.get(Routes.upgrade).scheduled else { return nil }
             options.output.note([
-                "the upgrade to \(printable(upgrade.name)) is scheduled for epochs "
-                    + "\(upgrade.firstEpoch) to \(upgrade.lastEpoch); \(upgrade.share) of the "
+                "the upgrade to \(printable(upgrade.name)) is scheduled for "
+                    + "\(upgrade.window); \(upgrade.share) of the "
                     + "power are ready, 80 % are needed"
             ])
             return upgrade

@@ -10,7 +10,9 @@ extension ProposeCommand {
             commandName: "stream", abstract: "Pay out of the treasury over time.",
             discussion: """
                 The whole sum leaves the treasury at once; the recipient claims what is due, \
-                and a later proposal may recall the rest.
+                and a later proposal may recall the rest. `now` and `+30d` count from the \
+                proposal's execution, unless you also give a date or the chain runs protocol \
+                version 1 or 2: then they count from today.
 
                 Examples:
                   althing gov propose stream bob 100alt --over 365d --cliff 90d --from alice
@@ -53,21 +55,20 @@ extension ProposeCommand {
                 in: amount.map { [$0] } ?? tranche.map(\.afterEqualSign))
             let now = try await proposer.builder.client.get(Routes.status).timeMs
             let recipient = try proposer.builder.address(named: to)
-            let (asset, schedule) = try schedule(book, now)
+            let times = tranche.isEmpty ? [start] : tranche.map { String($0.prefix { $0 != "=" }) }
+            let clock = StreamClock(for: times, today: now, proposer.builder.chain)
+            let (asset, schedule) = try schedule(book, clock.now)
             let total = schedule.total.map { book.text($0, of: asset) } ?? "too much"
-            var lines = [
-                "the treasury puts \(total) aside for \(to)",
-                "the first can be claimed from \(WhenText.time(schedule.firstDue)), all of it "
-                    + "from \(WhenText.time(schedule.end))",
-            ]
-            if schedule.firstDue < now {
-                lines.append("what is due by the decision can be claimed at once")
+            var lines = ["the treasury puts \(total) aside for \(to)"]
+            if !clock.isRelative {
+                lines += [
+                    "the first can be claimed from \(WhenText.time(schedule.firstDue)), all of it "
+                        + "from \(WhenText.time(schedule.end))",
+                    "these dates are fixed: whatever vests during the vote is claimable at once",
+                ]
             }
             try await proposer.submit(
-                [
-                    .stream(
-                        StreamPlan(recipient: recipient, asset: asset, schedule: schedule))
-                ],
+                [clock.stream(schedule, of: asset, to: recipient)],
                 title: "Stream \(total) to \(to)", effects: lines)
         }
 

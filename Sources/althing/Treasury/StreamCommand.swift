@@ -107,7 +107,7 @@ extension StreamJSON {
         switch schedule {
         case .linear(_, _, _, _, _, _, let end): WhenText.print(at: end)
         case .tranches(_, let tranches): WhenText.print(at: tranches.last?.timeMs)
-        case .unknown: "?"
+        case .relativeLinear, .relativeTranches, .unknown: "?"
         }
     }
 }

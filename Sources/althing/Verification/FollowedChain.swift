@@ -13,6 +13,7 @@ import Terminal
 ///
 /// They are kept in the home, so that no node can show it another chain of the same name later.
 struct FollowedChain {
+    private let home: String
     private let file: String
     private(set) var client: LightClient
 
@@ -34,7 +35,7 @@ struct FollowedChain {
             let proof = try await proofs(from: checkpoint.epoch, limit: 1, through: node).first
             guard let proof else { throw LightClientError.otherCheckpoint(found: nil) }
             return FollowedChain(
-                file: file, client: try LightClient(checkpoint, proof, of: chainID))
+                home: home, file: file, client: try LightClient(checkpoint, proof, of: chainID))
         }
         if let kept = FileManager.default.contents(atPath: file) {
             guard let client = try? LightClient(decoding: Array(kept)) else {
@@ -42,10 +43,10 @@ struct FollowedChain {
                     "light.damaged", "\(file) is damaged",
                     hint: "delete it, and begin with --checkpoint EPOCH:HASH", exit: .storage)
             }
-            return FollowedChain(file: file, client: client)
+            return FollowedChain(home: home, file: file, client: client)
         }
         let genesis = try await genesis(of: chainID, home: NodeHome(home), through: node)
-        return FollowedChain(file: file, client: try LightClient(genesis))
+        return FollowedChain(home: home, file: file, client: try LightClient(genesis))
     }
 
     /// The home's own if it has one.
@@ -81,7 +82,9 @@ struct FollowedChain {
     mutating func check(
         _ block: BlockProof, through node: Client
     ) async throws -> CheckedBlock {
-        try await client.check(block, at: .now) {
+        // A devnet may have been warped since this command started.
+        Devnet.takeTime(ofHome: home)
+        return try await client.check(block, at: .now) {
             try await FollowedChain.proofs(from: $0, through: node)
         }
     }

@@ -43,6 +43,8 @@ extension FuzzTarget {
         Decoder(ContractEvent.self),
         Decoder(ContractRecord.self),
         Decoder(ContractUsage.self),
+        Decoder(ContractClock.self),
+        Decoder(Pause.self),
         Decoder(StorageEntry.self),
         Decoder(TokenAction.self),
         Decoder(TokenEvent.self),
@@ -189,5 +191,6 @@ extension FuzzTarget {
 }
 
 private typealias Seat = Continuation.Seat
+private typealias Pause = ContractClock.Pause
 private typealias Plan = Rights.Plan
 private typealias Agreement = Rights.Agreement

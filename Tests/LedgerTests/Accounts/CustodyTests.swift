@@ -58,8 +58,9 @@ import Testing
         for event in agreed + changed {
             #expect(event.accounts == [World.account] + World.guardians.accounts)
         }
-        #expect(
-            world.rights == Rights(Custody(SignerSet(World.laptop), guardians: World.guardians)))
+        var recovered = Rights(Custody(SignerSet(World.laptop), guardians: World.guardians))
+        recovered.version = 2
+        #expect(world.rights == recovered)
         #expect(State(over: world.chain.state).firstEntry(in: .rightsDue) == nil)
         #expect(Queries.account(World.account, over: world.chain.state).bonded == Amount(5_000_000))
     }

@@ -355,6 +355,8 @@ import Testing
 
         mutating func name(_ number: Int) throws {
             let list = [Representative(account: bob, weight: 10_000)]
+            // The deposit of an account that has no stake yet.
+            try world.stake.state.credit(other(number), Amount(8_000))
             try Representation.set(
                 RepresentationAction(group: .general, representatives: list), context(number),
                 in: &world.stake.state)

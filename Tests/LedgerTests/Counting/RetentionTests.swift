@@ -197,7 +197,8 @@ import Testing
         let many = world.state.entries(in: slots, limit: .max).count
         #expect(many > 9)
 
-        world.advance(by: 20_000)
+        // The vote and its second call.
+        for _ in 0..<2 { world.advance(by: 20_000) }
         for _ in 0..<8 {
             world.endEpoch()
             try world.delegate(1, to: 0, by: 3)

@@ -146,11 +146,12 @@ extension LifeModel {
         let total = total(proposal)
         let hasQuorum = tally.hasQuorum(proposal.row, total: total)
         let isVetoed = 3 * tally.veto > tally.votes
-        let lost = ProposalStatus.rejected
         if passes(proposal) {
             proposals[index].refund = .all
+            if !passesInFull(proposal) { seen.insert(.passedReduced) }
+            let delay = proposal.row.delay * (passesInFull(proposal) ? 1 : 2)
             let eta = max(
-                now + max(1, proposal.row.delay), (proposal.reopenedFrom ?? -10_000) + 10_000)
+                now + max(1, delay), (proposal.reopenedFrom ?? -10_000) + 10_000)
             proposals[index].phase = .queued(at: mustWait(index) ? endOfWindow : eta)
             if revision >= .three, case .cancelQueued(let target) = proposal.action {
                 holds[target] = max(holds[target] ?? 0, eta + 1)
@@ -158,13 +159,25 @@ extension LifeModel {
                     proposals[target].phase = .queued(at: max(time, eta + 1))
                 }
             }
-        } else if proposal.reopenedFrom != nil {
-            // What was released stays so.
-            end(index, hasQuorum && isVetoed ? .vetoed : lost)
-        } else if !hasQuorum {
-            treasury += proposal.sum / 5
-            proposals[index].escrowed -= proposal.sum / 5
-            end(index, lost)
+        } else if passesReduced(proposal) {
+            (proposals[index].isSecondCall, proposals[index].wasPassing) = (true, true)
+            proposals[index].end = now + 20_000
+            proposals[index].hardEnd = now + 20_000 + 5 * proposal.row.confirm
+            seen.insert(.secondCall)
+        } else {
+            end(index, hasQuorum && isVetoed ? .vetoed : .rejected)
+            // What was released before a reopening stays so.
+            if proposal.reopenedFrom == nil { penalize(index) }
+        }
+    }
+
+    mutating func penalize(_ index: Int) {
+        let proposal = proposals[index]
+        let (tally, total) = (proposal.tally(powers), total(proposal))
+        let isVetoed = 3 * tally.veto > tally.votes
+        if !tally.hasQuorum(proposal.row, total: total) {
+            treasury += proposal.escrowed / 5
+            proposals[index].escrowed -= proposal.escrowed / 5
             proposals[index].refund = .fourFifths
             seen.insert(.fifthTaken)
         } else if isVetoed || 5 * (tally.no + tally.veto) > 4 * tally.votes,
@@ -172,12 +185,10 @@ extension LifeModel {
         {
             burned += proposal.escrowed
             proposals[index].escrowed = 0
-            end(index, isVetoed ? .vetoed : lost)
             proposals[index].refund = .none
             seen.insert(.destroyed)
-        } else {
-            if isVetoed { seen.insert(.burnSpared) }
-            end(index, isVetoed ? .vetoed : lost)
+        } else if isVetoed {
+            seen.insert(.burnSpared)
         }
     }
 

@@ -68,6 +68,19 @@ struct LifeModel {
     func total(_ proposal: ModelProposal) -> Int { proposal.scale * powers.reduce(0, +) }
 
     func passes(_ proposal: ModelProposal) -> Bool {
+        passesInFull(proposal) || proposal.isSecondCall && passesReduced(proposal)
+    }
+
+    func passesReduced(_ proposal: ModelProposal) -> Bool {
+        guard revision >= .three, ![.fast, .pause, .greatest].contains(proposal.row),
+            proposal.action != .giveBack, proposal.isSecondCall || proposal.reopenedFrom == nil
+        else { return false }
+        let tally = proposal.tally(powers)
+        return tally.yes > 0 && 900 * tally.yes >= proposal.row.quorum * total(proposal)
+            && tally.yes >= 4 * (tally.no + tally.veto)
+    }
+
+    func passesInFull(_ proposal: ModelProposal) -> Bool {
         proposal.tally(powers).passes(proposal.row, total: total(proposal))
     }
 
@@ -167,9 +180,11 @@ struct LifeModel {
         guard proposals[index].phase == .voting, now < proposals[index].end,
             weights.reduce(0, +) == 10_000, powers[account] > 0
         else { return false }
+        let hadProspects = passesReduced(proposals[index])
         proposals[index].ballots[account] = weights
         let isPassing = passes(proposals[index])
-        guard isPassing != proposals[index].wasPassing else { return true }
+        let isSunk = hadProspects && !isPassing && !passesReduced(proposals[index])
+        guard isPassing != proposals[index].wasPassing || isSunk else { return true }
         proposals[index].wasPassing = isPassing
         if proposals[index].endsEarly, isPassing {
             proposals[index].end = now
@@ -195,6 +210,9 @@ struct LifeModel {
         seen.insert(
             proposal.reopenedFrom == nil ? .cancelledByProposer : .cancelledAfterReopening)
         end(index, .cancelled)
+        if revision >= .three, proposal.phase == .voting, proposals[index].escrowed > 0 {
+            penalize(index)
+        }
         return true
     }
 
@@ -213,15 +231,16 @@ struct LifeModel {
         let signed = powers.indices.filter { proposals[index].signers[kind]?.contains($0) == true }
         let sum = proposal.scale * signed.map { powers[$0] }.reduce(0, +)
         let total = total(proposal)
+        let yes = proposal.isSecondCall ? proposal.tally(powers).yes : .max
         switch kind {
-        case .reopen where 10 * sum >= total:
+        case .reopen where 10 * sum >= total || 4 * sum >= yes:
             proposals[index].phase = .voting
             proposals[index].end = now + 10_000
             proposals[index].hardEnd = now + 10_000 + 5 * proposal.row.confirm
             proposals[index].reopenedFrom = eta
             proposals[index].endsEarly = false
             seen.insert(.reopened)
-        case .cancel where 3 * sum >= total:
+        case .cancel where 3 * sum >= total || sum >= yes:
             seen.insert(.cancelledByPetition)
             end(index, .cancelled)
         case .reopen, .cancel: break

@@ -103,9 +103,12 @@ enum ModelEvent: CaseIterable {
     // Since revision two.
     case outbidWhileWaiting, placeBought, tooYoungToSpend, slashTooYoung, burnSpared
     case limitedAtTheTop
+    // Since revision three.
+    case secondCall, passedReduced
 
     var since: Revision {
         switch self {
+        case .secondCall, .passedReduced: .three
         case .outbidWhileWaiting, .placeBought, .tooYoungToSpend, .slashTooYoung, .burnSpared,
             .limitedAtTheTop:
             .two
@@ -160,6 +163,7 @@ struct ModelProposal {
     var row = ModelRow.text
     var endsEarly = false
     var wasPassing = false
+    var isSecondCall = false
     var signers: [PetitionKind: Set<Int>] = [:]
     /// When it would have been executed before a petition reopened it.
     var reopenedFrom: Int?

@@ -36,7 +36,7 @@ import Testing
     @Test(
         arguments: versions,
         [
-            Decision.setting(.warmUp, to: 0), .setting(.maxValidators, to: 6),
+            Decision.setting(.warmUp, to: 0), .setting(.maxValidators, to: 30),
         ])
     func `founders cannot change the rules before new stake votes`(
         revision: Revision, change: Decision
@@ -59,5 +59,44 @@ import Testing
         #expect(try net.attempt(submission, .cancelProposal(id), .claimDeposit(id)) == "ok")
         #expect(State(over: net.chain.state).contains(.proposalContent(id)) == (revision == .two))
         try net.wait(days: 1)
+    }
+
+    @Test(arguments: versions, [0, 6])
+    func `cancelling a vote spares an accomplice's deposit no penalty`(
+        revision: Revision, vetoes: Int
+    ) throws {
+        let net = try Mainnet(revision, age: 0)
+        let id = try net.propose([], deposit: .whole(20))
+        try net.send(.addDeposit(proposal: id, amount: .whole(100_000)), from: Mainnet.bob)
+        try net.vote(BallotWeights(veto: 10_000), on: id, by: Community.operators.prefix(vetoes))
+        try net.send(.cancelProposal(id))
+        _ = try net.attempt(.claimDeposit(id), from: Mainnet.bob)
+        let lost = 999_999 - net.tokens(of: Mainnet.bob)
+        #expect(lost == (revision == .two ? 0 : vetoes == 0 ? 20_000 : 100_000))
+        try net.chain.audit()
+    }
+
+    @Test(
+        arguments: versions,
+        [
+            Decision.setting(.minSelfBond, to: 150_000 * Community.token),
+            .setting(.minDelegation, to: 1_500 * Community.token), .setting(.byteDeposit, to: 0),
+            .setting(.general(.priceFloor), to: Ratio(0, 1)),
+        ])
+    func `a parameter vote cannot close the electorate or abolish fees`(
+        revision: Revision, change: Decision
+    ) throws {
+        let net = try Mainnet(revision, age: 0)
+        #expect(
+            try net.attempt(net.submission([change]))
+                == (revision == .two ? "ok" : "gov.parameter_invalid"))
+    }
+
+    @Test(arguments: versions)
+    func `a quarter of the stake cannot unseat validators`(revision: Revision) throws {
+        let net = try Mainnet(revision)
+        let id = try net.propose([.setting(.maxValidators, to: 4)])
+        try net.vote(.allYes, on: id, by: Community.members.prefix(3))
+        #expect(try net.outcome(of: id) == (revision == .two ? .executed : .rejected))
     }
 }

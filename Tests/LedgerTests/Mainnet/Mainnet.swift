@@ -18,11 +18,25 @@ final class Mainnet {
     private(set) var events: [Event] = []
 
     /// - Parameter age: in days; by default, old enough for every track to be open.
-    init(_ revision: Revision = .newest, age: UInt64 = 15) throws {
+    init(
+        _ revision: Revision = .newest, age: UInt64 = 15,
+        edit: (inout Genesis) throws -> Void = { _ in }
+    ) throws {
         var parameters = Parameters.standard.rehearsal
         try parameters.set(.general(.epochLength), to: .integer(16))
-        chain = AuditedChain(Community.genesis(revision, parameters))
+        var genesis = Community.genesis(revision, parameters)
+        try edit(&genesis)
+        chain = AuditedChain(genesis)
         try wait(days: age)
+    }
+
+    /// The manual's young chain: only the validators' 600,000 of 10,000,000 tokens are staked, and
+    /// Alice has most of the rest.
+    static func young(age: UInt64 = 0) throws -> Mainnet {
+        try Mainnet(age: age) { genesis in
+            genesis.delegations = []
+            genesis.fund { .whole($0 == alice ? 7_300_000 : 100_000) }
+        }
     }
 
     var now: Timestamp { chain.head.timestamp }
@@ -62,6 +76,10 @@ final class Mainnet {
 
     // MARK: Transactions
 
+    func append(_ transactions: [SignedTransaction]) throws {
+        events += try chain.append(transactions).events
+    }
+
     /// Returns the code of the receipt.
     func attempt(_ actions: Action..., from sender: Address = alice) throws -> String {
         let executed = try chain.append([chain.signed(chain.transaction(actions, from: sender))])
@@ -69,26 +87,78 @@ final class Mainnet {
         return try #require(executed.execution.receipts.first).status.code
     }
 
+    /// Returns the code of the receipt, or of the reason why no block can contain the transaction.
+    func attempt(_ signed: SignedTransaction) throws -> String {
+        if let receipt = try chain.append([signed]).execution.receipts.first {
+            return receipt.status.code
+        }
+        let rejection = #expect(throws: Rejection.self) {
+            try Ledger.admit(
+                signed, at: chain.head.height, time: now, over: chain.state,
+                rules: Rules(over: chain.state))
+        }
+        return rejection?.code ?? "admitted"
+    }
+
+    /// Also returns how many bytes of keys and values the transaction adds to the state.
+    func measure(_ signed: SignedTransaction) throws -> (receipt: Receipt?, bytes: Int) {
+        func size(_ chain: AuditedChain) -> Int {
+            chain.state.entries.reduce(0) { $0 + $1.key.count + $1.value.count }
+        }
+        var idle = chain
+        try idle.append()
+        let executed = try chain.append([signed])
+        events += executed.events
+        return (executed.execution.receipts.first, size(chain) - size(idle))
+    }
+
+    /// Makes an account a validator with a self-bond.
+    func bond(_ tokens: UInt64, by owner: Address = alice) throws {
+        let draft = ValidatorDraft(
+            consensusKey: ProvenKey(
+                Community.signingKey(190), chainID: Community.chainID, operatorAddress: owner),
+            profile: ValidatorProfile(
+                networkKey: Community.signingKey(290).publicKey, endpoint: "", moniker: "new"),
+            commission: 0, selfBond: .whole(tokens))
+        try send(.staking(.createValidator(draft)), from: owner)
+    }
+
+    /// The consensus power of the validators that members operate.
+    var memberPower: UInt64 {
+        chain.instance.validators.validators.reduce(0) { sum, seat in
+            let owner = Queries.validator(key: seat.key, over: chain.state)?.operatorAddress
+            return sum + (owner.map(Community.operators.contains) == true ? 0 : seat.power)
+        }
+    }
+
     func send(_ action: Action, from sender: Address = alice) throws {
         let code = try attempt(action, from: sender)
         try #require(code == "ok", "\(action.name)")
     }
 
-    func submission(_ decisions: [Decision], body: String = "") throws -> Action {
-        let deposit = try GovernanceQueries.classify(decisions, over: chain.state).requiredDeposit
+    func submission(_ decisions: [Decision], body: String = "", deposit: Amount? = nil) throws
+        -> Action
+    {
+        let deposit =
+            try deposit ?? GovernanceQueries.classify(decisions, over: chain.state).requiredDeposit
         return .submitProposal(
             ProposalDraft(title: "t", body: body, decisions: decisions, deposit: deposit))
     }
 
-    func propose(_ decisions: [Decision]) throws -> ProposalID {
-        try send(submission(decisions))
+    func propose(_ decisions: [Decision], deposit: Amount? = nil) throws -> ProposalID {
+        try send(submission(decisions, deposit: deposit))
         try chain.append()
         return GovernanceQueries.lastProposal(over: chain.state)
     }
 
-    func ballot(on id: ProposalID) throws -> Action {
+    func ballot(on id: ProposalID, _ weights: BallotWeights = .allYes) throws -> Action {
         .castBallot(
-            BallotCast(proposal: id, contentHash: try proposal(id).contentHash, weights: .allYes))
+            BallotCast(proposal: id, contentHash: try proposal(id).contentHash, weights: weights))
+    }
+
+    func vote(_ weights: BallotWeights, on id: ProposalID, by voters: some Sequence<Address>) throws
+    {
+        for voter in voters { try send(ballot(on: id, weights), from: voter) }
     }
 
     /// Submits a proposal, on which everybody votes yes.
@@ -110,6 +180,15 @@ final class Mainnet {
     }
 }
 
+extension Genesis {
+    mutating func fund(_ balance: (Address) -> Amount) {
+        accounts = accounts.map {
+            GenesisAccount(
+                address: $0.address, balances: [AssetBalance(amount: balance($0.address))])
+        }
+    }
+}
+
 extension Amount {
     static func whole(_ tokens: UInt64) -> Amount { Amount(tokens * Community.token) }
 }
@@ -125,6 +204,10 @@ extension Decision {
             amount: .whole(tokens), start: start, cliff: start,
             end: start.advanced(by: days * Milliseconds.day))
         return .stream(StreamPlan(recipient: Mainnet.bob, schedule: schedule))
+    }
+
+    static func setting(_ id: ParameterID, to ratio: Ratio) -> Decision {
+        .setParameter(ParameterChange(name: id.name, value: ParameterValue(ratio)))
     }
 
     static func setting(_ parameter: GeneralParameter, to value: UInt64) -> Decision {

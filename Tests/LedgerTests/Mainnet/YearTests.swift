@@ -36,9 +36,9 @@ import Testing
         #expect(Queries.balance(of: ModuleAccounts.depositEscrow, over: net.chain.state) == .zero)
         #expect(Queries.balance(of: ModuleAccounts.slashEscrow, over: net.chain.state) == .zero)
         try net.chain.audit()
-        // Inflation starts at 13 % and rises to its cap of 20 %, because little is staked.
+        // About a tenth of the supply is staked, and inflation is capped at 30 % of that.
         let initial = try #require(net.chain.genesis.supply).value
-        #expect((113...122).contains(100 * Queries.supply(over: net.chain.state).value / initial))
+        #expect((102...104).contains(100 * Queries.supply(over: net.chain.state).value / initial))
     }
 
     private func stake() throws {

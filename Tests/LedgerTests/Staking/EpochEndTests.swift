@@ -12,11 +12,11 @@ import Testing
 
     private static func world(
         epochLength: UInt64 = 10, validators: Int = 4, commission: UInt16 = 0,
-        bond: UInt64 = 1_000_000_000, election: Election = .standing
+        bond: UInt64 = 1_000_000_000, election: Election = .standing, revision: Revision = .newest
     ) throws -> EpochWorld {
         try EpochWorld(
             validators: validators, epochLength: epochLength, election: election, bond: bond,
-            commission: commission)
+            commission: commission, revision: revision)
     }
 
     /// Goes on to the first block of an epoch, with the votes of all seats but some.
@@ -49,7 +49,8 @@ import Testing
     // MARK: Rewards
 
     @Test func `a worked example: six hours at 13 %, four that were always there`() throws {
-        var world = try Self.world()
+        // So little is staked that version 3 would cap the rate.
+        var world = try Self.world(revision: .two)
         let treasury = Queries.treasury(over: world.state)[0].amount.value
         try Self.run(&world, to: 1)
         // 5,004,000 tokens, of which 4,000 are bonded.
@@ -70,7 +71,8 @@ import Testing
     }
 
     @Test func `what one does not get goes to nobody else, and is not minted`() throws {
-        var world = try Self.world()
+        // So little is staked that version 3 would cap the rate.
+        var world = try Self.world(revision: .two)
         // Seat 3 votes for nothing; it leads, because this world has no timeouts.
         try Self.run(&world, to: 2, without: [3])
         let counts = try #require(
@@ -154,7 +156,7 @@ import Testing
     }
 
     @Test func `a pool that has nobody in it earns for the treasury`() throws {
-        var world = try StakeWorld(validators: 2, accounts: 2, unbonding: 4_500)
+        var world = try StakeWorld(validators: 2, accounts: 2, unbonding: 4_500, revision: .two)
         world.advance()
         try #require(try world.closeEpoch(done: [20, 20], fees: 0) == nil)
         _ = world.slash(0, for: Epoch(0), billionths: 1_000_000_000)

@@ -81,7 +81,8 @@ import Testing
         var world = try world()
         try world.delegate(Self.bond, to: 0, by: 5)
         try world.undelegate(Self.bond, from: .pool(world.validators[0]), by: 5)
-        let bucket = BucketID(validator: world.validators[0], exit: world.clock.exit)
+        let bucket = BucketID(
+            validator: world.validators[0], exit: world.clock.exit(in: world.state))
         for _ in 0..<3 { world.endEpoch() }
         func left() -> UInt64 { world.worth(of: 5, in: .bucket(bucket)) }
         offend(0, key: 0, percent: 20, epoch: Epoch(3), in: &world)
@@ -106,7 +107,8 @@ import Testing
         try world.redelegate(Self.bond, from: .pool(world.validators[0]), to: 1, by: 5)
         var lot = LotID(
             validator: world.validators[1],
-            origin: StakeOrigin(validator: world.validators[0], exit: world.clock.exit))
+            origin: StakeOrigin(
+                validator: world.validators[0], exit: world.clock.exit(in: world.state)))
         let first = lot.origin.exit.advanced(by: 1)
         for _ in 0..<4 { world.endEpoch() }
         offend(0, key: 0, percent: 1, epoch: first.advanced(by: 2), in: &world)
@@ -118,7 +120,7 @@ import Testing
                 stake, from: .lot(lot), world.context(5), in: &world.state)
             let origin = StakeOrigin(validator: lot.origin.validator, exit: first)
             let bucket = BucketID(
-                validator: lot.validator, exit: world.clock.exit, origin: origin)
+                validator: lot.validator, exit: world.clock.exit(in: world.state), origin: origin)
             #expect(world.worth(of: 5, in: .bucket(bucket)) == Self.bond)
             try Staking.cancel(stake, of: bucket, world.context(5), in: &world.state)
             lot = LotID(validator: lot.validator, origin: origin)

@@ -41,7 +41,8 @@ private struct CountingState: StateReader {
         for _ in 0..<idle { world.endEpoch() }
         for _ in 0..<exits {
             // More than one account may have, and never fetched.
-            let bucket = BucketID(validator: world.validators[0], exit: world.clock.exit)
+            let bucket = BucketID(
+                validator: world.validators[0], exit: world.clock.exit(in: world.state))
             Staking.setBucket(
                 ShareRecord(generation: 1, amount: 1, shares: 1), bucket, in: &world.state)
             world.endEpoch()
@@ -85,7 +86,7 @@ private struct CountingState: StateReader {
         throws
     {
         var world = try world(exits: 3)
-        let exit = world.clock.exit
+        let exit = world.clock.exit(in: world.state)
         func isGone() throws -> Bool {
             var state = world.state
             try endEpoch(world, in: &state)

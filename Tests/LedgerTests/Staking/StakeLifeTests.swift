@@ -88,7 +88,8 @@ import Testing
                 try Staking.leave(world.context(index), in: &world.state)
                 let place = StakePlace.pool(world.validators[index])
                 let taken = world.oracle.take(nil, from: index, in: .place(place), isKept: false)
-                let bucket = BucketID(validator: place.validator, exit: world.clock.exit)
+                let bucket = BucketID(
+                    validator: place.validator, exit: world.clock.exit(in: world.state))
                 world.oracle.add(taken, to: index, in: .bucket(bucket))
             }
         }

@@ -48,7 +48,7 @@ import Testing
     ) throws {
         var world = try world(exitPeriod: period)
         world.epoch = Epoch(epoch)
-        #expect(world.clock.exit == Epoch(exit))
+        #expect(world.clock.exit(in: world.state) == Epoch(exit))
     }
 
     @Test func `a bucket is paid when it is free, and not one millisecond before`() throws {

@@ -308,13 +308,13 @@ struct StakeWorld {
         if case .lot(let id) = place {
             // Liable for both up to the same epoch.
             origin = StakeOrigin(
-                validator: id.origin.validator, exit: max(id.origin.exit, clock.exit))
+                validator: id.origin.validator, exit: max(id.origin.exit, clock.exit(in: state)))
         }
         let taken = take(amount, from: account, in: .place(place))
         oracle.add(
             taken, to: account,
             in: .bucket(
-                BucketID(validator: place.validator, exit: clock.exit, origin: origin)))
+                BucketID(validator: place.validator, exit: clock.exit(in: state), origin: origin)))
     }
 
     mutating func cancel(
@@ -339,7 +339,7 @@ struct StakeWorld {
             amount.map { .tokens(Amount($0)) } ?? .all, from: place, to: validators[validator],
             context(account), in: &state)
         let taken = take(amount, from: account, in: .place(place))
-        let origin = StakeOrigin(validator: place.validator, exit: clock.exit)
+        let origin = StakeOrigin(validator: place.validator, exit: clock.exit(in: state))
         oracle.add(
             taken, to: account,
             in: .place(.lot(LotID(validator: validators[validator], origin: origin))))

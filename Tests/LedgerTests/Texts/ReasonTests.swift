@@ -10,7 +10,7 @@ import Texts
 @Suite struct ReasonTests {
     private static let steps: [Reason] = [
         .quorumMissed, .depositMissed, .noPlace, .depositRose, .byProposer, .byPetition,
-        .byProposal(ProposalID(7)), .outflowWait(until: Timestamp(7)),
+        .byProposal(ProposalID(7)), .outflowWait(until: Timestamp(7)), .secondCall,
     ]
     private static let all = StoredRejections.all.map(\.reason) + steps
 

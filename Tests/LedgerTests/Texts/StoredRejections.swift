@@ -70,7 +70,8 @@ enum StoredRejections {
         case .recipientIsModule:
             .balanceTooSmall(account: account, found: Amount(1), minimum: Amount(2))
         case .balanceTooSmall: .needsRevision(.two)
-        case .needsRevision, .account, .staking, .governance, .decision, .petition, .pause,
+        case .needsRevision: .expiredAt(Timestamp(5))
+        case .expiredAt, .account, .staking, .governance, .decision, .petition, .pause,
             .treasury,
             .stream, .asset, .upgrade, .contract:
             nil
@@ -84,7 +85,9 @@ enum StoredRejections {
         case .guardians: .notGuardian(of: account)
         case .notGuardian: .exists(account)
         case .exists: .session
-        case .session: .noSession
+        case .session: .rightsChanged(signed: 1, current: 2)
+        case .rightsChanged: .rightsVersionMissing
+        case .rightsVersionMissing: .noSession
         case .noSession: .sessionEnded(Timestamp(5))
         case .sessionEnded: .notAllowed(action: "transfer")
         case .notAllowed: .otherLane(3)

@@ -26,8 +26,8 @@ import Testing
     @Test func `each reason has a code of its own`() {
         let codes = StoredRejections.all.map(\.code)
         // A vote that is over and one that has not begun are two texts of one code. So are an
-        // action and a lane that a session key may not use.
-        #expect(Set(codes).count == codes.count - 2)
+        // action and a lane that a session key may not use, and expiry by height and by time.
+        #expect(Set(codes).count == codes.count - 3)
     }
 
     private func texts() throws -> [String] {
@@ -43,7 +43,7 @@ import Testing
     private static func isNew(_ rejection: Rejection) -> Bool {
         switch rejection {
         case .balanceTooSmall, .staking(.monikerTaken), .staking(.stakeAboveBacking): true
-        case .needsRevision, .account, .contract: true
+        case .needsRevision, .expiredAt, .account, .contract: true
         case .treasury(.mintLimit), .treasury(.floorRaisedTooFast): true
         case .governance(.documentCount), .governance(.documentName), .governance(.documentEmpty),
             .governance(.duplicateDocument), .governance(.documentsTooLarge):

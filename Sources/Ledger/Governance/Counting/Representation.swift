@@ -45,6 +45,9 @@ enum Representation {
                 try state.checkBudget()
             }
         }
+        let count = TopicGroup.allCases.reduce(0) { $0 + table[$1].entries.count }
+        try RecordDeposits.representatives.update(
+            from: count, to: count - old.entries.count + new.entries.count, context, in: &state)
         table[action.group] = new
         state.write(key, table, removingIf: table.isEmpty)
         Staking.writeTrace(new, at: height, in: &state) {

@@ -1,0 +1,149 @@
+import API
+import ArgumentParser
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+extension ProposeCommand {
+    struct Upgrade: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "upgrade", abstract: "Switch to new rules when the validators are ready.",
+            discussion: """
+                Examples:
+                  althing gov propose upgrade --from alice
+                  althing gov propose upgrade 7 VERSION-HASH --from-epoch 40 --until-epoch 80 \\
+                    --from alice
+                """)
+
+        @Argument(
+            help: "What the version is called; if not given, the newest that this program knows.")
+        var name = Revision.newest.name
+
+        @Argument(
+            help: """
+                The hash of the version, 64 hexadecimal digits; not needed for one that this \
+                program knows.
+                """)
+        var hash: String?
+
+        @Option(
+            help: """
+                The first epoch that may begin with the new rules. Without either epoch, the \
+                window opens at execution; before protocol version 3 that epoch is estimated.
+                """)
+        var fromEpoch: UInt64?
+
+        @Option(help: "The last one; if not given, as late as a window may end.")
+        var untilEpoch: UInt64?
+
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let version = try version()
+            let proposer = try await Proposer(options)
+            let plan = try await plan(version, proposer.builder)
+            let length = DurationText.print(proposer.builder.chain.parameters.executionWindow)
+            let window =
+                plan.isTimed
+                ? "within \(length) of execution" : "from \(plan.firstEpoch) to \(plan.lastEpoch)"
+            if Revision(version: version)?.isDraft == true {
+                Console.note("warning: this protocol is a draft that later builds will not run")
+            }
+            let known = ProtocolVersion.hashes.contains(version)
+            try await proposer.submit(
+                [.upgrade(plan)],
+                title: "Upgrade to \(name)",
+                effects: [
+                    "the rules change at the first start of an epoch \(window) "
+                        + "at which 4/5 of the power are ready",
+                    "if it comes to none, the window is repeated twice, and then the upgrade is "
+                        + "dropped",
+                    known
+                        ? "this program knows the version"
+                        : "this program does not know the version: nodes that do not either stop "
+                            + "voting when it begins",
+                ])
+        }
+
+        private func version() throws -> Digest {
+            guard let hash else {
+                guard let revision = Revision(name: name) else {
+                    throw CommandError(
+                        "upgrade.unknown_version", "this program has no version `\(name)`",
+                        hint: "it knows \(ProtocolVersion.names.joined(separator: ", ")); name the "
+                            + "hash of any other", exit: .usage)
+                }
+                return revision.version
+            }
+            guard let version = Digest(hex: hash) else {
+                throw CommandError(
+                    "upgrade.hash", "`\(hash)` is not a hash", hint: "it has 64 hexadecimal digits",
+                    exit: .usage)
+            }
+            return version
+        }
+
+        private func plan(_ version: Digest, _ builder: TransactionBuilder) async throws
+            -> UpgradePlan
+        {
+            if builder.chain.revision.countsFromExecution, fromEpoch == nil, untilEpoch == nil {
+                return UpgradePlan(name: name, version: version)
+            }
+            let forecast = try await EpochForecast(builder.client, builder.chain.parameters)
+            let first = fromEpoch.map { Epoch($0) } ?? forecast.windowStart
+            let last = untilEpoch.map { Epoch($0) } ?? first.advanced(by: UpgradePlan.windowMax - 1)
+            guard first <= last else {
+                throw CommandError(
+                    "upgrade.window", "the window ends before it begins",
+                    hint: "give a --from-epoch that is not after --until-epoch", exit: .usage)
+            }
+            if last <= forecast.latest {
+                Console.note(
+                    "warning: heavy traffic and a reopened vote can delay execution until epoch "
+                        + "\(forecast.latest); the upgrade fails if its window is over by then"
+                )
+            }
+            return UpgradePlan(name: name, version: version, firstEpoch: first, lastEpoch: last)
+        }
+    }
+
+    struct CancelUpgrade: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "cancel-upgrade", abstract: "Drop the scheduled upgrade.",
+            discussion: """
+                Example:
+                  althing gov propose cancel-upgrade \(Revision.newest.name) --from alice
+                """)
+
+        @Argument(help: "What the upgrade is called, or the hash of its version.")
+        var name: String
+
+        @OptionGroup var options: Options
+
+        func run() async throws {
+            let proposer = try await Proposer(options)
+            let upgrade = try await proposer.builder.client.get(Routes.upgrade).value
+            let scheduled = try upgrade.scheduled(named: name)
+            try await proposer.submit(
+                [.cancelUpgrade(scheduled.version)],
+                title: "Cancel the upgrade to \(scheduled.name)",
+                effects: ["the rules stay what they are, unless the upgrade is active by then"])
+        }
+    }
+}
+
+extension UpgradeJSON {
+    /// The upgrade that a person named, if it is the one that is scheduled.
+    func scheduled(named text: String) throws -> Scheduled {
+        guard let scheduled else {
+            throw CommandError("upgrade.none", "no upgrade is scheduled", exit: .notFound)
+        }
+        guard text == scheduled.name || text == scheduled.version.hex else {
+            throw CommandError(
+                "upgrade.unknown", "no upgrade `\(text)` is scheduled",
+                hint: "the one that is scheduled is called `\(scheduled.name)`", exit: .notFound)
+        }
+        return scheduled
+    }
+}
