@@ -17,6 +17,8 @@ import Testing
     private let net: Mainnet
     private let ballot: Action
     private var pool = Mempool()
+    private var clearingPrices: [GasOffer] = []
+    private var lastFees: UInt64 = 0
 
     init() throws {
         net = try Mainnet(age: 0)
@@ -42,19 +44,23 @@ import Testing
 
     private mutating func nextBlock() throws -> [Digest] {
         let height = net.chain.head.height.advanced(by: 1)
-        let block = try net.chain.append(pool.candidates(after: [], height: height).map(\.value))
-            .block
+        let executed = try net.chain.append(pool.candidates(after: [], height: height).map(\.value))
+        let (block, receipts) = (executed.block, executed.execution.receipts)
+        if let price = FeeEstimate.clearingPrice(of: block, receipts: receipts) {
+            clearingPrices.append(price)
+        }
+        lastFees = receipts.reduce(0) { $0 + $1.fee.value }
         pool.blockFinalized(block.body.transactions, height: height)
         return block.body.transactions.map(\.id)
     }
 
     /// More than a block of transfers at ten times the minimum price.
-    private mutating func flood() throws {
+    private mutating func flood(count: UInt16 = 400, price: UInt64 = 10) throws {
         for sender in Community.operators {
-            for index in 0..<400 as Range<UInt16> {
+            for index in 0..<count {
                 try offer(
                     Self.transfer, from: sender, lane: 1 + index / 50, sequence: UInt64(index % 50),
-                    gas: 50_000, price: 10)
+                    gas: 50_000, price: price)
             }
         }
     }
@@ -104,6 +110,41 @@ import Testing
             try offer(petition, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1),
         ]
         #expect(try nextBlock().starts(with: urgent))
+    }
+
+    @Test mutating func `the estimated fee gets a transfer into full blocks`() throws {
+        let floor = net.chain.parameters.priceFloor
+        _ = try nextBlock()
+        #expect(clearingPrices.isEmpty)
+        try flood(count: 1_000)
+        let cheap = try offer(Self.transfer, lane: 0, gas: 50_000, price: 1)
+        try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1)
+        #expect(try !nextBlock().contains(cheap))
+        #expect(FeeEstimate.offerToExceed(clearingPrices, floor: floor) == nil)
+        #expect(try !nextBlock().contains(cheap))
+        let rival = try #require(FeeEstimate.offerToExceed(clearingPrices, floor: floor))
+        let price = try #require(rival.raised(forGas: 1_000)).value
+        #expect(price == 12)
+        let raised = try offer(Self.transfer, lane: 0, gas: 50_000, price: price)
+        #expect(try nextBlock().first == raised)
+    }
+
+    @Test func `no spam makes clients offer more than a hundred times the minimum`() {
+        let spam = GasOffer(maxFee: Amount(.max), gasLimit: 1)
+        let rival = FeeEstimate.offerToExceed([spam, spam, spam], floor: Ratio(1, 1_000))
+        #expect(rival == GasOffer(maxFee: Amount(100), gasLimit: 1_000))
+    }
+
+    @Test mutating func `filling blocks costs what the manual says`() throws {
+        let blocksPerDay = Milliseconds.day / net.chain.parameters.blockInterval
+        let price = try AttackPrices.figures("Fill every block")[0] * Community.token / blocksPerDay
+        // Earlier offers of the same price go first, so the minimum price is enough.
+        try flood(count: 680, price: 1)
+        let honest = try offer(Self.transfer, lane: 0, gas: 50_000, price: 1)
+        #expect(try !nextBlock().contains(honest))
+        #expect((price * 97 / 100...price * 103 / 100).contains(lastFees))
+        #expect(try nextBlock().contains(honest))
+        #expect((price * 85 / 100..<price).contains(lastFees))
     }
 
     @Test mutating func `one balance cannot back many offers`() throws {

@@ -1,83 +1,150 @@
 import Chain
-import Foundation
+import Codec
+import Cryptography
+import StateTree
 import Testing
 
 @testable import Ledger
+@testable import LedgerFixtures
 
-/// The figures of the manual's page on attacks, computed from the rules.
+/// Carries out the attacks of `AttackCosts.md` with slightly more and slightly less than their
+/// price. `CensorshipTests` has the one on block space.
 @Suite struct AttackCostsTests {
-    private static func page() throws -> String {
-        let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-            .appendingPathComponent("Sources/Ledger/Ledger.docc/AttackCosts.md")
-        return try String(contentsOf: file, encoding: .utf8)
-    }
+    /// In percent of the price. The margin covers the rewards that accrue during an attack.
+    private static let budgets: [UInt64] = [97, 103]
 
-    /// `1,200,000`.
-    private static func text(_ number: UInt64) -> String {
-        var digits = String(number)
-        var groups: [String] = []
-        while digits.count > 3 {
-            groups.insert(String(digits.suffix(3)), at: 0)
-            digits.removeLast(3)
-        }
-        return ([digits] + groups).joined(separator: ",")
-    }
+    private static let votes: [(attack: String, decision: Decision)] = [
+        ("Pass a small spend", .payBob(900)), ("Pass a medium spend", .payBob(9_000)),
+        ("Pass a medium spend", .setting(.minDelegation, to: 2)),
+        ("Pass a medium spend", .setting(.maxValidators, to: 30)),
+        ("Pass a large spend", .payBob(90_000)),
+        ("Pass a protocol change", .setting(.blockGasLimit, to: 50_000_000)),
+        ("Lower another track's quorum", .setting(.track(.text, .quorum), to: Ratio(12, 100))),
+        ("Pass any other constitution", .payBob(200_000)),
+        ("Pass it against everybody", .payBob(200_000)),
+    ]
 
-    private static let young = AttackedChain.young
-    private static let grown = AttackedChain.grown
-
-    @Test(arguments: [Ratio(1, 3), Ratio(2, 3)])
-    func `the page says what a part of the power costs`(_ part: Ratio) throws {
-        let young = Self.young.power(part)
-        let grown = Self.grown.power(part)
-        let row =
-            "| \(Self.text(young.tokens)) bonded, counted after \(young.hours / 24) days "
-            + "| \(Self.text(grown.tokens)), after \(grown.hours / 24) days |"
-        #expect(try Self.page().contains(row), "\(row)")
-    }
-
-    @Test func `the page says what decisions cost`() throws {
-        let parameters = Self.young.parameters
-        let staked = Self.young.staked * AttackedChain.token
-        let supply = Self.young.supply * AttackedChain.token
-        func tokens(_ amount: UInt64?) -> String { Self.text((amount ?? 0) / AttackedChain.token) }
-        func blockade(_ friends: UInt64) -> String {
-            let lines = Track.allCases.filter { $0 != .fast }
-            return tokens(
-                lines.reduce(0) {
-                    $0
-                        + parameters.blockade(
-                            of: $1, against: friends * AttackedChain.token, .two
-                        ).price
-                })
-        }
-        let highest = parameters.row(.constitution)
-        func pass(against votes: UInt64) -> String {
-            tokens(
-                highest.newStakeToPass(beside: staked, opposed: votes, upTo: supply - staked))
-        }
-        let destroyed = tokens(
-            parameters.row(.text).stakeToDestroyDeposits(of: staked, .two))
-        let days = GovernancePricesTests().days(toTake: 50, .two)
-        let page = try Self.page()
-        for row in [
-            "can deposit 1,000 tokens | \(blockade(1_000)) deposited |",
-            "against 10,000 tokens | \(blockade(10_000)) deposited |",
-            "nobody else votes on | \(destroyed) at stake |",
-            "nobody else votes on | \(pass(against: 0)) bonded besides",
-            "against everybody else | \(pass(against: staked)) |",
-            "after that | \(days) days of won votes |",
-        ] {
-            #expect(page.contains(row), "\(row)")
+    @Test(
+        arguments: [("Halt the chain", Ratio(1, 3)), ("Control consensus", Ratio(2, 3))], budgets)
+    func `gaining consensus power`(row: (attack: String, share: Ratio), budget: UInt64) throws {
+        let figures = try AttackPrices.figures(row.attack)
+        for (net, price) in [(try Mainnet.young(), figures[0]), (try grown(), figures[1])] {
+            try net.bond(price * budget / 100)
+            let day = try (0..<20 as Range<UInt64>).first { _ in
+                try net.wait(days: 1)
+                return row.share.isReached(
+                    by: net.memberPower, of: net.chain.instance.validators.totalPower)
+            }
+            #expect(day == (budget > 100 ? figures[2] : nil))
         }
     }
 
-    @Test func `the page says what room costs`() throws {
-        let page = try Self.page()
-        let blocks = "| \(Self.text(Self.young.blocksPerDay)) tokens of fees |"
-        let balances = "| \(Self.text(Self.young.millionBalances)) tokens, as long as they exist |"
-        #expect(page.contains(blocks), "\(blocks)")
-        #expect(page.contains(balances), "\(balances)")
+    private func grown() throws -> Mainnet {
+        try Mainnet(age: 0) { genesis in
+            genesis.delegations = []
+            genesis.validators = Community.validators(
+                selfBond: Amount(500_000_000 * Community.token / 6))
+            genesis.fund { .whole($0 == Mainnet.alice ? 1_500_000_000 : 1) }
+        }
+    }
+
+    @Test(arguments: votes, budgets)
+    func `passing a proposal`(row: (attack: String, decision: Decision), budget: UInt64) throws {
+        let figures = try AttackPrices.figures(row.attack)
+        let net = try Mainnet.young()
+        try net.bond(figures[0] * budget / 100)
+        try net.wait(days: 15)
+        let id = try net.propose([row.decision])
+        try net.vote(.allYes, on: id, by: [Mainnet.alice])
+        if row.attack.hasSuffix("everybody") {
+            try net.vote(BallotWeights(no: 10_000), on: id, by: Community.operators)
+        }
+        #expect(try net.outcome(of: id) == (budget > 100 ? .executed : .rejected))
+    }
+
+    @Test(arguments: budgets)
+    func `burning deposits`(budget: UInt64) throws {
+        let net = try Mainnet.young()
+        try net.bond(AttackPrices.figures("Burn the deposits")[0] * budget / 100)
+        try net.wait(days: 8)
+        let id = try net.propose([])
+        try net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
+        try net.outcome(of: id)
+        #expect(try net.proposal(id).deposit.refund == (budget > 100 ? DepositRefund.none : .all))
+    }
+
+    @Test(arguments: [("1,000", 1_000), ("10,000", 10_000)] as [(String, UInt64)], budgets)
+    func `blocking every track`(backers: (text: String, tokens: UInt64), budget: UInt64) throws {
+        let net = try Mainnet.young(age: 15)
+        let funds = Amount.whole(backers.tokens)
+        var (price, opened) = (UInt64(0), 0)
+        for decisions in [[]] + Self.votes.prefix(7).map({ [$0.decision] }) {
+            let kind = try GovernanceQueries.classify(decisions, over: net.chain.state)
+            guard kind.requiredDeposit <= funds else { continue }
+            let plan = net.chain.parameters.blockade(of: kind.track, against: funds.value, .newest)
+            price += plan.price
+            for deposit in plan.deposits {
+                _ = try net.propose(decisions, deposit: Amount(deposit * min(budget, 100) / 100))
+            }
+            if try net.proposal(net.propose(decisions, deposit: funds)).status == .voting {
+                opened += 1
+            }
+        }
+        #expect((opened == 0) == (budget > 100))
+        #expect(
+            try price / Community.token
+                == AttackPrices.figures("Block backers with \(backers.text) ")[0])
+    }
+
+    @Test func `taking half of the treasury`() throws {
+        let net = try Mainnet.young(age: 15)
+        let (treasury, before) = (net.treasury, net.tokens(of: Mainnet.bob))
+        // Every limit is oversubscribed, in thousandths of the treasury.
+        for share in [320, 320, 320, 98, 85, 85] as [UInt64] {
+            _ = try net.approve(.payBob(treasury * share / 1_000))
+        }
+        let day = try (0..<90 as Range<UInt64>).first { _ in
+            try net.wait(days: 1)
+            return net.tokens(of: Mainnet.bob) >= before + treasury / 2
+        }
+        #expect(try day == AttackPrices.figures("Take half of the treasury")[0])
+    }
+
+    @Test func `creating balances`() throws {
+        let net = try Mainnet.young()
+        let each =
+            try AttackPrices.figures("Hold a million balances")[0] * Community.token / 1_000_000
+        func payment(_ number: Int, _ amount: UInt64) -> Action {
+            let recipient = Address(Digest(.seed, Assembler.bytes(UInt64(number))).bytes)
+            return .transfer(to: recipient, asset: .native, amount: Amount(amount))
+        }
+        #expect(try net.attempt(payment(0, each - 1)) == "bank.balance_too_small")
+        for block in 0..<(AttackPrices.isFullScale ? 200 : 1) {
+            let batch = (0..<100).map { index in
+                let payments = (0..<50).map { payment(5_000 * block + 50 * index + $0, each) }
+                var transaction = net.chain.transaction(payments, from: Mainnet.alice)
+                transaction.sequence += UInt64(index)
+                return net.chain.signed(transaction)
+            }
+            #expect(
+                try net.chain.append(batch).execution.receipts.count(where: \.status.isOK) == 100)
+        }
+    }
+
+    /// A sponsor pays for the first transaction of an account that has no balance.
+    @Test(arguments: [0, 1] as [UInt16])
+    func `holding state for fees alone`(lane: UInt16) throws {
+        let net = try Mainnet.young()
+        try net.send(.staking(.claim))
+        let key = Community.signingKey(999).publicKey
+        var transaction = net.chain.transaction([.account(.stop)], from: Address(key), lane: lane)
+        (transaction.feePayer, transaction.maxFee) = (Mainnet.alice, Amount(10_000))
+        let signatures = [key, Community.keys[6]].map {
+            TransactionSignature(key: $0, signature: Community.signature)
+        }
+        let (receipt, bytes) = try net.measure(
+            SignedTransaction(transaction: transaction, signatures: signatures))
+        let perGigabyte = try #require(receipt).fee.value * 1_000 / UInt64(bytes)
+        #expect(try perGigabyte >= AttackPrices.figures("Add a gigabyte")[0])
     }
 }

@@ -1,0 +1,18 @@
+import Foundation
+import Testing
+
+/// The prices in `AttackCosts.md`. Tests attack with the manual's own figures.
+enum AttackPrices {
+    /// Set by `.ci/run long-attacks`.
+    static let isFullScale = ProcessInfo.processInfo.environment["ALTHING_FULL_SCALE"] != nil
+
+    /// The numbers after the first cell of the table row that starts with these words.
+    static func figures(_ attack: String) throws -> [UInt64] {
+        let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+            .appendingPathComponent("../../../Sources/Ledger/Ledger.docc/AttackCosts.md")
+        let rows = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
+        let row = try #require(rows.first { $0.hasPrefix("| " + attack) })
+        let cells = row.dropFirst().drop { $0 != "|" }.filter { $0 != "," }
+        return cells.split { !$0.isNumber }.compactMap { UInt64($0) }
+    }
+}
