@@ -70,6 +70,14 @@ public struct ContractFolder: Sendable {
         return try? Image(checking: image)
     }
 
+    /// The files that were changed, added or removed in this directory's copy of the SDK.
+    public var modifiedSDKFiles: [String] {
+        guard let own = try? inputs().sdk else { return [] }
+        let shipped = EmbeddedFiles.inFolder("SDK")
+        return Set(own.keys).union(shipped.keys).sorted()
+            .filter { $0 != "TOOLCHAIN" && own[$0] != shipped[$0] }.map { "SDK/\($0)" }
+    }
+
     /// Builds the contract and leaves its folder as it is.
     public func compile(anyToolchain: Bool = false) throws(KitError) -> (image: Image, elf: [UInt8])
     {

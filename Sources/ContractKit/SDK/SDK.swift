@@ -129,7 +129,7 @@ var height: UInt64 { fact(at: 64) }
 /// The block's time in milliseconds since 1970, for dates that people agreed on.
 var date: UInt64 { fact(at: 72) }
 /// The chain's time in milliseconds, for periods in which people must act: it stands still while
-/// the chain does and, from protocol version 3, while any contract is paused.
+/// the chain does.
 var now: UInt64 { fact(at: 80) }
 
 enum Milliseconds {

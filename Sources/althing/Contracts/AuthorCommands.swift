@@ -70,9 +70,9 @@ extension ContractCommand {
             }
             var failed: [ContractScenario.Mismatch] = []
             for path in folder.scenarioPaths {
-                let report = ContractScenario(text: try GivenText.read(fileOrInput: path))
-                    .run(own: (folder, image))
-                if update, !report.mismatches.isEmpty {
+                let text = try GivenText.read(fileOrInput: path)
+                let report = ContractScenario(text: text).run(own: (folder, image))
+                if update, report.updatedText != text {
                     try report.updatedText.write(toFile: path, atomically: true, encoding: .utf8)
                 }
                 show(report, of: path)
@@ -120,22 +120,38 @@ extension ContractCommand {
                   althing contract verify $vault vault
                 """)
 
-        @Argument(help: "The contract's address.") var contract: String
+        @Argument(help: "The contract's address, or a code digest from a proposal.") var contract:
+            String
         @Argument(help: ContractCode.help) var code: String
         @OptionGroup var build: BuildOptions
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let found = try await CallDesk(options).contract(contract).code.digest
+            let found = try await codeDigest()
             let built = try await ContractCode(named: code, build, options).digest
             guard built == found else {
                 throw CommandError(
                     "contract.differs", "the contract has the code \(found); \(code) is \(built)",
                     hint: "sources, SDK and toolchain must all be the author's")
             }
-            options.output.show(JSON.object(["code": .string(found.hex)]), id: found.hex) {
+            let modified = ContractFolder(path: code).modifiedSDKFiles
+            if !modified.isEmpty {
+                Console.note(
+                    "warning: the SDK differs from this release's in "
+                        + printable(modified.joined(separator: ", "))
+                        + ". Review these files too: they can change what the contract does.")
+            }
+            let json = JSON.object([
+                "code": .string(found.hex), "modifiedSDK": .array(modified.map { .string($0) }),
+            ])
+            options.output.show(json, id: found.hex) {
                 ["the contract has the code of \(code)", "code  \(found)"]
             }
+        }
+
+        private func codeDigest() async throws -> Digest {
+            if let digest = Digest(hex: contract) { return digest }
+            return try await CallDesk(options).contract(contract).code.digest
         }
     }
 }
