@@ -81,6 +81,8 @@ extension NodeCommand.Config {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
+            let lock = EditLock(options.file)
+            defer { lock?.release() }
             let old = try NodeSettings.text(options.file)
             let new: String
             do {

@@ -47,6 +47,35 @@ import Testing
         Address(GenesisSample.key(number).publicKey).text()
     }
 
+    @Test func `concurrent commands lose no account and no contact`() throws {
+        let folder = try draft()
+        let (file, home) = (folder.genesis, folder.path)
+        let before = try GenesisFile.read(file).accounts.count
+        let addresses = (100..<124).map(address)
+        let group = DispatchGroup()
+        for (index, address) in addresses.enumerated() {
+            group.enter()
+            Thread.detachNewThread {
+                var genesis = try? GenesisCommand.parseAsRoot([
+                    "add-account", address, "1", "-q", "--genesis", file, "--home", home,
+                ])
+                var contact = try? ContactsCommand.parseAsRoot([
+                    "add", "c\(index)", address, "-q", "--home", home,
+                ])
+                try? genesis?.run()
+                try? contact?.run()
+                group.leave()
+            }
+        }
+        group.wait()
+        #expect(try GenesisFile.read(file).accounts.count == before + 24)
+        #expect(try Keystore.open(home: home).contacts.all().count == 24)
+        #expect(
+            try !FileManager.default.contentsOfDirectory(atPath: folder.path).contains {
+                $0.hasSuffix(".lock")
+            })
+    }
+
     private func draft() throws -> Folder {
         let folder = try Folder()
         try folder.run(

@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Cryptography
 import Foundation
+import KeyTool
 import Ledger
 import Terminal
 import Texts
@@ -154,6 +155,8 @@ extension GenesisCommand {
             guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
                 throw CommandError("file.missing", "there is no folder \(folder)", exit: .notFound)
             }
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
             let genesis = try options.read()
             var entries: [(file: String, entry: GenesisEntry)] = []
             var damaged: [String] = []

@@ -154,6 +154,8 @@ extension GenesisCommand {
         @OptionGroup var keystore: KeystoreOptions
 
         func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
             var genesis = try options.read()
             let balance = try genesis.amount(amount, "the amount")
             let found = try keystore.address(of: account, prefix: genesis.prefix)
@@ -172,6 +174,12 @@ extension GenesisCommand {
                 Console.note("warning: " + GenesisAdvice.tooLittle(genesis))
             }
             genesis.accounts.removeAll { $0.address == found.address }
+            guard genesis.accounts.count < Genesis.accountsMax else {
+                throw CommandError(
+                    "genesis.too_many_accounts",
+                    "a genesis holds at most \(Genesis.accountsMax) accounts",
+                    hint: "fund the others by transfer after launch", exit: .refused)
+            }
             genesis.accounts.append(
                 GenesisAccount(
                     address: found.address, balances: [AssetBalance(amount: balance)],
@@ -207,6 +215,8 @@ extension GenesisCommand {
         @OptionGroup var keystore: KeystoreOptions
 
         func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
             var genesis = try options.read()
             // A name of the draft may be that of a key on another machine.
             let index =
@@ -244,6 +254,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
             let genesis = try options.read()
             let entry = try GenesisFile.readEntry(file)
             let changed = try genesis.adding([(file, entry)], replacing: replace)
@@ -266,6 +278,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
             var genesis = try options.read()
             let word = validator.trimmingInvisible
             let address = Address(given: word, prefix: genesis.prefix)
@@ -311,6 +325,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
             var genesis = try options.read()
             for change in changes { try genesis.set(change) }
             try options.write(genesis, changes.joined(separator: "\n"))

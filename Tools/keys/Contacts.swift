@@ -54,14 +54,18 @@ public struct Contacts: Sendable {
     }
 
     public func add(_ contact: Contact) throws {
-        try write(try all().filter { $0.name != contact.name } + [contact])
+        try edit { $0.filter { $0.name != contact.name } + [contact] }
     }
 
     func remove(_ name: String) throws {
-        try write(try all().filter { $0.name != name })
+        try edit { $0.filter { $0.name != name } }
     }
 
-    private func write(_ contacts: [Contact]) throws {
+    private func edit(_ change: ([Contact]) -> [Contact]) throws {
+        try? FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
+        let lock = EditLock(file)
+        defer { lock?.release() }
+        let contacts = change(try all())
         let prefix = ChainPrefix.of(home: home)
         let json = JSON.object(
             contacts.sorted { $0.name < $1.name }
@@ -69,7 +73,6 @@ public struct Contacts: Sendable {
                     JSON.Member($0.name, .string($0.key?.hex ?? $0.address.text(prefix: prefix)))
                 })
         do {
-            try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
             try PrivateFile.replace(file, bytes: Array((json.pretty + "\n").utf8))
         } catch {
             throw CommandError("contacts.write", "\(file) cannot be written")

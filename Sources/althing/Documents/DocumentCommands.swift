@@ -149,6 +149,8 @@ struct DocumentsCommand: ParsableCommand {
             // In a folder that is no node's, the file would keep nothing out.
             _ = try NodeSettings.text(folder.configuration)
             let file = folder.refusedDocuments
+            let lock = EditLock(file)
+            defer { lock?.release() }
             let old =
                 FileManager.default.fileExists(atPath: file)
                 ? try GivenText.read(file: file, atMost: GivenText.largeBytesMax) : ""
