@@ -76,6 +76,16 @@ import Testing
             })
     }
 
+    @Test func `accounts are compared by address`() {
+        func list(_ names: String) -> JSON {
+            .array(names.map { JSON.object(["address": .string(String($0))]) })
+        }
+        #expect(differences(list("bcd"), list("abcd")) == [#"[a]: nothing → {"address":"a"}"#])
+        #expect(
+            differences(list("ab"), list("ba"), at: "accounts") == ["accounts: the order differs"])
+        #expect(differences(list("a"), list("aa")).count == 1)
+    }
+
     private func draft() throws -> Folder {
         let folder = try Folder()
         try folder.run(
