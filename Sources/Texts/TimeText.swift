@@ -5,9 +5,11 @@ import Chain
 /// Days are counted by the civil calendar algorithms of Howard Hinnant ("chrono-compatible
 /// low-level date algorithms"), in whole numbers.
 public enum TimeText {
+    private static let millisecondsMax: UInt64 = 253_402_300_799_999
+
     public static func print(_ time: Timestamp) -> String {
         // Beyond year 9999 the form has no room; no clock that a node accepts comes near it.
-        let milliseconds = min(time.milliseconds, 253_402_300_799_999)
+        let milliseconds = min(time.milliseconds, millisecondsMax)
         let (year, month, day) = civil(fromDays: milliseconds / 86_400_000)
         let rest = milliseconds % 86_400_000
         let date = "\(padded(year, 4))-\(padded(month, 2))-\(padded(day, 2))"
@@ -17,12 +19,27 @@ public enum TimeText {
         return "\(date)T\(hours):\(minutes):\(seconds).\(padded(rest % 1_000, 3))Z"
     }
 
-    /// A time in UTC of the years 1970 to 9999, with or without a fraction of one to three digits;
-    /// nil for anything else.
+    /// An RFC 3339 time from 1970 to 9999, in UTC or with an offset; nil for anything else. Digits
+    /// below a millisecond are dropped.
     public static func parse(_ text: String) -> Timestamp? {
-        let utf8 = Array(text.utf8)
-        guard utf8.count >= 20, utf8.last == UInt8(ascii: "Z"), utf8[4] == UInt8(ascii: "-"),
-            utf8[7] == UInt8(ascii: "-"), utf8[10] == UInt8(ascii: "T"),
+        let utf8 = Array(text.uppercased().utf8)
+        if utf8.last == UInt8(ascii: "Z") { return local(Array(utf8.dropLast())) }
+        let zone = Array(utf8.suffix(6))
+        guard let time = local(Array(utf8.dropLast(6))), zone[3] == UInt8(ascii: ":"),
+            let hours = number(zone[1..<3]), let minutes = number(zone[4...]), hours < 24,
+            minutes < 60
+        else { return nil }
+        let offset = hours * Milliseconds.hour + minutes * Milliseconds.minute
+        if zone[0] == UInt8(ascii: "+"), offset <= time.value { return time.lowered(by: offset) }
+        guard zone[0] == UInt8(ascii: "-"), time.value + offset <= millisecondsMax else {
+            return nil
+        }
+        return time.advanced(by: offset)
+    }
+
+    private static func local(_ utf8: [UInt8]) -> Timestamp? {
+        guard utf8.count >= 19, utf8[4] == UInt8(ascii: "-"),
+            utf8[7] == UInt8(ascii: "-"), "T ".utf8.contains(utf8[10]),
             utf8[13] == UInt8(ascii: ":"), utf8[16] == UInt8(ascii: ":"),
             let year = number(utf8[0..<4]), let month = number(utf8[5..<7]),
             let day = number(utf8[8..<10]), let hour = number(utf8[11..<13]),
@@ -34,12 +51,12 @@ public enum TimeText {
         // A day that the month does not have comes back as another date.
         guard civil(fromDays: days) == (year, month, day) else { return nil }
         var milliseconds: UInt64 = 0
-        if utf8.count > 20 {
-            let fraction = utf8[20..<utf8.count - 1]
-            guard utf8[19] == UInt8(ascii: "."), (1...3).contains(fraction.count),
+        if utf8.count > 19 {
+            let fraction = utf8[20...]
+            guard utf8[19] == UInt8(ascii: "."), (1...9).contains(fraction.count),
                 let digits = number(fraction)
             else { return nil }
-            milliseconds = digits * [0, 100, 10, 1][fraction.count]
+            milliseconds = fraction.reduce(digits * 1_000) { value, _ in value / 10 }
         }
         let seconds = days * 86_400 + hour * 3_600 + minute * 60 + second
         return Timestamp(seconds * 1_000 + milliseconds)
