@@ -11,6 +11,9 @@ enum SettingsFile {
     /// Each key as `section.name` with its value as text; lists are separated by commas.
     static func entries(of toml: String) throws(ConfigurationError) -> [(String, String)] {
         try checkHeaders(of: toml)
+        if let problem = SettingsScanner(Array(toml.utf8)).hazard {
+            throw ConfigurationError(problems: [problem])
+        }
         let root: TOMLTable
         do {
             root = try TOMLTable(string: toml)
@@ -65,7 +68,7 @@ enum SettingsFile {
             let text = line.trimmingCharacters(in: .whitespaces)
             guard text.hasPrefix("[") else { continue }
             let code = text.prefix { $0 != "#" }.trimmingCharacters(in: .whitespaces)
-            let name = code.dropFirst().dropLast()
+            let name = code.dropFirst().dropLast().trimmingCharacters(in: .whitespaces)
             let isPlain = name.utf8.allSatisfy {
                 (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0)
                     || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0)
@@ -192,6 +195,33 @@ private struct SettingsScanner {
         return end > start && bytes[end - 1] == UInt8(ascii: "\r") ? end - 1 : end
     }
 
+    /// The first mistake on which the TOML library might abort instead of reporting it: a wrong
+    /// closing bracket, or unquoted text that is not plain ASCII or looks like a date.
+    var hazard: String? {
+        var brackets: [Unicode.Scalar] = []
+        var position = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
+        func problem(_ text: String) -> String {
+            "line \(bytes[..<position].count { $0 == 0x0A } + 1): \(text)"
+        }
+        while position < bytes.count {
+            let followsDigit = position > 0 && (0x30...0x39).contains(bytes[position - 1])
+            switch Unicode.Scalar(bytes[position]) {
+            case "\"", "'": position = endOfString(from: position) - 1
+            case "#": position = endOfLine(from: position) - 1
+            case "[": brackets.append("]")
+            case "{": brackets.append("}")
+            case let bracket where bracket == "]" || bracket == "}":
+                if brackets.popLast() != bracket { return problem("unexpected `\(bracket)`") }
+            case "-" where followsDigit, ":" where followsDigit:
+                return problem("put this value in quotes")
+            case " "..."~", "\t", "\r", "\n": break
+            default: return problem("unexpected character outside quotes")
+            }
+            position += 1
+        }
+        return nil
+    }
+
     /// The next key or header.
     mutating func next() -> Entry? {
         while index < bytes.count {
@@ -199,7 +229,7 @@ private struct SettingsScanner {
             let line = String(decoding: bytes[index..<end], as: UTF8.self)
                 .trimmingCharacters(in: .whitespaces)
             if line.hasPrefix("[") {
-                section = String(line.dropFirst().prefix { $0 != "]" })
+                section = line.dropFirst().prefix { $0 != "]" }.trimmingCharacters(in: .whitespaces)
                 let start = index
                 skipLine(from: end)
                 return Entry(section: section, name: "", value: start..<end)
@@ -263,6 +293,8 @@ private struct SettingsScanner {
             let isEscape = quote == UInt8(ascii: "\"") && bytes[position] == UInt8(ascii: "\\")
             position += isEscape ? 2 : 1
         }
+        // A multi-line string may end in quotes of its own.
+        while isLong, bytes.dropFirst(position + mark.count).first == quote { position += 1 }
         return min(position + mark.count, bytes.count)
     }
 }
