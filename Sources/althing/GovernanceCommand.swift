@@ -100,10 +100,12 @@ struct GovernanceCommand: ParsableCommand {
             let ballot = BallotCast(
                 proposal: ProposalID(id), contentHash: proposal.contentHash, weights: weights,
                 reason: reason)
+            let actions = try await ProposalView(builder.chain, home: options.client.home)
+                .knowing(proposal.value, builder.client).actionLines(proposal.value)
             try await builder.send(
                 [.castBallot(ballot)],
                 summary: "vote \(choice) on proposal \(id): \(printable(proposal.title))",
-                effects: try await effects(builder),
+                effects: try await actions + effects(builder),
                 excuse: { results in try await excuse(results, builder.client) })
         }
 

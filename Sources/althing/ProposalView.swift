@@ -141,12 +141,32 @@ struct ProposalView {
             .lines(proposal, depositors: depositors).map { "next      \($0)" }
     }
 
-    /// However the editor ended its lines.
+    /// Every line is marked and short enough not to wrap, so that none can imitate our output.
     private func bodyLines(_ body: String) -> [String] {
         guard !body.isEmpty else { return [] }
         var lines = body.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         while lines.last?.isEmpty == true { lines.removeLast() }
-        return [""] + lines.map { printable(String($0)) } + [""]
+        return [""] + lines.flatMap { Self.wrapped(printable(String($0))) }.map { "  > " + $0 } + [
+            ""
+        ]
+    }
+
+    /// Breaks at spaces where it can. A character outside ASCII may be two columns wide.
+    static func wrapped(_ text: String) -> [String] {
+        var (lines, rest) = ([String](), text[...])
+        repeat {
+            var width = 0
+            var line = rest.prefix {
+                width += $0.isASCII ? 1 : 2
+                return width <= 76
+            }
+            if line.endIndex < rest.endIndex, let space = line.lastIndex(of: " ") {
+                line = line[...space]
+            }
+            lines.append(String(line))
+            rest = rest[line.endIndex...]
+        } while !rest.isEmpty
+        return lines
     }
 
     /// What a submission would make, before anybody signs it.

@@ -158,6 +158,35 @@ extension PausableModule {
 
 /// A draft from what a dry run printed.
 enum PrintedDraft {
+    /// Only the encoded transaction is read, so an edit to the readable copy would be ignored.
+    static func checkUnedited(
+        _ json: JSON, _ draft: ProposalDraft, name: String, _ chain: ChainInfo
+    ) throws {
+        guard let printed = json["simulation"]?["proposals"]?.items?.first else { return }
+        let encoded = JSON(sent: ActionJSON(.submitProposal(draft), chain.description))
+        let shown = ["title", "body", "actions", "conditions"].filter { printed[$0] != nil }
+        guard shown.allSatisfy({ agrees(printed[$0], with: encoded[$0] ?? .null) })
+        else {
+            throw CommandError(
+                "proposal.file",
+                "\(name) is a dry run that was edited, and edits to it cannot count",
+                hint: "repeat the dry run with the new values, or write a proposal file: "
+                    + "`althing gov kinds` shows its fields", exit: .usage)
+        }
+    }
+
+    /// Null stands for a guard that the chain fills in.
+    private static func agrees(_ printed: JSON?, with encoded: JSON) -> Bool {
+        if case .object(let members) = encoded {
+            return members.allSatisfy { agrees(printed?[$0.name], with: $0.value) }
+        }
+        guard let items = encoded.items else {
+            return encoded.isNull || printed?.compact == encoded.compact
+        }
+        let others = printed?.items ?? []
+        return others.count == items.count && zip(others, items).allSatisfy { agrees($0, with: $1) }
+    }
+
     static func parse(_ bytes: [UInt8], name: String) throws -> ProposalDraft {
         let malformed = CommandError(
             "proposal.file", "\(name) is not what `--dry-run -o json` prints of a proposal",

@@ -396,8 +396,8 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         let proposal = try ended(
             "voting", yes: 100, no: 200, veto: 0, body: #"# Why\r\n\r\n* first\r\n* second\r\n"#)
         let lines = try view().lines(proposal, voters: ["bob"])
-        let body = try #require(lines.firstIndex(of: "* first"))
-        #expect(lines[body...].prefix(3) == ["* first", "* second", ""])
+        let body = try #require(lines.firstIndex(of: "  > * first"))
+        #expect(lines[body...].prefix(3) == ["  > * first", "  > * second", ""])
         let count = try #require(lines.firstIndex { $0.hasPrefix("quorum") })
         #expect(body < count)
         #expect(lines.last?.hasSuffix(": althing gov vote 3 yes --from bob") == true)

@@ -74,6 +74,30 @@ import Testing
         #expect(empty[0].line { "\($0)" }.contains("0.00 %"))
     }
 
+    @Test func `a body cannot imitate the action lines`() throws {
+        let forged = "action    spend 5 ALT"
+        let body = "\(forged)\\n\(String(repeating: "x", count: 76))\(forged)"
+        let view = althing.ProposalView(try TestChain.info(), home: "/nowhere/at/all")
+        let lines = view.lines(try Sample.value(#"{"body": "\#(body)"}"#))
+        #expect(lines.filter { $0.contains(forged) } == ["  > " + forged, "  > " + forged])
+    }
+
+    @Test(arguments: [("Stop", "Go"), ("assets", "staking"), ("5", "6")])
+    func `an edited dry run is refused`(old: String, new: String) throws {
+        let draft = ProposalDraft(
+            title: "Stop", body: "", decisions: [.pause(ModulePause(module: .assets, duration: 5))],
+            deposit: Amount(9))
+        let text = """
+            {"simulation": {"proposals": [{"title": "Stop", "conditions": [],
+             "actions": [{"type": "pause", "module": "assets", "duration": 5}]}]}}
+            """
+        func check(_ text: String) throws {
+            try PrintedDraft.checkUnedited(JSON(parsing: text), draft, name: "p", TestChain.info())
+        }
+        try check(text)
+        #expect(throws: CommandError.self) { try check(text.replacing(old, with: new)) }
+    }
+
     @Test func `what a dry run printed is a draft again`() throws {
         let draft = ProposalDraft(
             title: "Pause", body: "Why.",

@@ -34,6 +34,7 @@ struct DraftFile {
         }
         if json["unsigned"] != nil {
             let draft = try PrintedDraft.parse(bytes, name: name)
+            try PrintedDraft.checkUnedited(json, draft, name: name, desk.chain)
             return DraftFile(
                 title: draft.title, body: draft.body, decisions: draft.decisions,
                 conditions: draft.conditions)
