@@ -9,7 +9,7 @@ extension Sentences {
             - Ask for its fate by its hash.
         tx.sequence_too_low
             The sequence was used already; the next one is {expected}.
-            - Read the account's sequence and sign again.
+            - This very transaction may have used it. Check the history, or you may pay twice.
         tx.sequence_too_far
             The sequence is too far ahead; the next one is {expected}.
             - Send the transactions before it first.

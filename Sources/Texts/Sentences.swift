@@ -35,7 +35,7 @@ public enum Sentences {
             - Use a lower height, or lane 0.
         tx.sequence_too_low
             The sequence {found} was used already; the next one is {expected}.
-            - Read the account's sequence and sign again.
+            - This very transaction may have used it. Check the history, or you may pay twice.
         tx.sequence_too_high
             The sequence is {found}; the next one is {expected}.
             - Send the transactions before it first.

@@ -274,9 +274,9 @@ final class TransactionBuilder {
             } catch let error as CommandError
                 where TransactionPlanner.takenSequence.contains(error.code)
             {
-                Console.note("sequence \(transaction.sequence) is taken; once more with the next")
                 try await Task.sleep(for: .milliseconds(Int64.random(in: 5...50)))
                 try await planner.moveOn(&plan)
+                Console.note("sequence \(transaction.sequence) is taken; once more with the next")
                 guard plan.transaction.maxFee > transaction.maxFee else { continue }
                 Console.note("  highest fee  \(chain.text(plan.transaction.maxFee))")
                 try confirm()

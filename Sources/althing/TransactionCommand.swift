@@ -10,7 +10,9 @@ import Terminal
 struct TransactionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tx", abstract: "Show, wait for, make and submit transactions.",
-        subcommands: [Show.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self])
+        subcommands: [
+            Show.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self, Cancel.self,
+        ])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -146,6 +148,9 @@ struct TransactionCommand: ParsableCommand {
                 """)
         var file: String
 
+        @Flag(help: "Submit a --save file even if its dry run fails, which uses up its signatures.")
+        var force = false
+
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
@@ -162,8 +167,17 @@ struct TransactionCommand: ParsableCommand {
             let client = try options.client()
             for signed in all {
                 let json = JSON.object(["hash": .string(signed.id.hex)])
-                options.output.show(json, id: signed.id.hex) { ["hash  \(signed.id)"] }
+                let show = {
+                    options.output.show(json, id: signed.id.hex) { ["hash  \(signed.id)"] }
+                }
+                // A script waits for the hash that -q prints, so it gets none of a refused one.
+                if !options.quiet { show() }
+                let earlier = try? await client.trusting.get(Routes.transaction, signed.id).value
+                if let earlier, earlier.status == "failed" {
+                    try TransactionView.checkSuccess(earlier)
+                }
                 try await client.send(signed)
+                if options.quiet { show() }
                 for address in signed.transaction.createdAccounts {
                     let text = try await ChainInfo(client).text(address)
                     options.output.note(["when it is final, the new account is \(text)"])
@@ -189,12 +203,20 @@ struct TransactionCommand: ParsableCommand {
                     hint: "each adds a signature with the command `tx sign`", exit: .refused)
             }
             // The very same bytes may be sent again: a script asks so what became of them.
-            if let error = CommandError.spent(trial.code),
+            if let error = CommandError.spent(trial.code) ?? failure(of: trial.value),
                 (try? await client.trusting.get(Routes.transaction, signed.id)) == nil
             {
                 throw error
             }
             return [signed.encoded()]
+        }
+
+        private func failure(of trial: SimulationJSON) -> CommandError? {
+            guard trial.code != "ok", !force else { return nil }
+            return CommandError(
+                printable(trial.code), printable(trial.error ?? "the transaction would fail"),
+                hint: (trial.hint.map { printable($0) + " " } ?? "")
+                    + "Nothing was sent, so you can submit the same file later.")
         }
 
         /// The bytes of each transaction.

@@ -58,6 +58,8 @@ struct TransactionPlanner {
     let isUrgent: Bool
     /// Of the account data that a change of rights was derived from.
     var rightsVersion: UInt64?
+    /// A saved transaction whose sequence is to be used up.
+    var cancelled: Transaction?
 
     /// What an account's next transaction has to follow.
     private struct Standing {
@@ -274,6 +276,11 @@ struct TransactionPlanner {
             standing.lane = session.lane
             standing.sequence = try await sequence(of: sender, lane: session.lane)
         }
+        if let cancelled {
+            (standing.lane, standing.sequence) = (cancelled.lane, cancelled.sequence)
+            // The ledger forgets a lane after this height, which would revive a longer-lived file.
+            standing.validUntil = cancelled.validUntil
+        }
         return standing
     }
 
@@ -368,6 +375,11 @@ struct TransactionPlanner {
 
     /// Another transaction has taken the sequence meanwhile.
     func moveOn(_ plan: inout TransactionPlan) async throws {
+        guard cancelled == nil else {
+            throw CommandError(
+                "tx.sequence_taken", "the file was submitted before it could be cancelled",
+                hint: "if it is still pending, a higher --fee may replace it")
+        }
         let old = plan.transaction
         let next = try await sequence(of: old.sender, lane: old.lane)
         // The node lists no lane whose first transaction still waits.
@@ -387,6 +399,8 @@ struct TransactionPlanner {
             if options.fee == nil { try plan.offer(fee) }
             return
         }
+        // Only the same lane cancels a file, so the node's refusal has to stand.
+        guard cancelled == nil else { return }
         // The thief offers what he need not pay, or what is not his: the owner goes around him.
         let sender = plan.transaction.sender
         let sessions = try await client.trusting.get(Routes.account, chain.text(sender)).sessions

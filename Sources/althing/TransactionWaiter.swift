@@ -24,6 +24,7 @@ struct TransactionWaiter {
         while true {
             var reason = "it may still become so"
             var pending: TransactionJSON?
+            var unknown: CommandError?
             do {
                 let answer = try await client.get(Routes.transaction, hash)
                 if answer.status != "pending" { return answer }
@@ -31,7 +32,11 @@ struct TransactionWaiter {
             } catch let error as CommandError where error.exit == .notFound {
                 try checkFate(error)
                 if let sent { try await checkExpiry(of: sent) }
-                if error.code != "tx.not_found" { reason = "the node says: \(error.message)" }
+                if error.code != "tx.not_found" {
+                    reason = "the node says: \(error.message)"
+                } else if sent == nil {
+                    unknown = error
+                }
                 // A node that had no place for it may have one now, and one that was started anew
                 // has forgotten what waited. It happens once, however often it is sent.
                 if TransactionWaiter.curable.contains(error.code), let sent {
@@ -41,6 +46,12 @@ struct TransactionWaiter {
                 reason = "the node does not answer"
             }
             guard clock.now < deadline else {
+                // It may be final already, in a block that this node has pruned or not yet synced.
+                if let unknown {
+                    throw CommandError(
+                        "tx.timeout", "\(hash) is unknown to this node", hint: unknown.hint,
+                        exit: .timedOut)
+                }
                 if let pending, let missing = await missingSequence(before: pending) {
                     reason = "it has sequence \(pending.sequence.value), and \(missing) is missing"
                 } else if pending != nil,

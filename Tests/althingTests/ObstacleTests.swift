@@ -28,6 +28,16 @@ import Testing
         #expect(node.requests.count == (next < 7 ? 2 : 3))
     }
 
+    @Test func `a transaction that the node does not know is not called pending`() async throws {
+        let node = try StubNode { _ in .answer(404, #"{"code": "tx.not_found", "hint": "Pruned?"}"#)
+        }
+        let waiter = TransactionWaiter(
+            client: try Client(base: node.address), timeoutMilliseconds: 0)
+        let error = await #expect(throws: CommandError.self) { try await waiter.result(of: .zero) }
+        #expect(error?.message == "\(Digest.zero) is unknown to this node")
+        #expect(error?.hint == "Pruned?")
+    }
+
     @Test(.timeLimit(.minutes(1)))
     func `a wait counts the time for which the submission has waited`() async throws {
         let node = try StubNode { _ in .answer(404, #"{"code": "tx.not_found"}"#) }

@@ -164,8 +164,8 @@ extension CommandError {
         guard code == "tx.sequence_too_low" else { return nil }
         return CommandError(
             "tx.sequence_too_low",
-            "its place in the lane is used: most likely a copy of it was sent, seldom another "
-                + "file that drew the same lane",
+            "its place in the lane is used: most likely a copy of it was sent or it was "
+                + "cancelled, seldom another file that drew the same lane",
             hint: "look at the account before you write a new file, or it may pay twice")
     }
 }
