@@ -41,6 +41,12 @@ static const struct PageFile files[] = {
     {"js/dom.js", (const unsigned char[]){
 #embed "www/js/dom.js" suffix(, 0)
     }},
+    {"js/draft.js", (const unsigned char[]){
+#embed "www/js/draft.js" suffix(, 0)
+    }},
+    {"js/fees.js", (const unsigned char[]){
+#embed "www/js/fees.js" suffix(, 0)
+    }},
     {"js/format.js", (const unsigned char[]){
 #embed "www/js/format.js" suffix(, 0)
     }},
@@ -178,6 +184,9 @@ static const struct PageFile files[] = {
     }},
     {"js/proposals.js", (const unsigned char[]){
 #embed "www/js/proposals.js" suffix(, 0)
+    }},
+    {"js/protocol.js", (const unsigned char[]){
+#embed "www/js/protocol.js" suffix(, 0)
     }},
     {"js/rights.js", (const unsigned char[]){
 #embed "www/js/rights.js" suffix(, 0)

@@ -176,6 +176,7 @@ def found_group(world):
     world.look("group")
     world.press("Review it")
     browser.wait("It takes 2 of these 3 keys")
+    browser.wait("Storage fee")
     world.press("Back to the form")
     browser.wait("An account of several people")
     world.press("Review it")
@@ -206,14 +207,18 @@ def stake_together(world, group):
     world.look("sign")
     world.press("Sign")
     world.send()
-    event, = ask(world.net.node, f"accounts/{group}/history")["items"][0]["events"]
+    entry = ask(world.net.node, f"accounts/{group}/history")["items"][0]
+    event, = entry["events"]
     assert event == {"type": "delegated", "account": group, "validator": validator,
                      "amount": "2000000000"}, event
     # Shares round down by one base unit, and rewards compound every few seconds.
     bonded = int(world.account(group)["bonded"])
     assert 1_999_999_999 <= bonded < 2_000_100_000, bonded
     lane, = ask(world.net.node, f"accounts/{group}/lanes")["items"]
-    assert 500_000 < lane["validUntil"] < 2_000_000, lane
+    status = ask(world.net.node, "status")
+    assert 500_000 < lane["validUntil"] - status["height"] < 2_000_000, lane
+    sent = ask(world.net.node, f"txs/{entry['tx']}")
+    assert 6.9 < (sent["expiresAtMs"] - status["timeMs"]) / 86_400_000 < 7.1, sent
 
 
 def vote_together(world, group):
@@ -250,6 +255,7 @@ def pay_together(world, group):
     browser.wait("It has another format")
     world.upload(built, "Open it")
     browser.wait(f"5 ALT to dave {world.address('dave')}")
+    browser.wait("if that comes first")
     world.press("Sign")
     browser.wait("Enough keys have signed")
     net.run("tx", "submit", world.save())
@@ -296,6 +302,7 @@ def vote_by_phone(world):
     browser.wait("May vote and pay until")
     world.press("Ask those who sign")
     world.follow("laptop", "Up to 5 ALT a day, fees included")
+    browser.wait("Rights version\n0")
     world.press("Sign")
     world.send()
 
@@ -365,6 +372,7 @@ def revoke_and_add_passkey(world, owner):
     sign(browser, "It is settled")
     assert [key["kind"] for key in world.account(owner)["authority"]["keys"]] == ["ed25519", "passkey"]
     meet_liar(world, owner, "keys", lambda answer: answer["authority"].update(threshold=2))
+    meet_liar(world, owner, "rights version", lambda answer: answer.update(rightsVersion=9))
     # A browser that has lost its data, or another one with the same passkeys, finds it again.
     world.on("phone", f"/keys/use?account={owner}", "Act for an account")
     browser.driver.execute_cdp_cmd("WebAuthn.removeCredential", {**world.device, "credentialId": min(

@@ -3,6 +3,7 @@ import test from 'node:test';
 import {
   eligibleVotes,
   isReopenable,
+  mayGetSecondCall,
   outflowWaitEnd,
 } from '../../Sources/PageFiles/www/js/governance.js';
 
@@ -29,4 +30,14 @@ test('new stake votes immediately only on a chain without a warm-up', () => {
   const describe = (warmUpMs) => eligibleVotes({ parameter: () => warmUpMs });
   assert.equal(describe('0'), 'votes that open from now on');
   assert.equal(describe('604800000'), 'votes that open after a warm-up of about 7 days');
+});
+
+test('a review mentions a second call only if the proposal can get one', () => {
+  const may = (setting, track, action) =>
+    mayGetSecondCall({ parameter: () => setting }, { track, actions: [action] });
+  assert.ok(may('1', 'spend-S', { type: 'spend' }));
+  assert.ok(may('1', 'constitution', { name: 'gov.paramQuorum' }));
+  assert.ok(!may('0', 'spend-S', { type: 'spend' }));
+  assert.ok(!may('1', 'constitution', { name: 'staking.maxValidators' }));
+  assert.ok(!may('1', 'people', { type: 'returnStake' }));
 });

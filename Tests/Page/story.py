@@ -70,7 +70,7 @@ class Devnet:
 
     def __enter__(self):
         answer = self.run("devnet", "up", "--ports", PORTS, "--rules", "mainnet",
-                          *self.settings, "-o", "json")
+                          "--home", self.home, *self.settings, "-o", "json")
         self.node = json.loads(answer.splitlines()[-1])["node"]
         self.environment |= {"ALTHING_NODE": self.node, "ALTHING_HOME": str(self.home)}
         return self
@@ -151,6 +151,7 @@ def stake(browser, net):
     browser.wait(WARM_UP)
     sign(browser, "Your stake is there")
     browser.press("Open the wallet")
+    # The shares may be worth a base unit less, which the summary must not round down to 1,999.
     browser.wait("Staked\n2,000 ALT")
 
 
@@ -199,6 +200,8 @@ def decide(browser, net, name, value, period, timelock):
     browser.wait(f"Use {value}")
     browser.press(f"Use {value}")
     browser.wait("Not yet: nobody has voted")
+    # Changing a timelock is a constitution vote, which gets no second call.
+    assert ("can get a second call" in browser.text()) != name.startswith("gov."), browser.text()
     browser.focus("Yes", "input")
     browser.type(Keys.SPACE)
     browser.wait("With your yes it would")
@@ -244,12 +247,15 @@ def trade(browser, net):
     for name, text in ("Name", "Gold"), ("Symbol", "gold"), ("Supply", "1000"):
         browser.fill(name, text)
     browser.press("Review it")
+    browser.wait("Storage deposit\n0.0296 ALT")
     sign(browser, "Your token is there")
     browser.open(f"{net.page}/#/send", "1,000 GOLD-1")
     for name, text in ("To", "alice"), ("Out of", Keys.END), ("How much", "500"):
         browser.fill(name, text)
     browser.press("Review it")
     browser.wait("You send 500 GOLD-1")
+    browser.wait("Storage deposit\n0.004 ALT")
+    assert browser.text().count("0.004 ALT") == 1, browser.text()
     sign(browser, "It has arrived")
     alice = ("--from", "alice", "-y", "-q")
     pool = net.run("contract", "deploy", "pool", "gold-1", "native", *alice)
@@ -420,6 +426,8 @@ def borrow(browser, net):
 PAGES = ["", "proposals", "proposals/3", "propose", "propose/stream", "validators", "wallet", "send",
          "represent", "blocks", "blocks/2", "epochs/latest", "parameters", "treasury", "streams",
          "assets", "assets/0", "token", "contracts", "network", "devnet", "search?q=1", "nowhere"]
+PAGE_TEXTS = {"propose/stream": "Nothing vests before", "network": "Protocol\nVersion 3",
+              "parameters": "constitution to lower"}
 
 
 def look_at_all(browser, net):
@@ -427,6 +435,8 @@ def look_at_all(browser, net):
     for page in PAGES:
         browser.look(360, "light")
         browser.open(f"{net.page}/#/{page}")
+        browser.wait(PAGE_TEXTS.get(page, ""))
+        assert "does not tell the truth" not in browser.text("body"), browser.text("#notice")
         browser.look(360, "dark")
         browser.check_width()
         browser.check()

@@ -13,6 +13,8 @@ const parameterValue = both(
 const schedule = oneOf({
   linear: [[0], { amount: u64, startMs: u64, cliffMs: u64, endMs: u64 }],
   tranches: [[1], { tranches: list(struct({ timeMs: u64, amount: u64 })) }],
+  relativeLinear: [[2, 0], { amount: u64, startAfterMs: u64, cliffAfterMs: u64, endAfterMs: u64 }],
+  relativeTranches: [[2, 1], { tranches: list(struct({ afterMs: u64, amount: u64 })) }],
 }, 'kind');
 
 export const topicNames = ['default', 'treasury', 'protocol', 'people'];
@@ -37,6 +39,8 @@ export const contracts = (tag) => ({
   setKeeper: [[tag, 4], { contract: address, keeper }],
 });
 
+export const upgradePlan = { name: text, version: bytes, firstEpoch: u64, lastEpoch: u64 };
+
 const decision = oneOf({
   setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
   spend: [[33], { payments: list(struct({ recipient: address, ...sum })) }],
@@ -51,7 +55,7 @@ const decision = oneOf({
   pause: [[40], { module, duration: u64 }],
   resume: [[41], { module }],
   cancelQueued: [[42], { proposal: u64 }],
-  upgrade: [[43], { name: text, version: bytes, firstEpoch: u64, lastEpoch: u64 }],
+  upgrade: [[43], upgradePlan],
   cancelUpgrade: [[44], { version: bytes }],
   ...contracts(45),
   pauseContract: [[46], { contract: address, duration: u64 }],

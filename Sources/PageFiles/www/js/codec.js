@@ -32,6 +32,31 @@ export const struct = (fields) => both((writer, value) => {
 }, (reader) =>
   Object.fromEntries(Object.entries(fields).map(([name, type]) => [name, type.read(reader)])));
 
+/**
+ * Optional fields after a byte that has one bit for each, lowest first.
+ * @param {Record<string, Function>} fields
+ */
+export function flagged(fields) {
+  const all = Object.entries(fields);
+  const present = (flags) => struct(Object.fromEntries(all.filter((_, bit) => (flags >> bit) & 1)));
+  return both((writer, value) => {
+    const flags = all.reduce((bits, [name], bit) => bits | ((value[name] != null) << bit), 0);
+    present(flags)(writer.u8(flags), value);
+  }, (reader) => {
+    const flags = reader.u8();
+    if (flags >> all.length) throw new RangeError(`This page does not know the flags ${flags}.`);
+    return present(flags).read(reader);
+  });
+}
+
+/**
+ * Consecutive groups of fields of one object.
+ * @param {...Function} groups
+ */
+export const joined = (...groups) => both((writer, value) => {
+  for (const group of groups) group(writer, value);
+}, (reader) => Object.assign({}, ...groups.map((group) => group.read(reader))));
+
 export const choice = (...names) => both((writer, value) => {
   if (!names.includes(value)) throw new RangeError(`${value} is none of ${names.join(', ')}.`);
   writer.u8(names.indexOf(value));

@@ -3,14 +3,16 @@
 
 import { argumentBytes, contentHash } from './actions.js';
 import { caveat, held } from './documents.js';
-import { eligibleVotes } from './governance.js';
+import { proposalFile } from './draft.js';
+import { eligibleVotes, mayGetSecondCall } from './governance.js';
 import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
-  holder, html, inFull, inUnits, learnCode, lentFor, me, monikers, pageProblem, paragraphs,
-  outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
+  holder, html, inFull, inUnits, learnCode, lentFor, maturedStake, me, monikers, pageProblem,
+  paragraphs, outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
   who, whoText, written } from './kit.js';
 import { intents, likeness } from './intents.js';
 import { NumberError, parseInteger, parsePositiveAmount } from './numbers.js';
+import { protocolVersion } from './protocol.js';
 import { learnKeys } from './rights.js';
 import { plan } from './transaction.js';
 
@@ -46,7 +48,9 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
     authority.module === 'contract' && ['It is a contract',
       caution('care', 'What it gets without a call may be lost for good.')],
     memo && ['Everybody reads', bdi(memo)]],
-    costRemark: unit !== chain && 'And a small deposit, if they have none of this asset yet.',
+    // From version 3, the dry run reports the deposit and the review shows its amount.
+    costRemark: unit !== chain && protocolVersion(chain) < 3
+      && 'And a small deposit, if they have none of this asset yet.',
     after: [['You cannot undo it', 'Only the recipient can send it back.']],
     action: { type: 'transfer', to, asset, amount }, memo,
     command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
@@ -87,8 +91,7 @@ export function token() {
   const { name, symbol, decimals, minter, supply } = action;
   return {
     back: ['token', 'Back to the form'], title: `You make ${inUnits(supply, action)}`,
-    terms: [['Name', bdi(name)], ['Who can make more', holder(minter)],
-      ['You deposit', chain.exact(256 * chain.parameter('contracts.byteDeposit'))]],
+    terms: [['Name', bdi(name)], ['Who can make more', holder(minter)]],
     // The second event has an amount of an asset that nobody knows yet.
     eventsMax: 1, action, done: 'Your token is there',
     command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
@@ -184,9 +187,13 @@ export async function move(query) {
 }
 
 export async function collect() {
-  const { claimable } = await getMine('/stake');
+  const stake = await get(`accounts/${me.address}/stake`, { limit: 100 });
+  const matured = maturedStake(stake);
   return {
-    title: `You collect ${chain.exact(claimable)}`, lead: 'that your stake has earned.',
+    title: `You collect ${chain.exact(BigInt(stake.claimable) + matured)}`,
+    lead: matured > 0n ? 'of unbonded stake and rewards.' : 'that your stake has earned.',
+    costRemark: matured > 0n && protocolVersion(chain) >= 3
+      && 'The unbonded stake can pay this fee, even if your balance is empty.',
     ...becomesFree, action: { type: 'claimStake' }, command: 'stake claim',
   };
 }
@@ -241,11 +248,15 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
   };
 });
 
+const settledByTally = `settled by the current tally, as in a failed vote: a fifth goes to the
+  treasury if the quorum is not met, and heavy opposition burns them.`;
+
 export const deposit = about('addDeposit', ({ id, deposit: { missing } }) => ({
   title: `You deposit ${chain.exact(missing)}`, fields: { amount: missing },
   terms: [['It opens the vote', 'as soon as there is a free place']],
   after: [['It comes back', `if enough people vote and do not refuse the proposal by far, or if it
-    never comes to a vote`]],
+    never comes to a vote`, protocolVersion(chain) >= 3
+    && `If the proposer cancels the vote, deposits are ${settledByTally}`]],
   command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Your deposit is there',
 }));
 
@@ -253,10 +264,11 @@ const claimDeposit = about('claimDeposit', ({ id }) => ({
   title: 'You take your deposit back', ...becomesFree, command: `gov claim ${id}`,
 }));
 
-export const cancel = about('cancelProposal', ({ id }) => ({
+export const cancel = about('cancelProposal', ({ id, status }) => ({
   title: 'You withdraw your proposal', terms: [['Nobody can vote', 'on it any more']],
   after: [['You lose', `your own deposit to the treasury, unless the proposal only waits for a
-    place`]],
+    place`], status === 'voting' && protocolVersion(chain) >= 3
+    && ['Other deposits', `are ${settledByTally}`]],
   command: `gov cancel ${id}`, done: 'It is withdrawn',
 }));
 
@@ -305,12 +317,19 @@ async function tried(draft) {
   return simulation.proposals[0];
 }
 
+function trackReason({ track, actions }, { rule }) {
+  if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
+    return ': with fewer validator seats, less stake can halt or control the chain';
+  }
+  return /^by|own/.test(rule) ? `: ${rule}` : '';
+}
+
 export async function propose() {
   const draft = draftOf('propose');
   const proposal = await tried(draft);
   await Promise.all(proposal.actions.map(learnCode));
   const { rules, deposit, track, dryRun } = proposal;
-  const { title, body, actions, conditions } = draft;
+  const { title, body } = draft;
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
     title: 'You propose', lead: html`“${bdi(title)}”.`, warning: outflowWarning(proposal),
@@ -321,7 +340,9 @@ export async function propose() {
         ${duration(rules.delay)}.`,
         `${ratioPercent(rules.quorum)} of all stake must take part, and more
           than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
-          “${track}”${/^by|own/.test(draft.rule) ? `: ${draft.rule}` : ''}.`],
+          “${track}”${trackReason(proposal, draft)}.`],
+      mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
+        second call: one more period, with a reduced quorum and a doubled timelock.`],
       ['You deposit', bold(chain.exact(deposit.required)), refund],
     ],
     after: [['You cannot change it',
@@ -329,6 +350,6 @@ export async function propose() {
     action: submission(draft, deposit.required),
     // Files can say all that a form can.
     command: 'gov propose custom --file proposal.json',
-    file: JSON.stringify({ title, body, actions, conditions }), done: 'Your proposal is there',
+    file: await proposalFile(draft, { unitOf, entry: chain.entry }), done: 'Your proposal is there',
   };
 }

@@ -18,13 +18,28 @@ export const inUnits = (amount, { symbol, decimals }) =>
 /** As the command line takes it. */
 export const asTyped = (amount, unit) => inUnits(amount, unit).replace(/[, ]/g, '').toLowerCase();
 
-/** With the digits that matter: none behind the point from 100 on, else at least two. */
-export function rounded(amount, decimals, isUp) {
-  const value = BigInt(amount);
+/** The last digit that matters: none after the point from 100 on, else at least two. */
+function roundingStep(value, decimals) {
   const whole = value / 10n ** BigInt(decimals);
   const kept = whole >= 100n ? 0 : Math.max(2, decimals - String(value).length + 2);
-  const step = 10n ** BigInt(Math.max(0, decimals - kept));
+  return 10n ** BigInt(Math.max(0, decimals - kept));
+}
+
+export function rounded(amount, decimals, isUp) {
+  const value = BigInt(amount);
+  const step = roundingStep(value, decimals);
   return exact(((value + (isUp ? step - 1n : 0n)) / step) * step, decimals);
+}
+
+/**
+ * Rounds down, but ignores a shortfall of up to 1/10,000 of the last digit. Converting tokens to
+ * shares can lose a base unit, which must not look like the loss of a whole token.
+ * @param {bigint | string} amount
+ * @param {number} decimals
+ */
+export function roundedStake(amount, decimals) {
+  const value = BigInt(amount);
+  return rounded(value + roundingStep(value, decimals) / 10_000n, decimals);
 }
 
 /** A part of a whole, both of them whole numbers of any size, with one place behind the point. */
@@ -63,6 +78,19 @@ export function duration(milliseconds) {
   const [small, smallLength] = units[index + 1] ?? [];
   const rest = small && number < 2 ? Math.floor((milliseconds % length) / smallLength) : 0;
   return count(number, name) + (rest ? ` ${count(rest, small)}` : '');
+}
+
+/**
+ * `2 days 12 hours`: a duration without rounding, for terms that a user signs or votes on.
+ * @param {number | string} milliseconds
+ */
+export function exactDuration(milliseconds) {
+  let rest = BigInt(milliseconds);
+  return [...units, ['millisecond', 1]].flatMap(([name, length]) => {
+    const number = Number(rest / BigInt(length));
+    rest %= BigInt(length);
+    return number ? count(number, name) : [];
+  }).join(' ');
 }
 
 export const left = (time) => (time > chainNow() ? `${duration(away(time))} left` : 'ends now');

@@ -52,7 +52,7 @@ const types = {
 
 function readScalar(field, typed, path) {
   const text = (typed.get(path) ?? '').trim();
-  if (!text && !field.required) return field.type === 'asset' ? 0 : undefined;
+  if (!text && !field.required) return field.type === 'asset' ? 0 : field.fallback;
   const [parse, complaint] = types[field.name === 'arguments' ? 'bytes' : field.type] ?? types.text;
   const value = parseField(typed, path, parse, field);
   if (value == null) throw new Mistake(path, complaint);
@@ -92,7 +92,8 @@ export function read(fields, typed, path, assets, parentUnit = chain) {
   const unit = unitIn(fields, typed, path, assets) ?? parentUnit;
   const values = {};
   for (const field of fields) {
-    const { name, type } = field;
+    const { name, type, onlyFor } = field;
+    if (onlyFor && onlyFor !== values.kind) continue;
     const place = `${path}.${name}`;
     if (type === 'list') {
       values[name] = indices(typed, place).map((index) =>
@@ -103,6 +104,7 @@ export function read(fields, typed, path, assets, parentUnit = chain) {
     }
   }
   if (values.kind === 'linear') values.cliffMs ??= values.startMs;
+  if (values.kind === 'relativeLinear') values.startAfterMs = 0;
   // A contract takes its payments in the order of their assets.
   if (values.depositMax) values.payments?.sort((one, other) => one.asset - other.asset);
   return values;
@@ -137,9 +139,9 @@ export function draftOf(deed) {
 const label = ({ name, description = name }) => capital(description);
 
 /** What can be chosen, with its texts; nothing where people write. */
-function choices({ type, choices: names, min = 0 }, { assets }) {
+function choices({ type, choices: names, labels, min = 0 }, { assets }) {
   switch (type) {
-    case 'choice': return names.map((name) => [name, name]);
+    case 'choice': return names.map((name) => [name, labels?.[name] ?? name]);
     case 'asset': return assets.filter(({ asset }) => asset >= Number(min))
       .map(({ asset, symbol }) => [String(asset), symbol.toUpperCase()]);
     case 'parameter': return chain.parameters.map(({ name, text }) =>
@@ -158,19 +160,18 @@ function input(field, name, form) {
       mode: { amount: 'decimal', integer: 'numeric' }[type] });
 }
 
-/** The parts of a schedule that belong to its other kind stay away. */
-const isWanted = (field, fields, path, { typed }) => {
-  const kind = fields.find(({ name, type }) => name === 'kind' && type === 'choice');
-  return !kind || field === kind || ((typed[`${path}.kind`]
-    ?? kind.choices[0]) === 'tranches') === (field.type === 'list');
-};
+/** A field with `onlyFor` belongs to one `kind`, which the first field of its group selects. */
+const isWanted = ({ onlyFor }, [kind], path, { typed }) =>
+  !onlyFor || onlyFor === (typed[`${path}.kind`] ?? kind.choices[0]);
 
 /**
  * @param form `typed` has what was written before, `assets` what there is, `counts` how many
  *   items each list shows, and `redraw` is the page's.
  */
 export function inputs(fields, path, form) {
-  return fields.filter((field) => isWanted(field, fields, path, form)).map((field) => {
+  return fields.map((field) => {
+    // Hidden fields keep their slots, so that no input is reused with another field's text.
+    if (!isWanted(field, fields, path, form)) return '';
     const own = `${path}.${field.name}`;
     const group = (content) =>
       html`<fieldset class="stack"><legend>${label(field)}</legend>${content}</fieldset>`;

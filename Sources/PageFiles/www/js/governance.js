@@ -6,7 +6,8 @@ import { duration } from './format.js';
 
 /**
  * Whether a petition may reopen the vote during the proposal's timelock. On the fast track that
- * depends on the protocol version, which the node applies once the proposal is queued.
+ * depends on the vote's emergency flag, which is set when the vote passes. The light client
+ * verifies `open` against that flag.
  * @param {{track: string, petitions: {reopened: boolean, reopen: {open: boolean}}}} proposal
  * @returns {boolean}
  */
@@ -34,4 +35,90 @@ export function eligibleVotes(chain) {
   return warmUpMs
     ? `votes that open after a warm-up of about ${duration(warmUpMs)}`
     : 'votes that open from now on';
+}
+
+/** @typedef {{numerator: number, denominator: number}} Ratio */
+/** @typedef {{quorum: Ratio, approve: Ratio, minYes: Ratio}} Rules */
+/** @typedef {{yes: bigint, no: bigint, abstain: bigint, veto: bigint}} Votes */
+/** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
+/**
+ * @typedef {object} Vote
+ * @property {Votes} tally
+ * @property {bigint} totalPower
+ * @property {Rules} rules
+ * @property {boolean} [allowsSecondCall]
+ * @property {boolean} [isSecondCall]
+ */
+
+/** @type {(dividend: bigint, divisor: bigint) => bigint} */
+const divideUp = (dividend, divisor) => (dividend + divisor - 1n) / divisor;
+
+/**
+ * Counts a vote as the ledger does (“Thresholds” and “Second call” in the governance manual).
+ * @param {Vote} vote
+ * @returns {{passing: boolean, secondCall?: SecondCall}}
+ */
+export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecondCall = false }) {
+  const { yes, no, abstain, veto } = tally;
+  const nonAbstaining = yes + no + veto;
+  /** @param {Ratio} ratio */
+  const share = (ratio) =>
+    divideUp(totalPower * BigInt(ratio.numerator), BigInt(ratio.denominator));
+  const isApproved =
+    yes * BigInt(rules.approve.denominator) > nonAbstaining * BigInt(rules.approve.numerator);
+  const passesOrdinary =
+    isApproved &&
+    nonAbstaining + abstain >= share(rules.quorum) &&
+    yes >= share(rules.minYes) &&
+    3n * veto <= nonAbstaining;
+  if (!allowsSecondCall) return { passing: passesOrdinary };
+
+  const yesNeeded = divideUp(share(rules.quorum), 3n);
+  const met = isApproved && yes >= yesNeeded && 5n * yes >= 4n * nonAbstaining;
+  const decisive = isSecondCall && met && !passesOrdinary;
+  return {
+    passing: passesOrdinary || decisive,
+    secondCall: { started: isSecondCall, yesNeeded, met, decisive },
+  };
+}
+
+/**
+ * The power that a petition needs.
+ * @param {Vote} vote
+ * @param {'reopen' | 'cancel'} kind
+ */
+export function petitionThreshold({ tally, totalPower, isSecondCall }, kind) {
+  const usual = divideUp(totalPower, kind === 'cancel' ? 3n : 10n);
+  const reduced = kind === 'cancel' ? tally.yes : divideUp(tally.yes, 4n);
+  return isSecondCall && reduced < usual ? reduced : usual;
+}
+
+/**
+ * Whether the vote would get a second call if it ended now.
+ * @param {{passing: boolean, secondCall?: {met: boolean}}} tally
+ */
+export const expectsSecondCall = ({ passing, secondCall }) => !passing && Boolean(secondCall?.met);
+
+const NEEDS_FULL_QUORUM = [
+  'returnStake',
+  'createContract',
+  'callContract',
+  'migrateContract',
+  'setKeeper',
+];
+
+/**
+ * Rules out a second call for a proposal that is not submitted yet. The ledger decides the remaining
+ * cases when the vote opens.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[]}} proposal
+ */
+export function mayGetSecondCall(chain, { track, actions }) {
+  if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
+  return actions.every(({ type, name = '', value }) => {
+    if (track === 'constitution')
+      return /^gov\.(?!fast|constitution)\w+(Quorum|MinYes)$/.test(name);
+    if (name === 'staking.minSelfBond') return Number(value) <= Number(chain.parameter(name));
+    return !NEEDS_FULL_QUORUM.includes(type);
+  });
 }

@@ -9,9 +9,7 @@ const json = (value) => JSON.stringify(value);
 const costs = 'and pays {payments}, and up to {depositMax} for storage';
 
 /** A raw value has no unit; the dry run has. */
-const decided = (each) => ({ ...each, text: json(each.value),
-  schedule: each.schedule && { amount: each.schedule.tranches?.reduce((total, { amount }) =>
-    total + BigInt(amount), 0n), ...each.schedule } });
+const decided = (each) => ({ ...each, text: json(each.value) });
 
 const proposal = ({ title, body, actions, conditions, deposit, documents = [] }) => [['Proposes', [
   paragraph(html`“${bdi(title)}”, with a deposit of ${chain.exact(deposit)}. If it passes:`),

@@ -1,8 +1,9 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
-import { outflowWaitEnd } from './governance.js';
-import { amountOf, answerText, bar, bdi, caution, chain, date, effects, exact, grouped, html, icon,
-  left, link, listed, me, small, soft, units, verdict, who, whoText } from './kit.js';
+import { expectsSecondCall, outflowWaitEnd } from './governance.js';
+import { amountOf, answerText, bar, bdi, caution, chain, date, duration, effects, exact, grouped,
+  html, icon, left, link, listed, me, paragraph, ratioPercent, small, soft, units, verdict, who,
+  whoText } from './kit.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -32,6 +33,45 @@ export function outflowWarning(proposal) {
     approved spend executes automatically once it fits the limit.`);
 }
 
+/**
+ * @param {{petitions: Record<'cancel' | 'reopen', {needed: string}>}} proposal
+ * @param {boolean} canReopen
+ */
+export const petitionSizes = ({ petitions }, canReopen) =>
+  `A petition needs ${chain.lacks(petitions.cancel.needed)} to cancel the proposal${
+    canReopen ? `, or ${chain.lacks(petitions.reopen.needed)} to reopen the vote` : ''}.`;
+
+/** What a second call needs from an eligible vote. */
+export function reducedTestText({ tally, rules: { approve } }) {
+  const approval = 5 * approve.numerator >= 4 * approve.denominator
+    ? `more than ${ratioPercent(approve)}` : 'at least 80%';
+  return `Yes needs ${chain.lacks(tally.secondCall.yesNeeded)} and ${approval} of the non-abstaining
+    votes.`;
+}
+
+/** A notice of a second call that is expected, is under way, or has passed the proposal. */
+export function secondCallNotice(proposal) {
+  const { status, tally, rules, failure } = proposal;
+  const isExpected = expectsSecondCall(tally);
+  if (!isExpected && !tally.secondCall?.started) return '';
+  const isDoubled = rules.delay > 0 && (isExpected || tally.secondCall.decisive);
+  const doubled = duration(2 * rules.delay);
+  if (status === 'queued' && !failure) {
+    return caution('care', 'This proposal passed at a second call.',
+      isDoubled && `Turnout was low, so the timelock is doubled to ${doubled}.`);
+  }
+  if (status !== 'voting') return '';
+  const willPass = isExpected || tally.passing;
+  const period = isExpected
+    ? `If turnout stays too low, the vote continues for another ${duration(rules.period)}`
+    : 'Turnout was too low in the first period, so the vote continues';
+  return caution('care', `Second call${isExpected ? ' expected' : ''}: this proposal ${
+    willPass ? 'will pass unless it is opposed' : 'is not passing'}.`,
+  `${period} with a reduced test. ${reducedTestText(proposal)}`,
+  willPass && paragraph(['If you object, vote No. Not voting will not stop it.',
+    isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
+}
+
 const glyph = (lines) => html`<div class="glyph">${lines.map(({ parts, needed, isMet }) =>
   bar([[isMet && 'soft', parts.reduce((sum, [, value]) => sum + value, 0)]], needed))}</div>`;
 
@@ -46,24 +86,26 @@ function mine({ mine: weight }) {
     : 'You have not voted';
 }
 
-function remark({ status, etaMs, failure, deposit }) {
+function remark({ status, etaMs, failure, deposit, tally }) {
   if (status === 'queued') return failure ? 'Is tried again'
-    : `Happens in ${left(etaMs).replace(' left', '')}`;
+    : `Happens in ${left(etaMs).replace(' left', '')}${
+      tally.secondCall?.started ? ', after a second call' : ''}`;
   if (status !== 'deposit') return '';
   return deposit.missing === '0' ? 'Waits for a free place'
     : `${chain.lacks(deposit.missing)} of the deposit missing`;
 }
 
 function standing(proposal) {
-  const { status, endsAtMs } = proposal;
+  const { status, endsAtMs, tally } = proposal;
   if (status !== 'voting') {
     const { name, icon: symbol, tone } = phases[status];
     return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }
   const { lines, brief, failing } = verdict(proposal);
+  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
   return html`${glyph(lines)}<div class="verdict small"><b>${brief}</b>
-      ${soft(failing?.state ?? 'All four reached')}</div>
+      ${soft(isUnopposed ? 'Passes unless opposed' : failing?.state ?? 'All four reached')}</div>
     <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
 }
 

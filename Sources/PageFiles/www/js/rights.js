@@ -60,8 +60,9 @@ export const keysTyped = ({ keys, threshold }) => `--keys ${keys.map((key) =>
   `${keyText(key)}=${key.weight}`)} --threshold ${threshold}`;
 
 /** Opens the review of actions of an account about itself. */
-export const review = (sender, title, done, command, ...actions) =>
-  handOver('rights', { sender, title, done, command: `account ${command}`, actions });
+export const review = ({ address: sender, rightsVersion }, title, done, command, ...actions) =>
+  handOver('rights', { sender, rightsVersion, title, done, actions,
+    command: `account ${command}` });
 
 /** The `stop` drops what a thief may have planned. */
 export const authorityActions = (signers, guardians) =>
@@ -70,12 +71,13 @@ export const authorityActions = (signers, guardians) =>
 export const safety = ({ exit }) => `Bonded stake is safe until ${date(exit.free.atMs)}.`;
 
 /** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
-export function alerts({ address, guardians, change, recovery, isWard }, staking) {
+export function alerts(account, staking) {
+  const { address, guardians, change, recovery, isWard } = account;
   const name = whoText(address);
   const stop = !isWard && button('Stop it', () =>
-    review(address, 'You stop the change', 'It is stopped', 'stop', { type: 'stopChange' }), '');
+    review(account, 'You stop the change', 'It is stopped', 'stop', { type: 'stopChange' }), '');
   const agreed = recovery?.authority && signersOf(recovery.authority);
-  const take = !isWard && button('Take these keys now', () => review(address,
+  const take = !isWard && button('Take these keys now', () => review(account,
     'You take the new keys', 'The keys are changed', `authority ${keysTyped(agreed)}`,
     ...authorityActions(agreed, guardians)));
   const alert = (head, text, content, ...buttons) => caution('care', head,

@@ -2,9 +2,9 @@
 // does is stated as a fact; what people write stands elsewhere.
 
 import { argumentsIn } from './actions.js';
-import { addressBytes, bdi, chain, date, descriptions, duration, folded, grouped, html, inFull,
-  inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell, short, small,
-  soft, sure, units, who } from './kit.js';
+import { addressBytes, bdi, chain, date, descriptions, duration, exactDuration, folded, grouped,
+  html, inFull, inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell,
+  short, small, soft, sure, units, who } from './kit.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',
@@ -83,13 +83,43 @@ const writers = {
   payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
   arguments: argumentsText,
   keeper: holder, minter: holder, name: bdi, code: mono, untilMs: date, duration,
-  atMs: date, key: (key) => mono(short(key)),
+  window: (_, plan) => windowText(plan),
+  atMs: date, endsAtMs: date, key: (key) => mono(short(key)),
 };
 
 export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
   (index % 2 ? writers[part]?.(fields[part], fields) ?? plain(fields[part], named) : part));
 
-const end = ({ kind, endMs, tranches }) => (kind === 'linear' ? endMs : tranches.at(-1).timeMs);
+/** @param {number | string} delayMs */
+const afterExecution = (delayMs) =>
+  (Number(delayMs) ? `${exactDuration(delayMs)} after execution` : 'execution');
+
+/** A proposed stream. Its times are either dates or delays after the proposal's execution. */
+function streamText({ recipient, asset, schedule }) {
+  const { kind, tranches } = schedule;
+  const isRelative = kind.startsWith('relative');
+  const when = isRelative ? afterExecution : date;
+  const sentence = (total, vesting) => html`The treasury sets ${amountOf(total, asset)} aside for
+    ${who(recipient)}, vesting ${vesting}.`;
+  if (kind === 'tranches' || kind === 'relativeTranches') {
+    return sentence(tranches.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
+      tranches.map(({ amount, afterMs, timeMs }, index) => [index ? '; ' : 'in tranches: ',
+        amountOf(amount, asset), isRelative ? ` at ${when(afterMs)}` : ` on ${when(timeMs)}`]));
+  }
+  const [start, cliff, end] = ['start', 'cliff', 'end'].map((name) =>
+    Number(schedule[isRelative ? `${name}AfterMs` : `${name}Ms`]));
+  return sentence(schedule.amount, `from ${when(start)} until ${when(end)}${
+    cliff > start ? `, with a cliff until ${when(cliff)}` : ''}`);
+}
+
+/**
+ * An upgrade's activation window. A last epoch of 0 marks a timed window.
+ * @param {{firstEpoch: number, lastEpoch: number}} plan
+ */
+function windowText({ firstEpoch, lastEpoch }) {
+  if (Number(lastEpoch)) return `between epochs ${firstEpoch} and ${lastEpoch}`;
+  return Number(firstEpoch) ? `from epoch ${firstEpoch}` : 'after the proposal executes';
+}
 
 /** What a parameter is about, as the node says it. */
 const labelOf = (name) => chain.entry(name)?.description?.replace(/\.$|`/g, '') || name;
@@ -104,14 +134,12 @@ const decisions = {
         : ''}${text}`,
   spend: ({ payments }) => html`The treasury pays
     ${series(payments.map((payment) => fill('{recipient} {amount}', payment)))}.`,
-  stream: ({ recipient, asset, schedule }) => html`The treasury sets
-    ${amountOf(schedule.amount, asset)} aside;
-    ${who(recipient)} gets them until ${date(end(schedule))}.`,
+  stream: streamText,
   recallStream: 'The {stream} ends. What is due is paid, the rest goes back to the treasury.',
   createAsset: 'There is a new asset, {name}, in short {symbol}.',
   mint: '{recipient} gets {amount}, newly made.',
   returnStake: 'Holders who lost stake in case {escrow} can take it back.',
-  upgrade: `The chain takes the new rules “{name}” between the epochs {firstEpoch} and {lastEpoch},
+  upgrade: `The chain takes the new rules “{name}” {window},
     as soon as validators with four fifths of the power are ready.`,
   cancelUpgrade: 'The new rules that wait for the validators are dropped.',
   pause: '{module} stop for {duration}.',
@@ -150,6 +178,14 @@ const sentences = {
   proposalSubmitted: '{proposer} made {proposal}',
   deposited: '{account} deposited {amount} for {proposal}',
   depositClaimed: '{account} got {amount} back that was deposited for {proposal}',
+  depositForfeited: '{amount} of the deposits for {proposal} went to the treasury',
+  depositDestroyed: '{amount} of the deposits for {proposal} was burned',
+  voteExtended: 'The vote on {proposal} was extended until {endsAtMs}',
+  upgradeScheduled: 'The upgrade “{name}” of {proposal} can activate {window}',
+  upgradePostponed: 'The upgrade of {proposal} was postponed, and can activate {window}',
+  upgradeActivated: 'The upgrade of {proposal} activated in epoch {epoch}',
+  upgradeDropped: 'The upgrade of {proposal} was dropped, because too few validators were ready',
+  upgradeCancelled: 'The scheduled upgrade was cancelled ({proposal})',
   ballotCast: '{voter} voted on {proposal}',
   powerTakenBack: '{voter} voted on {proposal} and took {taken} back from {representative}',
   representativesSet: '{account} chose who votes for it',
@@ -188,8 +224,17 @@ const byField = ({ type, ...rest }) => html`${type}: ${Object.entries(rest)
   .filter(([name]) => !/^(cursor|height|tx)$|Ms$/.test(name))
   .map(([name, value], index) => html`${index ? ', ' : ''}${name} ${plain(value)}`)}`;
 
+function sentenceFor({ type, from, to }) {
+  if (type !== 'transferred') return sentences[type];
+  const { depositAccount } = chain;
+  if (to === depositAccount) return '{from} paid a storage deposit of {amount}';
+  // Not always a refund: the recipient may not be the account that paid the deposit.
+  if (from === depositAccount) return 'A storage deposit of {amount} was released to {to}';
+  return sentences.transferred;
+}
+
 export const eventText = (event) =>
-  (sentences[event.type] ? fill(sentences[event.type], event) : byField(event));
+  (sentences[event.type] ? fill(sentenceFor(event), event) : byField(event));
 
 export function happened({ code, actions, events, sender }) {
   if (code !== 'ok') return html`<p>${who(sender)} tried something that failed

@@ -3,10 +3,14 @@
 import { addressBytes, addressText } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { syncClock } from './clock.js';
-import { asTyped, inUnits, rounded } from './format.js';
+import { asTyped, inUnits, rounded, roundedStake } from './format.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
 import { get, getBytes, list } from './node.js';
+import { protocolVersion } from './protocol.js';
+
+/** `H("alt.module.v1", 8)`. Precomputed, because a page served over plain HTTP cannot hash. */
+const DEPOSIT_ACCOUNT = fromHex('455e7ad465c2eef7739319ce37dc4ff2e367bf141ed2c8f0187dc6a37f7cae70');
 
 export let chain;
 /** The accounts of this browser, the one that acts, and all keys that can sign for any. */
@@ -25,10 +29,20 @@ const chainOf = (answer, treasury) => ({
   entry: (name) => chain.parameters.find((parameter) => parameter.name === name),
   parameter: (name) => chain.entry(name)?.value,
   has: (amount) => `${rounded(amount, chain.decimals)} ${chain.symbol}`,
+  staked: (amount) => `${roundedStake(amount, chain.decimals)} ${chain.symbol}`,
   lacks: (amount) => `${rounded(amount, chain.decimals, true)} ${chain.symbol}`,
   exact: (amount) => inUnits(amount, chain),
   typed: (amount) => asTyped(amount, chain),
+  /** Holds storage deposits. Under version 1, a transfer to it is an ordinary payment. */
+  get depositAccount() {
+    return protocolVersion(chain) >= 2 ? addressText(DEPOSIT_ACCOUNT, chain.prefix) : null;
+  },
 });
+
+/** A vote or a protocol upgrade may have changed the parameters since this tab was opened. */
+export async function refreshParameters() {
+  chain.parameters = (await get('chain')).parameters;
+}
 
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
@@ -99,5 +113,13 @@ export const lentFor = ({ topics }, topic) =>
   topics.find((part) => part.topic === topic)?.representatives ?? [];
 
 export const nativeOf = (owner) => owner?.balances.find(({ asset }) => asset === 0)?.amount ?? '0';
+
+/**
+ * The stake that has finished unbonding.
+ * @param {{items: {type: string, value: string, free?: {isFree: boolean}}[]}} stake
+ */
+export const maturedStake = ({ items }) => items
+  .filter(({ type, free }) => type === 'bucket' && free?.isFree)
+  .reduce((sum, { value }) => sum + BigInt(value), 0n);
 
 export const isMine = (address) => accounts.some((account) => account.address === address);

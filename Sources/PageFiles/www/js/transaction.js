@@ -1,9 +1,12 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
 import { encoded } from './codec.js';
+import { atPrice, outbid } from './fees.js';
 import { Problem, chain, concat, digest, duration, fromHex, get, keyring, list, pace, post, sign,
   sleep, toBase64, toHex, utf8 } from './kit.js';
 import { signWithPasskey } from './passkeys.js';
+import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
+  from './protocol.js';
 import { keyOf, keysOf } from './rights.js';
 import { alone, among, choose, fileText, weightOf, withSignatures } from './signers.js';
 import * as wire from './wire.js';
@@ -55,17 +58,17 @@ export async function freeLane(account, isForFile) {
     : { lane, pendingSequence: 0 };
 }
 
-const atPrice = (gas, { numerator, denominator }) =>
-  (BigInt(gas) * BigInt(numerator) + BigInt(denominator) - 1n) / BigInt(denominator);
-
 /**
  * Tries what an account asks for, and settles its gas and its highest fee.
  *
+ * @param options `rightsVersion` comes from the account data that the user reviewed. Reading it
+ *   here instead would let a stale form undo a newer key change.
  * @returns also `isWhole`: whether the keys suffice.
  * @throws the problem that sending it would meet.
  */
-export async function plan(sender, actions, { memo = '', feePayer, keys = keyring } = {}) {
-  const [account, payer, { height }] = await Promise.all([get(`accounts/${sender}`),
+export async function plan(sender, actions, options = {}) {
+  const { memo = '', feePayer, keys = keyring, rightsVersion } = options;
+  const [account, payer, { height, timeMs }] = await Promise.all([get(`accounts/${sender}`),
     feePayer && get(`accounts/${feePayer}`), get('status')]);
   const floor = chain.parameter('fees.priceFloor');
   // What saves an account takes the place of whatever a thief lets wait.
@@ -77,6 +80,7 @@ export async function plan(sender, actions, { memo = '', feePayer, keys = keyrin
     // same do not make the same bytes.
     validUntil: height + 1_000 + Math.floor(Math.random() * 9_000),
   };
+  if (needsRightsVersion(chain, actions)) transaction.rightsVersion = rightsVersion ?? 0;
   const goOn = ({ lane, pendingSequence: sequence }) =>
     Object.assign(transaction, { lane, sequence });
   const session = !choose(keys, [await keysOf(account, keys)]) && account.sessions?.find((each) =>
@@ -90,7 +94,12 @@ export async function plan(sender, actions, { memo = '', feePayer, keys = keyrin
   if (!chosen) {
     // Others need time, and no other payment of the account may end it meanwhile.
     if (!session) goOn(await freeLane(account, true));
-    transaction.validUntil = height + Math.min(1_999_000, Math.round(6048e5 / await blockTime()));
+    if (protocolVersion(chain) >= 3) {
+      Object.assign(transaction, fileExpiry(chain, { height, timeMs }, Date.now()));
+    } else {
+      const blocks = Math.round(FILE_LIFETIME_MS / await blockTime());
+      transaction.validUntil = height + Math.min(FILE_BLOCKS_MAX, blocks);
+    }
   }
   let simulation;
   for (const gas of trialGas) {
@@ -112,6 +121,7 @@ export async function plan(sender, actions, { memo = '', feePayer, keys = keyrin
     if (!leastFee) throw new Problem({ ...simulation.pool, detail: simulation.pool.error }, 503);
     maxFee = atPrice(gasLimit, { numerator: leastFee, denominator: transaction.gasLimit });
   }
+  maxFee = outbid(maxFee, gasLimit, simulation.congestion);
   return { transaction: { ...transaction, gasLimit, maxFee }, simulation, sets, session,
     isWhole: Boolean(chosen) };
 }

@@ -1,8 +1,8 @@
 // The bytes of transactions and of the rights of accounts. The page never takes them from a node.
 
 import { content, contracts, documents, keeper, sum, topicNames } from './actions.js';
-import { address, blob, both, bytes, choice, fixed, list, oneOf, optional, struct, text, u16, u32,
-  u64, u8 } from './codec.js';
+import { address, blob, both, bytes, choice, fixed, flagged, joined, list, oneOf, optional, struct,
+  text, u16, u32, u64, u8 } from './codec.js';
 
 const keyed = (more, ofPasskey) => oneOf({
   ed25519: [[0], { publicKey: bytes, ...more }],
@@ -80,7 +80,8 @@ export const actions = list(oneOf({
   revokeSession: [[13, 5], { key }],
 }));
 
-export const transaction = struct({
-  chainID: text, sender: address, sequence: u64, lane: u16, validUntil: u64, maxFee: u64,
-  gasLimit: u64, feePayer: optional(address), actions, memo: blob,
-});
+export const transaction = joined(
+  struct({ chainID: text, sender: address, sequence: u64, lane: u16, validUntil: u64, maxFee: u64,
+    gasLimit: u64 }),
+  flagged({ feePayer: address, expiresAtMs: u64, rightsVersion: u64 }),
+  struct({ actions, memo: blob }));

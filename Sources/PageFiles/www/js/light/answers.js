@@ -1,10 +1,12 @@
 // Compares the numbers of an answer with the records that prove them. What no record proves is for
 // the page to mark.
 
-import { contentBytes, documentBytes, topicNames } from '../actions.js';
+import { contentBytes, documentBytes, topicNames, upgradePlan } from '../actions.js';
 import { addressBytes } from '../address.js';
 import { Reader, toHex } from '../bytes.js';
+import { optional, struct, u32, u64 } from '../codec.js';
 import { date, inUnits } from '../format.js';
+import { countVote, petitionThreshold } from '../governance.js';
 import { whoText } from '../parts.js';
 import { chain } from '../session.js';
 import { answers, byAnswer } from '../tally.js';
@@ -178,22 +180,32 @@ function readStatus(reader) {
   return ['deposit', 'deposit', 'voting', 'queued'][phase];
 }
 
+const ratio = struct({ numerator: u32, denominator: u32 });
+const trackRules = struct({ deposit: u64, period: u64, confirm: u64, quorum: ratio, approve: ratio,
+  minYes: ratio, delay: u64, places: u64 });
+
 function readVote(reader) {
   reader.raw(24);
   const totalPower = reader.u64();
-  // The rules, the track of a spend, whether it ends early.
-  reader.raw(64);
+  const rules = trackRules.read(reader);
+  // The track of a spend.
   reader.optional(() => reader.u8());
-  reader.u8();
+  const flags = reader.u8();
+  refuseUnless(flags < 16, 'This vote has rules that the page does not know.');
   const [end] = [reader.u64(), reader.u64()];
-  return { totalPower, end, tally: readTally(reader), rest: reader.raw(9) };
+  return { totalPower, rules, end, tally: readTally(reader), ballots: reader.u64(),
+    isPassing: Boolean(reader.u8()), allowsSecondCall: Boolean(flags & 2),
+    isSecondCall: Boolean(flags & 4), isEmergency: Boolean(flags & 8) };
 }
+
+const petitionTally = optional(struct({ reopen: u64, cancel: u64, reopenedFrom: optional(u64) }));
 
 const readProposal = partly((reader) => {
   // Number, proposer, hash of the content, group, track, deposit.
   reader.raw(8 + 32 + 32 + 2 + 27);
   return { status: readStatus(reader), vote: reader.optional(readVote),
-    outcome: reader.optional(() => ({ tally: readTally(reader), totalPower: reader.u64() })) };
+    outcome: reader.optional(() => ({ tally: readTally(reader), totalPower: reader.u64() })),
+    petitions: petitionTally.read(reader), hasFailed: Boolean(reader.u8()) };
 });
 
 /** Lists leave the body out, which the record has. */
@@ -213,12 +225,16 @@ async function content(proposal, state) {
   }
 }
 
+const readUpgrade = optional(struct(upgradePlan)).read;
+
 const readChange = (reader) => {
   const form = reader.count();
-  refuseUnless(form <= 5 && form !== 4, 'This dry run has a form that the page does not know.');
+  refuseUnless(form <= 6, 'This dry run has a form that the page does not know.');
   if (form === 0) return [reader.text(), readValue(reader), readValue(reader)];
   if (form === 3) return [reader.u8(), reader.raw(8 * reader.u8()), reader.raw(8 * reader.u8())];
+  if (form === 4) return [reader.u64(), statuses[reader.u8()], statuses[reader.u8()]];
   if (form === 5) return [reader.text(), reader.u32()];
+  if (form === 6) return [readUpgrade(reader), readUpgrade(reader)];
   return [form === 1 ? addressOf(reader) : '', reader.u64(), reader.u64(), reader.u64()];
 };
 
@@ -234,11 +250,50 @@ async function dryRun({ id, dryRun: run }, state) {
     return reader.list(readChange);
   }));
   same(`proposal ${id} changes so many things:`, run.changes.length, signed.length);
-  run.changes.forEach(({ account: owner, asset, oldAmount, newAmount }, index) => {
+  run.changes.forEach((change, index) => {
+    const { account: owner, asset, oldAmount, newAmount } = change;
+    if (change.type === 'proposal') {
+      same(`proposal ${id} leads to`, [change.proposal, change.old, change.new], signed[index]);
+    }
     if (newAmount == null) return;
     same(`proposal ${id} leads to`, [owner ? digits(owner) : '', asset, oldAmount, newAmount],
       signed[index], ([, number, , amount]) => (number ? `${amount} units` : exact(amount)));
   });
+}
+
+const ruleText = (value) => (value.denominator ? `${value.numerator}/${value.denominator}` : value);
+
+/** Verifies the rules of a vote, whether it passes, and its second call. */
+function outcome({ id, rules, tally }, { status, vote, outcome: receipt }) {
+  // A receipt keeps neither its rules nor its second call, so only an execution proves a pass.
+  if (!receipt || status === 'executed') {
+    same(`proposal ${id} is`, Boolean(tally.passing), vote?.isPassing ?? status === 'executed',
+      (isPassing) => (isPassing ? 'passing' : 'not passing'));
+  }
+  for (const [name, value] of Object.entries(vote?.rules ?? {})) {
+    same(`the rule “${name}” of proposal ${id} is`, ruleText(rules[name]), ruleText(value));
+  }
+  const secondCall = vote && countVote(vote).secondCall;
+  for (const name of ['started', 'yesNeeded', 'met', 'decisive']) {
+    // Comparing as text alone would accept "false", which is truthy.
+    const [said, signed] = [tally.secondCall, secondCall].map((call) =>
+      (call ? (name === 'yesNeeded' ? String : Boolean)(call[name]) : 'absent'));
+    same(`“${name}” of proposal ${id}’s second call is`, said, signed);
+  }
+}
+
+/** Verifies each petition's power and threshold, and whether it can be signed. */
+function petitions({ id, petitions: said }, { status, vote, petitions: signed, hasFailed }) {
+  const isReopened = signed?.reopenedFrom != null;
+  same(`proposal ${id} was reopened:`, Boolean(said.reopened), isReopened);
+  for (const kind of ['reopen', 'cancel']) {
+    const name = `the petition to ${kind} proposal ${id}`;
+    const isOpen = status === 'queued' && !hasFailed
+      && (kind === 'cancel' || !(isReopened || vote.isEmergency));
+    same(`${name} has`, said[kind].power, signed?.[kind] ?? 0, exact);
+    same(`${name} needs`, said[kind].needed, vote ? petitionThreshold(vote, kind) : 0, exact);
+    same(`${name} is`, Boolean(said[kind].open), isOpen, (open) => (open ? 'open' : 'closed'));
+  }
 }
 
 export async function proposal(answer, state) {
@@ -258,6 +313,8 @@ export async function proposal(answer, state) {
     const end = signed.vote.end + await state.amount('000003');
     same(`the vote on ${name} ends on`, endsAtMs, end, (time) => date(Number(time)));
   }
+  outcome(answer, signed);
+  petitions(answer, signed);
   if (!isReceipt) await content(answer, state);
   await dryRun(answer, state);
 }

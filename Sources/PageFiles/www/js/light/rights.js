@@ -2,7 +2,7 @@
 
 import { addressBytes, addressOfKey } from '../address.js';
 import { digest, fromHex, toHex } from '../bytes.js';
-import { address, bytes, decoded, encoded, list, oneOf, optional, struct, u16, u64, u8 }
+import { address, both, bytes, decoded, encoded, list, oneOf, optional, struct, u16, u64, u8 }
   from '../codec.js';
 import { whoText } from '../parts.js';
 import { chain } from '../session.js';
@@ -16,7 +16,11 @@ const account = struct({ sequence: u64, authority: oneOf({
 const change = optional(struct({ ...authority, at: u64 }));
 const votes = list(struct({ guardian: address, signersHash: bytes, until: u64 }));
 const agreed = optional(struct({ signers, at: u64, stopped: u8 }));
-const rights = struct({ ...authority, change, votes, agreed });
+const versioned = struct({ version: u64, isGuarded: u8 });
+/** Absent until the account's first change under protocol version 3. */
+const suffix = both((writer, value) => value && versioned(writer, value),
+  (reader) => (reader.rest ? versioned.read(reader) : null));
+const rights = struct({ ...authority, change, votes, agreed, suffix });
 const granted = struct(session);
 const used = struct({ ...session, day: u64, spent: session.daily });
 
@@ -41,6 +45,7 @@ export async function checkAccount(answer, state, { time }) {
   const first = toHex(await addressOfKey(fromHex(publicKey))) === owner ? { publicKey } : {};
   same('keys', signers, signersOf(answer.authority), record.signers ?? signersOf(own ?? first));
   same('guardians', authority.guardians, answer.guardians, record.guardians);
+  same('rights version', u64, answer.rightsVersion ?? 0, record.suffix?.version ?? 0);
 
   const { recovery, sessions = [] } = answer;
   // The chain's clock stands still while the chain does.

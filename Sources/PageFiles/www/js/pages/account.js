@@ -2,9 +2,9 @@
 
 import { accounts, answered, bdi, button, callIt, chain, check, column, copy, date, field,
   figures, folded, form, gather, get, happened, heading, html, icon, inUnits, instant, isMine,
-  keyring, lentFor, link, list, listed, me, more, nameOf, nativeOf, paragraph, paragraphs, proven,
-  quiet, reading, section, series, short, small, soft, sure, table, terminal, terms, titled, topics,
-  unused, who } from '../kit.js';
+  keyring, lentFor, link, list, listed, maturedStake, me, more, nameOf, nativeOf, paragraph,
+  paragraphs, proven, quiet, reading, section, series, short, small, soft, sure, table, terminal,
+  terms, titled, topics, unused, who } from '../kit.js';
 import { chainNow } from '../clock.js';
 import { alerts, guardiansShown, keyOf, keyShown, keysOf, review, rightsOf, safety, sessionShown,
   signersShown } from '../rights.js';
@@ -49,12 +49,14 @@ function possessions({ account, stake }, mine) {
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = stake.items.filter((item) => item.free && !item.free.isFree)
     .map((item) => item.free.atMs);
+  const waiting = dates.length ? `From ${date(Math.min(...dates))} on` : 'Nothing is leaving';
+  const claim = mine ? link('do/collect', 'Claim unbonded stake') : 'Ready to claim';
   return html`${figures([
     ['Free', sure(account, chain.has(free)), mine
       ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or to stake'],
-    ['Staked', sure(stake, chain.has(stake.bonded)), 'Earns, and votes'],
-    ['Coming back', sure(stake, chain.has(stake.unbonding)),
-      dates.length ? `From ${date(Math.min(...dates))} on` : 'Nothing is leaving'],
+    ['Staked', sure(stake, chain.staked(stake.bonded)), 'Earns, and votes'],
+    ['Coming back', sure(stake, chain.staked(stake.unbonding)),
+      maturedStake(stake) > 0n ? claim : waiting],
     ['Earned, to collect', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
       ? link('do/collect', 'Collect') : 'What joins the stake is not in it'],
   ])}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
@@ -85,11 +87,12 @@ function stakes({ stake, staking }, mine) {
   return section('stake', 'Stake', html`${table([
     ['With', ({ validator, moniker, type }) => html`${quiet(`validators/${validator}`,
       bdi(moniker ?? short(validator)))}${states[type] ?? ''}`],
-    ['Worth', ({ value }) => sure(stake, chain.has(value)), 'n'],
+    ['Worth', ({ value }) => sure(stake, chain.exact(value)), 'n'],
     ['What it earns', earns], ['Yours again', release],
     ...(mine ? [['', deedsOf]] : []),
   ], items)}${small(`If a validator cheated while stake stood behind it, a part of that
-    stake is taken. The wait is there to find out.`)}`);
+    stake is taken. The wait is there to find out. Stake is held as shares, so rounding can change
+    its last digit.`)}`);
 }
 
 function representatives({ representation }, mine) {
@@ -130,7 +133,7 @@ function aftermath({ recent }, address) {
 
 function keys({ account, staking, set }, mine) {
   const { address, guardians, sessions = [] } = account;
-  const revoke = (key) => button('Revoke', () => review(address, 'You revoke a session key',
+  const revoke = (key) => button('Revoke', () => review(account, 'You revoke a session key',
     'It is revoked', `revoke ${keyText(key)}`, { type: 'revokeSession', key }), 'plain slim');
   return section('keys', 'Who can sign', [terms([
     [sure(account, 'Keys'), signersShown(set)],
@@ -162,7 +165,7 @@ function past({ history, kind }, address) {
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
   listed('voices', items, (vote) => html`${answered(vote.weights)}
     <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(bdi(vote.reason))}</div>
-    <span>${chain.has(vote.power)}</span>`));
+    <span>${chain.staked(vote.power)}</span>`));
 
 export const nameForm = (address, text, save) => form(reading((typed) =>
   save(unused(typed.get('name').trim(), address, 'name'))), text,

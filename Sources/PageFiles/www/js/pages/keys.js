@@ -156,9 +156,11 @@ export async function load({ id, data, state, query }) {
   const account = await rightsOf(me.address);
   const found = { account, set: await keysOf(account, keyring) };
   const first = forms[id].first(found, query);
-  // What one wrote is there again on the way back from the review.
+  // What one wrote is there again on the way back from the review, unless the account's rights have
+  // changed: an old draft could then bring back a removed key.
   const before = JSON.parse(sessionStorage.getItem('rights'));
   Object.assign(state, before?.back?.[0] === location.hash.slice(2) && before.sender === me.address
+    && before.rightsVersion === account.rightsVersion
     ? before.state : { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(
       Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length])) });
   return found;
@@ -207,6 +209,7 @@ export function view(page) {
   const review = reading(async (typed) => {
     const { command, ...rest } = await deed(read(fields, typed, '0', assets), data, typed);
     handOver('rights', { ...rest, command: `account ${command}`, sender: me.address,
+      rightsVersion: data.account.rightsVersion,
       back: [location.hash.slice(2), 'Back to the form'],
       state: { counts: state.counts, typed: Object.fromEntries(typed), may: typed.getAll('may') } });
   });

@@ -1,16 +1,24 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { Problem, bdi, caution, date, duration, field, form, gather, get, hasCrypto, heading, html,
-  known, list, mono, numbered, section, table, terminal, terms, trust } from '../kit.js';
+import { Problem, bdi, caution, chain, date, duration, field, form, gather, get, hasCrypto, heading,
+  html, known, list, mono, numbered, refreshParameters, section, table, terminal, terms, trust }
+  from '../kit.js';
 import { Refusal } from '../light/blocks.js';
+import { protocolVersion } from '../protocol.js';
 
-export const load = () => gather(
-  { status: get('status'), peers: list('peers'), pool: get('mempool'), upgrade: get('upgrade') });
+export async function load({ data: previous }) {
+  const data = await gather({
+    status: get('status'), peers: list('peers'), pool: get('mempool'), upgrade: get('upgrade'),
+    gas: get('gas').catch(() => null),
+  });
+  if (data.upgrade.version !== previous?.upgrade.version) await refreshParameters();
+  return data;
+}
 
-function rules({ number, scheduled }) {
-  if (!scheduled) return `Version ${number}. No new one waits.`;
-  return html`Version ${number}. “${bdi(scheduled.name)}” waits for the validators, by
-    ${numbered('proposal', scheduled.proposal)}.`;
+function scheduledUpgrade({ name, proposal, firstEpoch, lastEpoch, windowEndMs }) {
+  const end = windowEndMs == null ? `epoch ${lastEpoch}` : date(windowEndMs);
+  return html`“${bdi(name)}”, by ${numbered('proposal', proposal)}. The activation window lasts from
+    epoch ${firstEpoch} until ${end}.`;
 }
 
 function begin(page, typed) {
@@ -39,7 +47,7 @@ function checks(page) {
 }
 
 export function view(page) {
-  const { status, peers, pool, upgrade } = page.data;
+  const { status, peers, pool, upgrade, gas } = page.data;
   return html`${heading('Network', html`This page comes from a node of
     ${bdi(status.chainID)}.`)}${checks(page)}
     ${terms([
@@ -48,7 +56,10 @@ export function view(page) {
     status.finalityMs != null && ['A block is final', `after ${duration(status.finalityMs)}`],
     ['It runs', `version ${status.version}, for ${duration(status.uptimeSeconds * 1_000)}`],
     ['Waiting', `${pool.size} transactions`],
-    ['Rules', rules(upgrade)],
+    gas?.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
+      'The wallet outbids the gas price of recent blocks by an eighth.'],
+    ['Protocol', `Version ${protocolVersion(chain)}`, mono(upgrade.version)],
+    ['Scheduled upgrade', upgrade.scheduled ? scheduledUpgrade(upgrade.scheduled) : 'None'],
   ])}
     ${section('peers', 'Connected to', peers.length ? table([
     ['Node', ({ nodeID }) => mono(`${nodeID.slice(0, 16)}…`)],

@@ -2,6 +2,7 @@
 
 import { chain, check, duration, grouped, heading, html, proven, small, sure, table, terminal }
   from '../kit.js';
+import { protocolVersion } from '../protocol.js';
 import { act } from './account.js';
 
 export const load = ({ recall }) => recall('parameters', () =>
@@ -19,6 +20,7 @@ export const view = ({ data }) =>
     ['Now', (parameter) => sure(parameter, parameter.text), 'n'],
     ['Bounds', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
       ${Number(max) > 1e18 ? 'any' : bound(max, unit)}</span>`, 'n'],
-    ['Rules', ({ track }) => track],
+    ['Rules', ({ name, track }) => (name === 'staking.maxValidators' && protocolVersion(chain) >= 3
+      ? `${track} to raise, constitution to lower` : track)],
     ['', ({ name }) => act('Change', `propose/param?name=${name}`, name)],
   ], data.items)}${terminal('gov params')}`;

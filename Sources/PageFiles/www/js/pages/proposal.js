@@ -2,11 +2,12 @@
 
 import { chainNow } from '../clock.js';
 import { documentList, held } from '../documents.js';
-import { eligibleVotes, isReopenable, outflowWaitEnd } from '../governance.js';
+import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd } from '../governance.js';
 import { answered, answers, asked, bar, bdi, bytesGiven, capital, caution, chain, changes, check,
   date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
-  list, listed, me, numbered, outflowWarning, paragraph, phases, proven, refund, section, small,
-  soft, sure, terminal, times, titleOf, verdict, who, whoText, written } from '../kit.js';
+  list, listed, me, numbered, outflowWarning, paragraph, petitionSizes, phases, proven,
+  ratioPercent, reducedTestText, refund, secondCallNotice, section, small, soft, sure, terminal,
+  times, titleOf, verdict, who, whoText, written } from '../kit.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
@@ -52,12 +53,24 @@ function effect({ proposal }) {
   effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
 }
 
-function next(proposal, canReopen) {
-  const { status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions } = proposal;
-  const objection = canReopen
-    ? 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.'
+function objectionText(proposal, canReopen) {
+  const { status, tally } = proposal;
+  if (expectsSecondCall(tally)) return 'Until then, holders can petition against it.';
+  if (tally.secondCall?.started) {
+    return [petitionSizes(proposal, canReopen),
+      status === 'voting' && ' More Yes votes can raise these thresholds.'];
+  }
+  return canReopen ? 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.'
     : 'Meanwhile a third of all stake can cancel the proposal.';
-  const executesAtMs = Math.max(endsAtMs + rules.delay, outflowWaitEnd(proposal) ?? 0);
+}
+
+function next(proposal, canReopen) {
+  const { status, endsAtMs, etaMs, depositUntilMs, rules, failure, actions, tally } = proposal;
+  const objection = objectionText(proposal, canReopen);
+  const isExtended = expectsSecondCall(tally);
+  const closesAtMs = endsAtMs + (isExtended ? rules.period : 0);
+  const timelockMs = rules.delay * (isExtended || tally.secondCall?.decisive ? 2 : 1);
+  const executesAtMs = Math.max(closesAtMs + timelockMs, outflowWaitEnd(proposal) ?? 0);
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
   switch (status) {
@@ -67,7 +80,9 @@ function next(proposal, canReopen) {
       : [now('Waits for its vote', 'Anybody can add to the deposit.'),
         later(depositUntilMs, 'Ends without a vote', 'If the deposit is not there by then.')];
     case 'voting': return [now('Holders vote', 'You can change your answer until the end.'),
-      later(endsAtMs, 'Vote ends', rules.endsEarly ? 'Or as soon as it passes.'
+      ...(isExtended ? [later(endsAtMs, 'Second call begins',
+        'If turnout is still too low. Otherwise the vote ends here.')] : []),
+      later(closesAtMs, 'Vote ends', rules.endsEarly ? 'Or as soon as it passes.'
         : 'If the outcome flips at the last moment, it goes on a little.'),
       later(executesAtMs, actions.length ? 'It happens, if it passed'
         : 'The opinion stands, if it passed', rules.delay ? objection : '')];
@@ -86,6 +101,10 @@ function when({ proposal, canReopen }) {
       return ['past', instant(timeMs), 'Passed, payment delayed',
         'The payment must wait for the treasury’s outflow limit.'];
     }
+    if (code === 'gov.second_call') {
+      return ['past', instant(timeMs), 'Second call began',
+        'Turnout was too low. Earlier ballots still count.'];
+    }
     return ['past', instant(timeMs), text, code ? reason.replace(`${code}: `, '') : remark];
   });
   return section('when', 'When', times([...past, ...next(proposal, canReopen)]));
@@ -99,18 +118,18 @@ function voice(vote) {
   const { voter, weights, reason, power } = vote;
   return html`<span>${who(voter)} ${answered(weights)}</span>
     ${reason ? html`<p dir="auto">${reason}</p>` : soft('No reason given')}
-    <span>${sure(vote, chain.has(power))}</span>`;
+    <span>${sure(vote, chain.staked(power))}</span>`;
 }
 
-const gauges = (proposal, lines, votes) => html`<ol class="gauges">
+const gauges = (proposal, lines, votes) => html`${lines.length > 0 && html`<ol class="gauges">
     <li class="needed" aria-hidden="true"><span>needed</span></li>
     ${lines.map(({ name, text, parts, needed, isMet, metState = 'Reached', state }) =>
     html`<li data-met="${isMet ? 'yes' : 'no'}"><div><h3>${name}</h3><p>${text}</p></div>
       ${bar(parts, needed)}<p class="state">${icon(isMet ? 'check' : 'ring')}
-      <span>${isMet ? metState : state}</span></p></li>`)}</ol>
+      <span>${isMet ? metState : state}</span></p></li>`)}</ol>`}
   <dl class="shares">${answers.map((answer) => html`<div class="${answer}">
     <dt>${capital(answer)}</dt>
-    <dd>${sure(proposal, chain.has(votes[answer]))}</dd></div>`)}</dl>`;
+    <dd>${sure(proposal, chain.staked(votes[answer]))}</dd></div>`)}</dl>`;
 
 function waits({ deposit, depositUntilMs }) {
   if (deposit.missing === '0') return ['It waits for a free place',
@@ -122,14 +141,13 @@ function waits({ deposit, depositUntilMs }) {
 }
 
 function story(proposal, canReopen) {
-  const { status, etaMs, failure, petitions, result, deposit } = proposal;
+  const { status, etaMs, failure, result, deposit } = proposal;
   switch (status) {
     case 'deposit': return waits(proposal);
     case 'queued': return failure ? [failure.error.message, `Nothing happened, not even a part. It
       is tried again until ${date(failure.untilMs)}; then it is given up.`]
       : [`It happens in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
-        object. A petition needs ${chain.lacks(petitions.cancel.needed)} to cancel the proposal${
-        canReopen ? `, or ${chain.lacks(petitions.reopen.needed)} to reopen the vote` : ''}.`];
+        object. ${petitionSizes(proposal, canReopen)}`];
     case 'executed': return ['It happened, exactly as it was voted on.'];
     case 'rejected': return ['Nothing changed.', deposit.refund === 'none'
       ? 'Refused by so many, its deposit was destroyed.' : ''];
@@ -137,14 +155,27 @@ function story(proposal, canReopen) {
   }
 }
 
+function requirement(proposal, { failing, isReduced }) {
+  const { endsAtMs, tally, rules } = proposal;
+  if (isReduced) {
+    return `It passes if both bars cross the line on ${date(endsAtMs)}, or if it meets the ordinary
+      thresholds, with a quorum of ${ratioPercent(rules.quorum)}.`;
+  }
+  if (!tally.secondCall) return `Every bar must cross the line by ${date(endsAtMs)}.`;
+  return [`It passes if every bar crosses the line by ${date(endsAtMs)}.`,
+    failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
+}
+
 function outcome({ data: { proposal, weight, canReopen }, state }) {
-  const { status, endsAtMs, totalPower } = proposal;
-  const { votes, lines, fact } = verdict(proposal, weight, state.answer);
+  const { status, totalPower, isReceipt } = proposal;
   const isVoting = status === 'voting';
-  const [head, text] = !isVoting ? story(proposal, canReopen) : [fact,
-    `Every bar must cross the line by ${date(endsAtMs)}.`];
+  const result = verdict(proposal, weight, isVoting && state.answer);
+  const [head, text] = isVoting ? [result.fact, requirement(proposal, result)]
+    : story(proposal, canReopen);
+  // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
+  const lines = isReceipt ? [] : result.lines;
   return section('passing', isVoting ? 'Will it pass?' : phases[status].name,
-    status !== 'deposit' && totalPower && gauges(proposal, lines, votes),
+    status !== 'deposit' && totalPower && gauges(proposal, lines, result.votes),
     [paragraph(head, 'fact'), paragraph(text)], 'asks');
 }
 
@@ -173,14 +204,14 @@ function bystander({ proposal, weight }) {
 const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,
   ({ representative, power, votes }) => html`<span><b>${who(representative)}</b>
     ${votes ? html`voted ${answered(votes)}` : 'has not voted'} with</span>
-    <span>${chain.has(power)} of it</span>`),
+    <span>${chain.staked(power)} of it</span>`),
 small('Vote yourself, and all of it follows your answer.')];
 
 function ballotForm(page) {
   const { data: { proposal, weight }, state, id } = page;
   const choose = ({ target }) => page.set({ answer: target.value });
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  return html`${weighs('Your vote weighs', sure(null, chain.has(weight.power)))}
+  return html`${weighs('Your vote weighs', sure(null, chain.staked(weight.power)))}
     ${weight.ballot ? html`<p class="small">You voted ${answered(weight.ballot.weights)}. You can
       change it until the end.</p>` : lent(weight)}
     <form class="stack" @submit="${go}"><fieldset class="answers"><legend class="hear">Your
@@ -230,9 +261,10 @@ export function view(page) {
   const { weight, votes, proposal } = data;
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
-    <div class="main">${top(data)}${outflowWarning(proposal)}${effect(data)}${outcome(page)}
+    <div class="main">${top(data)}${secondCallNotice(proposal)}${outflowWarning(proposal)}
+      ${effect(data)}${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
-        ${chain.has(weight.power)}</a></p>`}</div>
+        ${chain.staked(weight.power)}</a></p>`}</div>
     <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>
     <div class="main">${when(data)}${why(data)}${documentList(page)}${votes.length > 0
       && section('voices', 'Who has voted', listed('voices', votes, voice))}</div></div>`;

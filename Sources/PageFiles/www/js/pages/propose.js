@@ -2,6 +2,7 @@
 
 import { chain, field, get, handOver, heading, html, inputs, link, list, listed, read, reading,
   select, small } from '../kit.js';
+import { proposalFields } from '../protocol.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
   fields: [] };
@@ -15,7 +16,8 @@ export async function load(page) {
   const { typed, counts } = before.kind === page.id ? before
     : { typed: { '0.name': page.query.get('name') }, counts: {} };
   Object.assign(page.state, { typed, counts });
-  return { kinds, assets, all: [...kinds.items, opinion] };
+  const all = kinds.items.map((kind) => ({ ...kind, fields: proposalFields(chain, kind.fields) }));
+  return { kinds, assets, all: [...all, opinion] };
 }
 
 const choose = ({ all }) => html`${heading('What should happen?',

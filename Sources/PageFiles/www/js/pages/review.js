@@ -2,13 +2,14 @@
 // not be undone, in this order, every time.
 
 import * as deeds from '../deeds.js';
+import { splitStorageCosts } from '../fees.js';
 import { Problem, accounts, actAs, caution, chain, contact, eventText, field, folded, goTo,
   hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
-  paragraphs, quoted, select, small, terminal, terms, trouble } from '../kit.js';
+  paragraphs, quoted, refreshParameters, select, small, terminal, terms, trouble } from '../kit.js';
 import { linkTo, plan, send, signWith, signed, useful } from '../transaction.js';
 
-const planOf = ({ sender = me.address, action, actions, memo, feePayer }, reason) =>
-  plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer });
+const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVersion }, reason) =>
+  plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer, rightsVersion });
 
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
@@ -16,6 +17,7 @@ export async function load(page) {
   const make = deeds[page.id];
   if (!make) throw pageProblem('unknown', 'This page knows no such thing to sign.');
   if (!me) return {};
+  await refreshParameters();
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
     ...await make(Object.fromEntries(page.query)),
     feePayer: accounts.find(({ id }) => id === page.query.get('payer'))?.address };
@@ -114,21 +116,30 @@ function form(page) {
 }
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */
-const tried = ({ simulation, deed }) => simulation && ['The chain tried it',
-  paragraphs(simulation.events.slice(0, deed.eventsMax).map(eventText)),
+const tried = ({ events }, deed) => ['The chain tried it',
+  paragraphs(events.slice(0, deed.eventsMax).map(eventText)),
   [icon('seal', 'good'), ' It works now.']];
 
+const costs = ({ deed, transaction, simulation }, { deposit, fee }) => [
+  ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
+  simulation.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
+    'This fee outbids the gas price of recent blocks by an eighth.'],
+  deposit > 0n && ['Storage deposit', chain.exact(deposit),
+    'In addition to the fee. It is released when the stored record is removed.'],
+  fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
+];
+
 export function view(page) {
-  const { data: { deed, transaction, isWhole, session }, state } = page;
+  const { data: { deed, transaction, simulation, isWhole, session }, state } = page;
   if (!deed) return withoutKey();
-  const cost = transaction && ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`,
-    deed.costRemark];
+  const storage = simulation && splitStorageCosts(simulation.events, transaction, chain);
   const from = `--from ${deed.sender ?? (me.publicKey ? quoted(me.name) : me.address)}`;
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
     ${deed.warning}
-    ${terms([...deed.terms, cost, payer(page), ...(deed.after ?? []), tried(page.data),
+    ${terms([...deed.terms, ...(storage ? costs(page.data, storage) : []), payer(page),
+    ...(deed.after ?? []), storage && tried(storage, deed),
     ['You sign as', signer(deed), session && 'With a session key.']])}
     ${state.step === 'done' ? receipt(state.result, deed) : form(page)}${terminal(...commands)}
     ${deed.file && folded('The file for it', html`<code>${deed.file}</code>`)}</div>`;

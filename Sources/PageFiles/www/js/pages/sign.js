@@ -1,6 +1,7 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
+import { atPrice } from '../fees.js';
 import { intents, likeness } from '../intents.js';
 import { Problem, bdi, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
   field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
@@ -94,6 +95,21 @@ function acts(page) {
   folded('Add the signatures of another file', upload(page, 'Add them'))];
 }
 
+/** Rows for the conditions under which the transaction is still valid. */
+function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pace }) {
+  const lastBlockMs = status.timeMs + (validUntil - status.height) * pace;
+  const expired = (validUntil <= status.height || expiresAtMs <= status.timeMs) && 'It has expired.';
+  const estimate = lastBlockMs < expiresAtMs ? ` (about ${date(lastBlockMs)})` : '';
+  return [
+    expiresAtMs == null
+      ? ['Expires', `after block ${validUntil}`, expired || `About ${date(lastBlockMs)}`]
+      : ['Expires', date(expiresAtMs),
+        expired || `Or after block ${validUntil}${estimate}, if that comes first.`],
+    rightsVersion != null && ['Rights version', String(rightsVersion),
+      'A later key change, guardian change or session key revocation can invalidate this file.'],
+  ];
+}
+
 export function view(page) {
   const { state, data } = page;
   const { transaction, signatures, dropped, problem, result } = state;
@@ -102,8 +118,8 @@ export function view(page) {
     return column(heading('Sign together', 'Open a transaction that needs several keys.'),
       upload(page, 'Open it'), failure);
   }
-  const { sender, feePayer, maxFee, validUntil, memo, actions } = transaction;
-  const { status, simulation, sets } = data;
+  const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
+  const { simulation, sets } = data;
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
   const strangers = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
@@ -111,8 +127,9 @@ export function view(page) {
     ['The account', inFull(sender)], ...intents(actions), ...data.alike,
     memo && ['Everybody reads', bdi(new TextDecoder().decode(fromHex(memo)))],
     ['It costs', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
-    ['It ends', `with block ${validUntil}`, validUntil > status.height
-      ? `About ${date(status.timeMs + (validUntil - status.height) * data.pace)}` : 'It is over.'],
+    simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
+      && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
+    ...preconditions(transaction, data),
     ['The chain tried it', simulation.code === 'ok' ? [paragraphs(simulation.events.map(eventText)),
       simulation.proposals.map(({ dryRun }) => changes(dryRun))]
       : trouble({ ...simulation, message: simulation.error }),

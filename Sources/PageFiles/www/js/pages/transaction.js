@@ -1,7 +1,7 @@
 // One transaction: what was asked for, and what became of it.
 
-import { bdi, chain, eventText, folded, get, heading, html, icon, link, listed, mono, paragraphs,
-  terminal, terms, trouble, who } from '../kit.js';
+import { bdi, chain, date, eventText, folded, get, heading, html, icon, link, listed, mono,
+  paragraphs, terminal, terms, trouble, who } from '../kit.js';
 
 export const title = () => 'Transaction';
 export const load = ({ id, data }) => (data?.height ? data : get(`txs/${id}`));
@@ -14,7 +14,7 @@ const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify
 
 export function view({ data: transaction }) {
   const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,
-    hint, code } = transaction;
+    hint, code, expiresAtMs, rightsVersion } = transaction;
   const [name, tone, text] = verdicts[status];
   return html`${heading(html`<span class="${tone}">${icon(name)}</span> ${text}`,
     html`A transaction of ${who(sender)}.`)}
@@ -24,6 +24,8 @@ export function view({ data: transaction }) {
     events.length && ['What happened', paragraphs(events.map(eventText))],
     ['It cost', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
     feePayer && ['Paid by', who(feePayer)],
+    expiresAtMs != null && ['Expiry', date(expiresAtMs)],
+    rightsVersion != null && ['Rights version', String(rightsVersion)],
     memoText && ['Note', bdi(memoText)],
     ['Hash', mono(hash)],
   ])}

@@ -93,7 +93,7 @@ function columns({ state, set }, most) {
     ['Power', (row) => html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
       width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
       ? sure(row, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
-    ['Stake behind it', (row) => sure(row, chain.has(row.bonded)), 'n'],
+    ['Stake behind it', (row) => sure(row, chain.staked(row.bonded)), 'n'],
     ['Keeps of earnings', ({ commission }) => `${commission / 100}%`, 'n'],
     ['Was there', strip], ['Last votes', ({ answers }) => record(answers)],
     ['', ({ operator, moniker }) => button(html`Stake<span class="hear"> with ${moniker}</span>`,
@@ -183,7 +183,8 @@ export function viewOne({ data: validator }) {
     ${terms([
     ['Power', seat ? html`${sure(validator, percent(seat.power, seat.totalPower))} of all`
       : nextSeat ? 'From the next epoch on' : 'None now'],
-    ['Stake behind it', sure(validator, chain.has(bonded)), `${chain.has(selfBond)} are its own.`],
+    ['Stake behind it', sure(validator, chain.staked(bonded)),
+      `${chain.staked(selfBond)} are its own.`],
     ['Keeps of earnings', `${commission / 100}%`,
       rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)} on`],
     ['Was there', strip(validator)],
