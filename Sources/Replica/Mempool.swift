@@ -217,7 +217,8 @@ public struct Mempool: Sendable {
         let payer = content.feePayer ?? content.sender
         var total = payerFees[payer] + UInt128(content.maxFee.value)
         if let old = replaced.flatMap({ entries[$0] }), old.payer == payer { total -= old.maxFee }
-        guard total <= UInt128(balance.value) else { throw .feesExceedBalance }
+        // The ledger has accepted this fee by itself, which matured stake may pay.
+        guard total <= UInt128(max(balance, content.maxFee).value) else { throw .feesExceedBalance }
     }
 
     private func offersAnEighthMore(_ rank: PriceOrder.Place, than id: Digest) -> Bool {

@@ -133,7 +133,7 @@ public struct Rights: CanonicalCodable, Hashable, Sendable {
     /// Ascending by guardian.
     public var votes: [Vote] = []
     public var agreed: Agreement?
-    /// How many changes of custody were planned or made since protocol version 3.
+    /// Counts changes of custody, planned or made, and of existing session keys, from version 3 on.
     public var version: UInt64 = 0
     /// Whether one of them named the version. From then on every change of rights must.
     public var isGuarded = false

@@ -33,7 +33,7 @@ extension Revision {
     /// Streams and upgrade windows can be counted in time from the execution of their proposal.
     public var countsFromExecution: Bool { self >= .three }
 
-    /// An exit period lasts about a day at most, however slow blocks are.
+    /// An exit period is limited to a day at the block rate of the epoch before it.
     public var boundsExitPeriodInTime: Bool { self >= .three }
 
     /// Fee bounds follow the decimals, and no vote can make fees zero or price out validators.

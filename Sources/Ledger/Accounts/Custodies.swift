@@ -22,7 +22,12 @@ enum Custodies {
         case .recover(let account, let signers):
             try vote(for: signers, of: account, context, in: &state)
         case .create(let custody): try create(custody, context, in: &state)
-        case .grant(let session): try Sessions.grant(session, context, in: &state)
+        case .grant(let session):
+            // Granting a key again may narrow it, which an older grant must not undo.
+            if state.contains(.session(context.sender, session.key)) {
+                countChange(of: context.sender, isGuarded: false, context.block, in: &state)
+            }
+            try Sessions.grant(session, context, in: &state)
         case .revoke(let key):
             try Sessions.revoke(key, of: context.sender, in: &state)
             countChange(of: context.sender, isGuarded: false, context.block, in: &state)

@@ -60,14 +60,16 @@ import Testing
         #expect(rights?.custody == new)
     }
 
-    @Test func `an old file cannot restore a revoked session key`() throws {
+    @Test(arguments: [false, true])
+    func `an old file cannot restore a revoked or narrowed session key`(isRevoked: Bool) throws {
         let key = AccountKey.ed25519(Community.signingKey(50).publicKey)
         let grant = AccountAction.grant(
             Session(key: key, may: [.pay], until: Timestamp(.max), lane: 9, daily: []))
         try net.send(.account(.setAuthority(Self.custody(member: 2))))
         let kept = file(grant, lane: 1)
         #expect(try net.attempt(file(grant)) == "ok")
-        try net.send(.account(.revoke(key)))
+        let narrow = Session(key: key, may: [.vote], until: Timestamp(.max), lane: 9, daily: [])
+        try net.send(.account(isRevoked ? .revoke(key) : .grant(narrow)))
         #expect(try net.attempt(kept) == "account.rights_changed")
     }
 
