@@ -23,6 +23,8 @@ const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse'].map((id) =
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
 let status;
+/** In blocks, as of the last poll: block events do not report the network's height. */
+let lag = 0;
 /** Topics of which something happened since the page last asked. */
 let news = new Set();
 
@@ -131,11 +133,18 @@ function showFrame() {
   draw(places.notice, notice(isOld, age));
 }
 
+/** Matches `NodeStatus.lagMax`. */
+const LAG_BLOCKS_MAX = 5;
+
 function notice(isOld, age) {
   if (lie) return warning();
   if (isOld) {
     return caution('care', `This page is ${duration(age)} old.`, `The node does not answer. What you
       see was true on ${date(chainNow() - age)} and may have changed.`);
+  }
+  if (lag > LAG_BLOCKS_MAX) {
+    return caution('care', `This node is ${lag} blocks behind.`, `Balances and votes may be out of
+      date. Do not repeat a payment that seems to be missing: wait, or use another node.`);
   }
   return status?.standstill
     && caution('bad', `No new block for ${duration(status.standstill.milliseconds)}.`,
@@ -163,6 +172,7 @@ async function pollStatus() {
   const fresh = await get('status').catch(() => null);
   if (!fresh) return;
   status = fresh;
+  lag = (fresh.networkHeight ?? fresh.height) - fresh.height;
   syncClock(chain?.kind, status);
 }
 
