@@ -18,13 +18,17 @@ export async function keyFrom(seed) {
 /** Whether this browser knows Ed25519 and keeps keys; some do neither in private windows. */
 export async function canKeepKeys() {
   try {
-    await keyFrom(new Uint8Array(32));
+    // WebKit rejects an all-zero seed (WebKit bug 307095).
+    await keyFrom(new Uint8Array(32).fill(1));
     await storedKeys();
     return true;
   } catch {
     return false;
   }
 }
+
+/** @returns {Promise<boolean>} whether the browser may delete the stored keys without asking */
+export const mayEvictKeys = async () => !await navigator.storage?.persisted?.().catch(() => false);
 
 const done = (request) => new Promise((resolve, reject) => {
   request.onsuccess = () => resolve(request.result);
@@ -52,7 +56,7 @@ export async function keepKey(name, seed) {
   const key = await keyFrom(seed);
   const id = toHex(await addressOfKey(key.publicKey));
   await renameKey({ id, ...key }, name);
-  // A browser may delete what pages store when its disk is full, unless it is asked not to.
+  // Browsers evict storage that is not persistent: on a full disk, or in Safari after a week.
   // Firefox answers only when the person does, so nothing waits for it.
   navigator.storage?.persist?.();
   return id;

@@ -33,7 +33,13 @@ export async function makePasskey(name) {
     authenticatorSelection: { userVerification, residentKey: 'preferred' },
   });
   const point = new Uint8Array(response.getPublicKey()).slice(-64);
-  return keepPasskey(toHex([2 + (point[63] & 1), ...point.slice(0, 32)]), rawId);
+  const publicKey = toHex([2 + (point[63] & 1), ...point.slice(0, 32)]);
+  // Some authenticators register a key and then sign in a format that the chain rejects.
+  await signWithPasskey([{ publicKey }], random(32), rawId).catch(() => {
+    throw pageProblem('passkey', 'The passkey was not added, because its test signature failed.',
+      'Try again and confirm both prompts, or use another device or password manager.');
+  });
+  return keepPasskey(publicKey, rawId);
 }
 
 /** Lets the device sign with one of some passkeys; without a `credential` the person chooses. */
