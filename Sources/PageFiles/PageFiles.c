@@ -35,6 +35,9 @@ static const struct PageFile files[] = {
     {"js/deeds.js", (const unsigned char[]){
 #embed "www/js/deeds.js" suffix(, 0)
     }},
+    {"js/details.js", (const unsigned char[]){
+#embed "www/js/details.js" suffix(, 0)
+    }},
     {"js/documents.js", (const unsigned char[]){
 #embed "www/js/documents.js" suffix(, 0)
     }},
@@ -94,6 +97,9 @@ static const struct PageFile files[] = {
     }},
     {"js/numbers.js", (const unsigned char[]){
 #embed "www/js/numbers.js" suffix(, 0)
+    }},
+    {"js/outcome.js", (const unsigned char[]){
+#embed "www/js/outcome.js" suffix(, 0)
     }},
     {"js/pages/account.js", (const unsigned char[]){
 #embed "www/js/pages/account.js" suffix(, 0)
@@ -187,6 +193,9 @@ static const struct PageFile files[] = {
     }},
     {"js/protocol.js", (const unsigned char[]){
 #embed "www/js/protocol.js" suffix(, 0)
+    }},
+    {"js/recipients.js", (const unsigned char[]){
+#embed "www/js/recipients.js" suffix(, 0)
     }},
     {"js/rights.js", (const unsigned char[]){
 #embed "www/js/rights.js" suffix(, 0)

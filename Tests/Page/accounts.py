@@ -271,6 +271,7 @@ def refuse_files(world, content):
 
     genuine, = content["signatures"]
     open_with("carol Ed25519 key is not valid", signatures=[genuine[:-4] + "0000"])
+    world.browser.wait("has already been executed")
     assert "has signed" not in world.browser.text()
     open_with("does not sign it", transaction=content["transaction"] + "00")
     assert "The account" not in world.browser.text()

@@ -27,9 +27,13 @@ test('only the last history entry announces an outflow wait', () => {
 });
 
 test('new stake votes immediately only on a chain without a warm-up', () => {
-  const describe = (warmUpMs) => eligibleVotes({ parameter: () => warmUpMs });
+  const staking = { nextElection: { expected: { atMs: new Date(2020, 0, 1, 12).getTime() } } };
+  const describe = (warmUpMs) => eligibleVotes({ parameter: () => warmUpMs }, staking);
   assert.equal(describe('0'), 'votes that open from now on');
-  assert.equal(describe('604800000'), 'votes that open after a warm-up of about 7 days');
+  assert.equal(
+    describe('604800000'),
+    'votes that open after a warm-up of about 7 days (from about 8 January 2020, 12:00)',
+  );
 });
 
 test('a review mentions a second call only if the proposal can get one', () => {

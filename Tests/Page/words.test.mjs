@@ -3,18 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
+import { markup, module } from './app.mjs';
 
-const answers = {
-  'v1/chain': { asset: { symbol: 'alt', decimals: 6 }, parameters: [] },
-  'v1/treasury': { address: 'alth1treasury' },
-  'v1/validators': { items: [] },
-};
-Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null } });
-globalThis.document = { baseURI: 'http://node.test/' };
-globalThis.fetch = async ({ pathname }) => new Response(JSON.stringify(answers[pathname.slice(1)]));
-
-const module = (name) => import(`../../Sources/PageFiles/www/js/${name}.js`);
-await (await module('session')).begin();
 const [{ decoded }, { actions }, { intents }] =
   await Promise.all(['codec', 'wire', 'intents'].map(module));
 
@@ -26,9 +16,6 @@ for (const file of ['GoldenVectors', 'GoldenActionVectors']) {
   }
 }
 
-const markup = (value) => (Array.isArray(value) ? value.map(markup).join('')
-  : value?.strings ? String.raw({ raw: value.strings }, ...value.values.map(markup))
-    : value == null || value === false ? '' : String(value));
 const said = (hex) => intents(decoded(actions, `01${hex}`, 'alth')).filter(Boolean)
   .map(([name, ...rest]) => `${name} ${markup(rest)}`).join(' ').replace(/<[^>]*>/g, '')
   .replace(/alth1\w{58}/g, 'ADDRESS').replace(/\s+/g, ' ').trim();
@@ -45,7 +32,7 @@ for (const [name, hex] of recorded) {
 test('the words have the numbers of the bytes, and addresses in full', () => {
   const words = (name) => said(proposed(recorded.get(name)));
   assert.equal(words('transfer'), 'Sends 1 ALT to ADDRESS');
-  assert.equal(words('castBallot'), 'Votes 60% yes, 40% no on proposal 7fair');
+  assert.equal(words('castBallot'), 'Votes 60% yes, 40% no on proposal 7“fair”');
   assert.equal(words('redelegate'), 'Moves all from ADDRESS to ADDRESS');
   assert.match(words('callContract'), /“swap” of ADDRESS with the bytes 0102, and pays 9 units/);
   assert.match(words('streamTranches'), /The treasury sets 11 units of asset 3 aside/);

@@ -2,17 +2,19 @@
 // A link opens the review and signs nothing.
 
 import { argumentBytes, contentHash } from './actions.js';
+import { proposalDetails } from './details.js';
 import { caveat, held } from './documents.js';
 import { proposalFile } from './draft.js';
 import { eligibleVotes, mayGetSecondCall } from './governance.js';
-import { addressBytes, amountOf, answers, asTyped, ballot, bdi, becomesFree, bold, bytesGiven,
+import { addressBytes, amountOf, answers, asTyped, ballot, becomesFree, bold,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, maturedStake, me, monikers, pageProblem,
   paragraphs, outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
-  who, whoText, written } from './kit.js';
+  particulars, userText, who, whoText, written } from './kit.js';
 import { intents, likeness } from './intents.js';
 import { NumberError, parseInteger, parsePositiveAmount } from './numbers.js';
 import { protocolVersion } from './protocol.js';
+import { contractWarning } from './recipients.js';
 import { learnKeys } from './rights.js';
 import { plan } from './transaction.js';
 
@@ -47,7 +49,7 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
     await likeness(me.address, to),
     authority.module === 'contract' && ['It is a contract',
       caution('care', 'What it gets without a call may be lost for good.')],
-    memo && ['Everybody reads', bdi(memo)]],
+    memo && ['Public note', userText(memo)]],
     // From version 3, the dry run reports the deposit and the review shows its amount.
     costRemark: unit !== chain && protocolVersion(chain) < 3
       && 'And a small deposit, if they have none of this asset yet.',
@@ -91,7 +93,7 @@ export function token() {
   const { name, symbol, decimals, minter, supply } = action;
   return {
     back: ['token', 'Back to the form'], title: `You make ${inUnits(supply, action)}`,
-    terms: [['Name', bdi(name)], ['Who can make more', holder(minter)]],
+    terms: [['Name', userText(name)], ['Who can make more', holder(minter)]],
     // The second event has an amount of an asset that nobody knows yet.
     eventsMax: 1, action, done: 'Your token is there',
     command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
@@ -120,6 +122,8 @@ function amountFrom({ amount }) {
   return parseQuery('amount', amount, parsePositiveAmount, chain);
 }
 
+const futureVotes = async () => eligibleVotes(chain, await get('staking'));
+
 /** What a fault costs, and when stake that leaves now is free. */
 async function risks(validator) {
   const staking = await get('staking');
@@ -138,7 +142,7 @@ export async function delegate({ validator, amount: text }) {
     back: ['validators', 'Back to the validators'],
     title: `You stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
     terms: [['With', inFull(validator)], ['It earns', html`from the election at about
-      <b>${counts}</b> on`, `It counts in ${eligibleVotes(chain)}.`]],
+      <b>${counts}</b> on`, `It counts in ${await futureVotes()}.`]],
     after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
       risk],
     action: { type: 'delegate', validator, amount },
@@ -164,7 +168,7 @@ async function putBack(query) {
   const exitEpoch = parseQuery('epoch', epoch, parseInteger);
   return {
     title: 'You put stake back', lead: html`to ${who(validator)}.`,
-    terms: [['It earns', 'again from now on', `It counts in ${eligibleVotes(chain)}.`]],
+    terms: [['It earns', 'again from now on', `It counts in ${await futureVotes()}.`]],
     action: { type: 'cancelUnbonding', validator, exitEpoch,
       origin: place(query).origin, amount: amountFrom(query) },
     command: `stake cancel ${named(validator)} all`, done: 'Your stake is back',
@@ -207,12 +211,12 @@ const about = (type, make) => async (query) => {
   await Promise.all(proposal.actions.map(learnCode));
   const { fields, ...deed } = await make(proposal, query);
   return { back: [path, 'Back to the proposal'], next: [path, 'See the proposal'],
-    lead: html`on proposal ${proposal.id}, “${bdi(titleOf(proposal))}”.`, ...deed,
+    lead: html`on proposal ${proposal.id}, ${userText(titleOf(proposal))}.`, ...deed,
     action: { type, proposal: query.id, ...fields } };
 };
 
 const costRemark = 'Your stake stays where it is and goes on earning.';
-const sentences = (proposal) => [paragraphs(effects(proposal)), bytesGiven(proposal)];
+const sentences = (proposal) => [paragraphs(effects(proposal)), particulars(proposal)];
 
 const followers = ({ lent }) => lent.length > 0 && html`The part of
   ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
@@ -231,8 +235,9 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
   const unread = answer === 'yes' && caveat(await held(proposal));
   return {
     title: html`You vote <span class="${answer}">${answer}</span>`,
+    warning: await contractWarning(proposal.actions),
     terms: [
-      ['If it passes', sentences(proposal)],
+      ['If it passes', [sentences(proposal), proposalDetails(proposal)]],
       unread && ['Before you sign', unread],
       ['Your vote weighs', bold(chain.exact(weight.power)), !weight.ballot && followers(weight)],
     ],
@@ -297,7 +302,7 @@ export async function represent({ topic, account = '', weight = '' }) {
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
     costRemark,
     after: [['You can change it',
-      `any day. It counts in ${eligibleVotes(chain)}, and your own vote always wins.`]],
+      `any day. It counts in ${await futureVotes()}, and your own vote always wins.`]],
     action: { type: 'setRepresentatives', topic, representatives: chosen },
     command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
       ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],
@@ -332,7 +337,8 @@ export async function propose() {
   const { title, body } = draft;
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
-    title: 'You propose', lead: html`“${bdi(title)}”.`, warning: outflowWarning(proposal),
+    title: 'You propose', lead: html`${userText(title)}.`,
+    warning: [outflowWarning(proposal), await contractWarning(proposal.actions)],
     terms: [
       ['If it passes', [sentences(proposal), changes(dryRun)]],
       body && ['You say', written(body)],
@@ -346,7 +352,8 @@ export async function propose() {
       ['You deposit', bold(chain.exact(deposit.required)), refund],
     ],
     after: [['You cannot change it',
-      'Everybody votes on exactly this text. You can withdraw it, and lose the deposit.']],
+      `Everybody votes on exactly this text. You can withdraw it until its first voting period
+      ends, and lose the deposit.`]],
     action: submission(draft, deposit.required),
     // Files can say all that a form can.
     command: 'gov propose custom --file proposal.json',

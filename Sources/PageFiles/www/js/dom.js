@@ -11,6 +11,14 @@ const drawn = new WeakMap();
 
 export const html = (strings, ...values) => ({ strings, values });
 
+/**
+ * Replaces control characters, bidirectional overrides and zero-width spaces. All displayed text
+ * passes through here. Joiners and direction marks stay, because some scripts need them.
+ * @param {string} text
+ */
+export const printable = (text) => text.replace(
+  /(?![\t\n\r])[\p{Cc}\u200b\u2028-\u202e\u2060-\u2069\ufeff]/gu, '\ufffd');
+
 /** Shows a template in an element, or brings up to date what it shows. */
 export function draw(element, template) {
   if (!drawn.has(element)) {
@@ -94,7 +102,7 @@ class Slot {
     if (Array.isArray(value)) this.showList(value);
     else if (value?.strings) this.showTemplate(value);
     else if (value instanceof Node) this.replace(value);
-    else this.showText(value == null || value === false || value === true ? '' : String(value));
+    else this.showText(value == null || typeof value === 'boolean' ? '' : printable(String(value)));
   }
 
   showText(text) {

@@ -1,6 +1,6 @@
 // Governance rules that the web app derives from API responses.
 
-import { duration } from './format.js';
+import { date, duration } from './format.js';
 
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 
@@ -28,13 +28,14 @@ export function outflowWaitEnd({ history }) {
  * Describes the votes in which a change of stake or representatives counts. The warm-up is
  * approximate because it starts at the end of the current epoch.
  * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{nextElection: {expected: {atMs: number}}}} staking
  * @returns {string}
  */
-export function eligibleVotes(chain) {
+export function eligibleVotes(chain, { nextElection }) {
   const warmUpMs = Number(chain.parameter('staking.warmUp'));
-  return warmUpMs
-    ? `votes that open after a warm-up of about ${duration(warmUpMs)}`
-    : 'votes that open from now on';
+  if (!warmUpMs) return 'votes that open from now on';
+  const from = date(nextElection.expected.atMs + warmUpMs);
+  return `votes that open after a warm-up of about ${duration(warmUpMs)} (from about ${from})`;
 }
 
 /** @typedef {{numerator: number, denominator: number}} Ratio */

@@ -1,7 +1,7 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { accounts, amountOf, answerText, bdi, book, bytesGiven, caution, chain, effects, fill, html,
-  inFull, inUnits, list, mono, paragraph, paragraphs, topics, written } from './kit.js';
+import { accounts, amountOf, answerText, book, caution, chain, effects, fill, html,
+  inFull, inUnits, list, mono, paragraph, paragraphs, particulars, topics, userText, written } from './kit.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 
 const sum = ({ amount, asset }) => (amount === 'all' ? 'all' : amountOf(amount, asset));
@@ -9,13 +9,13 @@ const json = (value) => JSON.stringify(value);
 const costs = 'and pays {payments}, and up to {depositMax} for storage';
 
 /** A raw value has no unit; the dry run has. */
-const decided = (each) => ({ ...each, text: json(each.value) });
+const decided = (each) => ({ ...each, text: json(each.value),
+  expectedText: each.expected != null && json(each.expected) });
 
 const proposal = ({ title, body, actions, conditions, deposit, documents = [] }) => [['Proposes', [
-  paragraph(html`“${bdi(title)}”, with a deposit of ${chain.exact(deposit)}. If it passes:`),
-  paragraphs(effects({ actions: actions.map(decided) })), bytesGiven({ actions }),
-  paragraphs(conditions.map((each) => ['Only if ', mono(json(each))])),
-  paragraphs(documents.map(({ name, root }) => [bdi(name), ' ', mono(root)])),
+  paragraph(html`${userText(title)}, with a deposit of ${chain.exact(deposit)}. If it passes:`),
+  paragraphs(effects({ actions: actions.map(decided) })), particulars({ actions, conditions }),
+  paragraphs(documents.map(({ name, root }) => [userText(name), ' ', mono(root)])),
 ]], body && ['Says', written(body)]];
 
 const authority = (name, remark) => ({ signers, guardians }) =>
@@ -27,7 +27,7 @@ const words = {
   submitProposal: proposal, proposeWithDocuments: proposal,
   addDeposit: 'Deposits {amount} for {proposal}',
   castBallot: (each) => [['Votes', [answerText(each.weights), fill(' on {proposal}', each)],
-    each.reason && bdi(each.reason)]],
+    each.reason && userText(each.reason)]],
   cancelProposal: 'Withdraws {proposal}',
   claimDeposit: 'Collects its deposit for {proposal}',
   setRepresentatives: ({ topic, representatives: all }) => [['Lets vote for it', all.length
@@ -38,11 +38,11 @@ const words = {
   claimStream: 'Collects what is due of {stream}',
   storeCode: ({ image }) => [['Stores', `a code of ${image.length / 2} bytes`]],
   createContract: `Makes a contract of {code}{arguments} that {keeper} can change, ${costs}`,
-  callContract: `Calls “{method}” of {contract}{arguments}, ${costs}`,
+  callContract: `Calls {method} of {contract}{arguments}, ${costs}`,
   migrateContract: 'Gives {contract} the code {code}{arguments}, and up to {depositMax} for storage',
   setKeeper: 'Lets {keeper} change the code of {contract}',
   createToken: (each) => [['Makes', [inUnits(each.supply, each),
-    fill(', “{name}”; {minter} can make more', each)]]],
+    fill(', {name}; {minter} can make more', each)]]],
   mintToken: 'Makes {amount} for {to}',
   burnToken: 'Destroys {amount}',
   setMinter: 'Lets {minter} make more of {asset}',

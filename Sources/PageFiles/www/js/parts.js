@@ -34,13 +34,24 @@ export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)
 export const who = (address) => html`<a class="quiet ${nameOf(address) ? '' : 'code'}"
   href="#/accounts/${address}" title="${address}">${bdi(whoText(address))}</a>`;
 
-export const whoText = (address) => nameOf(address) ?? short(address);
+/**
+ * An account's name as plain text. Left-to-right marks keep a name that may be in a right-to-left
+ * script from reordering adjacent numbers.
+ * @param {string} address
+ */
+export const whoText = (address) =>
+  nameOf(address)?.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e') ?? short(address);
 
 /** An account in the moment of signing: all of its address. */
 export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(address)}
   ${isMine(address) && html`<span class="soft">(yours)</span>`}`;
 
 export const bdi = (text) => html`<bdi>${text}</bdi>`;
+/**
+ * User text within a sentence. It cannot close its own quotation marks.
+ * @param {string} text
+ */
+export const userText = (text) => html`“<bdi class="user">${text.replace(/[“”]/g, "'")}</bdi>”`;
 export const mono = (text) => html`<span class="code">${text}</span>`;
 export const bold = (text) => html`<b>${text}</b>`;
 export const paragraph = (text, tone) => text && html`<p class="${tone}">${text}</p>`;
@@ -74,7 +85,7 @@ export const trouble = ({ message, hint, code }, consequence = '') =>
 
 /** What people write: as text, in its own direction, never as markup. */
 export const written = (text) =>
-  text.split(/\n{2,}/).map((lines) => html`<p dir="auto">${lines}</p>`);
+  text.split(/\n{2,}/).map((lines) => html`<p class="written" dir="auto">${lines}</p>`);
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;

@@ -111,7 +111,8 @@ function standing(proposal) {
 
 export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
   html`<div><h3>${titled(proposal, '')}</h3>
-    ${soft(effects(proposal)[0])}</div>${standing(proposal)}`);
+    ${soft(effects(proposal)[0])}${small(proposal.actions.length > 1
+    && `This is the first of ${proposal.actions.length} actions.`)}</div>${standing(proposal)}`);
 
 function amounts(from, to, asset, all) {
   // Another asset may take the number of one that is yet to be made.
@@ -137,5 +138,6 @@ function row({ type, account, asset, old, new: now, key, oldAmount, newAmount },
 export function changes(dryRun) {
   const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
   return [shown.length > 0 && html`<dl class="changes">${shown.map(row)}</dl>`,
-    dryRun?.changesOmitted > 0 && small(`And ${dryRun.changesOmitted} changes more.`)];
+    dryRun?.changesOmitted > 0 && small(`The dry run omits ${dryRun.changesOmitted} more changes.
+      The actions above are complete.`)];
 }

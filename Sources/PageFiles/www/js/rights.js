@@ -1,7 +1,7 @@
 // Who may sign for an account, and what is about to change that.
 
 import { addressOfKey, addressText, amountOf, bdi, bold, button, caution, chain, date,
-  duration, fromHex, handOver, hasCrypto, html, inFull, keyring, link, mono, nameOf, paragraph,
+  exactDuration, fromHex, handOver, hasCrypto, html, inFull, keyring, link, mono, nameOf, paragraph,
   paragraphs, proven, series, small, who, whoText } from './kit.js';
 import { checkAccount } from './light/rights.js';
 import { among, keyText, signersOf } from './signers.js';
@@ -46,7 +46,7 @@ export function signersShown({ keys, threshold }, remark) {
 
 export const guardiansShown = (guardians) => (guardians
   ? [paragraphs(guardians.accounts.map(inFull)), paragraph(`${guardians.needed} of them can give it
-    new keys, after ${duration(guardians.delayMs)}.`)] : 'None');
+    new keys, after ${exactDuration(guardians.delayMs)}.`)] : 'None');
 
 export const uses = { vote: 'vote', claim: 'collect what is due', pay: 'pay', stake: 'stake' };
 

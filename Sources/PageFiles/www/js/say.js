@@ -4,7 +4,7 @@
 import { argumentsIn } from './actions.js';
 import { addressBytes, bdi, chain, date, descriptions, duration, exactDuration, folded, grouped,
   html, inFull, inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell,
-  short, small, soft, sure, units, who } from './kit.js';
+  short, small, soft, sure, units, userText, who } from './kit.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',
@@ -29,14 +29,13 @@ export function amountOf(amount, asset = 0) {
   return html`${grouped(amount)} units of ${numbered('asset', asset)}`;
 }
 
-/** `a, b and c`, with at most three of them. */
+/** `a, b and c`. Never truncated, because signers and voters rely on it. */
 export function series(items) {
-  const shown = items.length > 4 ? [...items.slice(0, 3), `${items.length - 3} more`] : items;
-  return shown.map((item, index) =>
-    [index > 0 && (index === shown.length - 1 ? ' and ' : ', '), item]);
+  return items.map((item, index) =>
+    [index > 0 && (index === items.length - 1 ? ' and ' : ', '), item]);
 }
 
-const plain = (value, named = who) => (typeof value === 'object' && value ? JSON.stringify(value)
+const plain = (value, named = who) => (typeof value === 'object' && value ? bdi(JSON.stringify(value))
   : addressBytes(String(value), chain.prefix) ? named(value) : String(value));
 
 /** In full, since a validator may call itself “nobody”. */
@@ -64,7 +63,7 @@ function argumentsText(bytes, { type, code, method }) {
 }
 
 /** What holders decide on, whatever a description makes of it. */
-export const bytesGiven = ({ actions }) => actions.map((action) => action.arguments
+const bytesGiven = ({ actions }) => actions.map((action) => action.arguments
   && folded('The bytes of the arguments', shell(action.arguments),
     paragraph('Only these count. What a code says about them is not checked, and may be false.')));
 
@@ -82,7 +81,8 @@ const writers = {
   asset: (id) => numbered('asset', id),
   payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
   arguments: argumentsText,
-  keeper: holder, minter: holder, name: bdi, code: mono, untilMs: date, duration,
+  keeper: holder, minter: holder, name: userText, method: userText, code: mono, untilMs: date,
+  duration: exactDuration, parameter: (_, { name }) => name,
   window: (_, plan) => windowText(plan),
   atMs: date, endsAtMs: date, key: (key) => mono(short(key)),
 };
@@ -121,6 +121,68 @@ function windowText({ firstEpoch, lastEpoch }) {
   return Number(firstEpoch) ? `from epoch ${firstEpoch}` : 'after the proposal executes';
 }
 
+/** @typedef {{recipient: string, asset?: number, amount: number | string}} Payment */
+
+/** Longer payment lists are summarized in the sentence and itemized below it. */
+const INLINE_PAYMENTS_MAX = 3;
+
+/** @param {Payment[]} payments */
+const total = (payments) => payments.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
+
+/** @param {Payment[]} payments */
+const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))].map((asset) =>
+  amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
+
+/** @param {{payments: Payment[]}} spend */
+function spendText({ payments }) {
+  return payments.length > INLINE_PAYMENTS_MAX
+    ? html`The treasury pays ${totals(payments)} in ${payments.length} payments.`
+    : html`The treasury pays ${series(payments.map((each) => fill('{recipient} {amount}', each)))}.`;
+}
+
+/**
+ * @param {{name: string, symbol: string, decimals: number, mintAuthority: string,
+ *   supply: Payment[]}} asset
+ */
+function assetText(asset) {
+  const { name, supply, mintAuthority } = asset;
+  return html`The asset ${userText(name)} is created with a supply of
+    ${inUnits(total(supply), asset)}. ${mintAuthority === 'none' ? 'Nobody' : 'Governance'} can mint
+    more.`;
+}
+
+/**
+ * The total of all spends, and every payment that the sentences only summarize, largest first.
+ * @param {Record<string, any>[]} actions
+ */
+function paymentList(actions) {
+  const rows = (all, write) => [...all]
+    .sort((one, other) => Number(BigInt(other.amount) - BigInt(one.amount)))
+    .map((each) => paragraph([write(each), ' to ', inFull(each.recipient)], 'small'));
+  const payments = actions.flatMap((each) => (each.type === 'spend' ? each.payments : []));
+  return [
+    payments.length > 1
+      && paragraph(html`<b>Total of ${payments.length} payments: ${totals(payments)}</b>`),
+    payments.length > INLINE_PAYMENTS_MAX && rows(payments, (each) => fill('{amount}', each)),
+    actions.map((each) => each.supply && rows(each.supply, ({ amount }) => inUnits(amount, each))),
+  ];
+}
+
+const conditionTexts = {
+  treasuryAtLeast: 'Executes only if the treasury holds at least {amount}.',
+  heightAtMost: 'Executes only up to block {height}.',
+  executed: 'Executes only if {proposal} has been executed.',
+};
+
+/**
+ * What follows a proposal's `effects` wherever it is signed or voted on.
+ * @param {{actions: Record<string, any>[], conditions?: {type: string}[]}} proposal
+ */
+export const particulars = ({ actions, conditions }) => html`<div class="stack">${[
+  paymentList(actions),
+  conditions?.map((each) => paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
+  bytesGiven({ actions })]}</div>`;
+
 /** What a parameter is about, as the node says it. */
 const labelOf = (name) => chain.entry(name)?.description?.replace(/\.$|`/g, '') || name;
 
@@ -132,14 +194,13 @@ const decisions = {
     html`${labelOf(name)}: ${expectedText ? html`${expectedText}
       <span class="arrow" aria-hidden="true">→</span><span class="hear">becomes</span> `
         : ''}${text}`,
-  spend: ({ payments }) => html`The treasury pays
-    ${series(payments.map((payment) => fill('{recipient} {amount}', payment)))}.`,
+  spend: spendText,
   stream: streamText,
   recallStream: 'The {stream} ends. What is due is paid, the rest goes back to the treasury.',
-  createAsset: 'There is a new asset, {name}, in short {symbol}.',
+  createAsset: assetText,
   mint: '{recipient} gets {amount}, newly made.',
   returnStake: 'Holders who lost stake in case {escrow} can take it back.',
-  upgrade: `The chain takes the new rules “{name}” {window},
+  upgrade: `The chain takes the new rules {name} {window},
     as soon as validators with four fifths of the power are ready.`,
   cancelUpgrade: 'The new rules that wait for the validators are dropped.',
   pause: '{module} stop for {duration}.',
@@ -147,7 +208,7 @@ const decisions = {
   cancelQueued: 'The chain drops {proposal}.',
   createContract: `The treasury makes a contract of the code {code}{arguments}, and {keeper} can
     change it. ${costs}`,
-  callContract: `The treasury calls “{method}” of {contract}{arguments}. ${costs}`,
+  callContract: `The treasury calls {method} of {contract}{arguments}. ${costs}`,
   migrateContract: `The treasury gives {contract} the code {code}{arguments}, and up to {depositMax}
     for storage.`,
   setKeeper: `${keeping}.`,
@@ -181,7 +242,7 @@ const sentences = {
   depositForfeited: '{amount} of the deposits for {proposal} went to the treasury',
   depositDestroyed: '{amount} of the deposits for {proposal} was burned',
   voteExtended: 'The vote on {proposal} was extended until {endsAtMs}',
-  upgradeScheduled: 'The upgrade “{name}” of {proposal} can activate {window}',
+  upgradeScheduled: 'The upgrade {name} of {proposal} can activate {window}',
   upgradePostponed: 'The upgrade of {proposal} was postponed, and can activate {window}',
   upgradeActivated: 'The upgrade of {proposal} activated in epoch {epoch}',
   upgradeDropped: 'The upgrade of {proposal} was dropped, because too few validators were ready',
@@ -191,15 +252,15 @@ const sentences = {
   representativesSet: '{account} chose who votes for it',
   petitionSigned: '{signer} asked to {kind} {proposal}',
   proposalStatusChanged: '{proposal} is now: {status}',
-  parameterChanged: '{name} changed from {fromText} to {toText}, by {proposal}',
+  parameterChanged: '{parameter} changed from {fromText} to {toText}, by {proposal}',
   streamCreated: '{stream} of {amount} to {recipient} began',
   streamClaimed: '{recipient} took {amount} from {stream}',
   validatorRewarded: '{validator} and its holders earned {amount}',
   validatorJailed: '{validator} lost its seat: {reason}',
   codeStored: '{sender} stored the code {code}',
   contractCreated: '{creator} made the contract {contract}',
-  contractCalled: '{caller} called “{method}” of {contract}',
-  contractEmitted: '{contract} reported “{name}”',
+  contractCalled: '{caller} called {method} of {contract}',
+  contractEmitted: '{contract} reported {name}',
   contractMigrated: '{contract} got the code {code}',
   keeperChanged: keeping,
   contractPaused: '{contract} stops until {untilMs}',

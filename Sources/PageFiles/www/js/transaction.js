@@ -4,6 +4,7 @@ import { encoded } from './codec.js';
 import { atPrice, outbid } from './fees.js';
 import { Problem, chain, concat, digest, duration, fromHex, get, keyring, list, pace, post, sign,
   sleep, toBase64, toHex, utf8 } from './kit.js';
+import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from './passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
   from './protocol.js';
@@ -148,16 +149,17 @@ export const signed = async ({ transaction, sets }, keys = keyring) => withSigna
  *
  * @param onSilence is told that it is not known yet whether the transaction arrived.
  * @returns the transaction with its receipt, and how many `seconds` it took.
- * @throws the problem of a transaction that did not happen and will not.
+ * @throws the node's problem, with an `outcome` unless the node never accepted the transaction.
  */
 export async function send(bytes, onSilence) {
-  for (const start = Date.now(); ;) {
+  const start = Date.now();
+  for (let isRetry = false; ; isRetry = true) {
     try {
       return { ...await post('txs', bytes, { wait: 'final', timeout: 10_000 }),
         seconds: duration(Date.now() - start) };
     } catch (problem) {
       const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
-      if (!isOpen) throw problem;
+      if (!isOpen) throw Object.assign(problem, { outcome: outcomeOfError(problem.code, isRetry) });
       onSilence?.();
       await sleep(1_500);
     }

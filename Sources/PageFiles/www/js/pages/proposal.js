@@ -1,23 +1,27 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
 import { chainNow } from '../clock.js';
+import { proposalDetails } from '../details.js';
 import { documentList, held } from '../documents.js';
 import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd } from '../governance.js';
-import { answered, answers, asked, bar, bdi, bytesGiven, capital, caution, chain, changes, check,
+import { answered, answers, asked, bar, bdi, capital, caution, chain, changes, check,
   date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
-  list, listed, me, numbered, outflowWarning, paragraph, petitionSizes, phases, proven,
+  list, listed, me, numbered, outflowWarning, paragraph, particulars, petitionSizes, phases, proven,
   ratioPercent, reducedTestText, refund, secondCallNotice, section, small, soft, sure, terminal,
-  times, titleOf, verdict, who, whoText, written } from '../kit.js';
+  times, titleOf, userText, verdict, who, whoText, written } from '../kit.js';
+import { contractWarning } from '../recipients.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;
   return recall('proposal', async () => {
     const data = await gather({
       proposal: proven(path, {}, check.proposal), weight: me && get(`${path}/votes/${me.address}`),
+      staking: me && get('staking'),
       votes: list(`${path}/votes`, {}, 200, (question, query) =>
         proven(question, query, check.votes(id))),
     });
     data.canReopen = isReopenable(data.proposal);
+    data.warning = await contractWarning(data.proposal.actions);
     data.documents = await held(data.proposal);
     data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
     const deposits = me && data.proposal.status !== 'voting'
@@ -43,13 +47,15 @@ function tried({ dryRun, status }) {
       works.`;
 }
 
-function effect({ proposal }) {
+export function effect({ proposal, warning }) {
   const { status, dryRun } = proposal;
   const head = status === 'executed' ? 'It passed'
     : ['deposit', 'voting', 'queued'].includes(status) ? 'If this passes' : 'If it had passed';
-  return section('effect', head, [bytesGiven(proposal), changes(dryRun), small(tried(proposal)),
-    dryRun?.unknownRecipients.length > 0 && caution('care', html`Nobody has used the account
-    ${dryRun.unknownRecipients.map(who)} yet.`, 'Is the address right?')],
+  return section('effect', head, [warning, particulars(proposal), changes(dryRun),
+    small(tried(proposal)),
+    dryRun?.unknownRecipients.length > 0 && caution('care', 'Check these unused addresses.',
+      dryRun.unknownRecipients.map((address) => [who(address), ' '])),
+    proposalDetails(proposal)],
   effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
 }
 
@@ -117,7 +123,7 @@ const why = ({ proposal: { proposer, body } }) => (body ? section('why', 'Why', 
 function voice(vote) {
   const { voter, weights, reason, power } = vote;
   return html`<span>${who(voter)} ${answered(weights)}</span>
-    ${reason ? html`<p dir="auto">${reason}</p>` : soft('No reason given')}
+    ${reason ? paragraph(userText(reason)) : soft('No reason given')}
     <span>${sure(vote, chain.staked(power))}</span>`;
 }
 
@@ -189,7 +195,7 @@ const weighs = (name, weight, remark, action) => html`<div><h2 class="small soft
   <p class="weight">${weight}</p></div>${small(remark)}${action}`;
 
 /** Why somebody without a key, or without stake, cannot vote. */
-function bystander({ proposal, weight }) {
+function bystander({ proposal, weight, staking }) {
   if (!me) {
     return weighs('Your vote', 'You need a wallet', hasCrypto
       ? 'It takes three minutes, paper and a pen.' : 'This page cannot hold one; it says why.',
@@ -198,7 +204,8 @@ function bystander({ proposal, weight }) {
   if (weight.power !== '0') return null;
   return weighs('Your vote weighs', 'Nothing', html`${whoText(me.address)} had no stake before block
     ${proposal.snapshot + 1}, and only that counts here. What you stake now counts in
-    ${eligibleVotes(chain)}.`, link('validators', 'Stake for future votes', 'button plain'));
+    ${eligibleVotes(chain, staking)}.`,
+  link('validators', 'Stake for future votes', 'button plain'));
 }
 
 const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,
@@ -249,7 +256,11 @@ function deeds({ proposal, ownDeposit, canReopen }) {
 
 function stand(page) {
   const { data, id } = page;
-  if (data.proposal.status === 'voting') return bystander(data) ?? ballotForm(page);
+  if (data.proposal.status === 'voting') {
+    return [bystander(data) ?? ballotForm(page), data.proposal.proposer === me?.address
+      && !data.proposal.tally.secondCall?.started
+      && paragraph(link(`do/cancel?id=${id}`, 'Withdraw my proposal'))];
+  }
   const all = deeds(data);
   return html`<h2 class="small soft">What you can do</h2>${all.length ? all
     : html`<p>Nothing more: this is decided.</p>${link('proposals', 'See what is open',

@@ -12,9 +12,10 @@ export async function load(page) {
   const [kinds, assets, now] = await Promise.all([get('gov/kinds'), list('assets'), get('chain')]);
   Object.assign(chain, now);
   // What one writes stays as long as the window is open, also on the way back from the review.
-  const before = JSON.parse(sessionStorage.getItem('propose') ?? '{}');
-  const { typed, counts } = before.kind === page.id ? before
-    : { typed: { '0.name': page.query.get('name') }, counts: {} };
+  const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
+  const name = page.query.get('name');
+  const isResumed = page.id && before.kind === page.id && (!name || before.typed['0.name'] === name);
+  const { typed, counts } = isResumed ? before : { typed: { '0.name': name }, counts: {} };
   Object.assign(page.state, { typed, counts });
   const all = kinds.items.map((kind) => ({ ...kind, fields: proposalFields(chain, kind.fields) }));
   return { kinds, assets, all: [...all, opinion] };
@@ -31,13 +32,23 @@ function conditionsFrom(typed, { kinds, assets }) {
   return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
 }
 
-const review = ({ state, data }, kind) => reading((typed) => handOver('propose', {
-  kind: kind.kind, typed: Object.fromEntries(typed), counts: state.counts,
+const review = ({ data }, kind) => reading((typed) => handOver('propose', {
+  kind: kind.kind,
   actions: kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }]
     : [],
   title: typed.get('title').trim(), body: typed.get('body').trim(),
   conditions: conditionsFrom(typed, data), rule: kind.trackRule,
 }));
+
+/**
+ * Keeps the form's contents across reloads and navigation, until the proposal is signed.
+ * @param {{id: string, state: {counts: Record<string, number>}}} page
+ * @param {HTMLFormElement} form
+ */
+function saveDraft({ id: kind, state: { counts } }, form) {
+  const typed = Object.fromEntries(new FormData(form));
+  sessionStorage.setItem('propose.form', JSON.stringify({ kind, typed, counts }));
+}
 
 function conditions({ data: { kinds } }, form) {
   const chosen = kinds.conditions.find(({ action }) => action === form.typed['c.kind']);
@@ -57,9 +68,14 @@ export function view(page) {
     state.typed[target.name] = target.value;
     if (target instanceof HTMLSelectElement) page.redraw();
   };
+  const submit = (typed, element) => {
+    saveDraft(page, element);
+    return review(page, kind)(typed, element);
+  };
   return html`<div class="narrow stack">${heading(kind.summary.replace(/[.;:].*/, ''), '',
     link('propose', 'Something else'))}
-    <form class="stack" @submit="${review(page, kind)}" @change="${change}">
+    <form class="stack" @submit="${submit}" @change="${change}"
+      @input="${({ target }) => saveDraft(page, target.form)}">
       ${inputs(kind.fields, '0', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}

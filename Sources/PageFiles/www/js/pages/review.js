@@ -2,11 +2,14 @@
 // not be undone, in this order, every time.
 
 import * as deeds from '../deeds.js';
+import { allFields } from '../details.js';
 import { splitStorageCosts } from '../fees.js';
 import { Problem, accounts, actAs, caution, chain, contact, eventText, field, folded, goTo,
   hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
   paragraphs, quoted, refreshParameters, select, small, terminal, terms, trouble } from '../kit.js';
+import { outcomeNotice } from '../outcome.js';
 import { linkTo, plan, send, signWith, signed, useful } from '../transaction.js';
+import * as wire from '../wire.js';
 
 const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVersion }, reason) =>
   plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer, rightsVersion });
@@ -46,6 +49,7 @@ async function act(page, typed) {
         await signWith(useful(keyring, fresh.sets), fresh.transaction));
     }
     sessionStorage.removeItem(page.id);
+    sessionStorage.removeItem(`${page.id}.form`);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     page.set({ step: null, problem, isSilent: false });
@@ -66,7 +70,7 @@ export function receipt(result, deed) {
   return html`<div id="result" tabindex="-1">${result.status === 'ok'
     ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${made
       ? link(`keys/use?account=${made}`, 'Add the group to the wallet') : link(...deed.next)}</p>`)
-    : note('bad', 'cross', html`<h2>It did not happen</h2><p>${result.error} ${result.hint}</p>
+    : note('bad', 'cross', html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
       ${place}${small(result.code)}`)}</div>`;
 }
 
@@ -99,8 +103,14 @@ function form(page) {
   if (problem) {
     return html`${trouble(problem, 'Nothing was signed and nothing was paid.')}<p>${back}</p>`;
   }
+  // Signing again would create a second transaction.
+  if (state.problem?.outcome) {
+    return html`<div id="result" tabindex="-1">${outcomeNotice(state.problem.outcome)}</div>
+      <p>${link(`accounts/${deed.sender ?? me.address}`, 'See the account’s history')}</p>`;
+  }
   const isBusy = state.step === 'sending';
-  return html`<form class="stack" @submit="${(typed) => act(page, typed)}">
+  return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
+    @input="${({ target }) => page.set({ reason: target.value.trim() })}">
     ${deed.reason && field({ name: 'reason', label: 'Your reason', max: deed.reason, isProse: true,
     disabled: isBusy, hint: 'Everybody sees it. You may leave it empty.' })}
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
@@ -115,9 +125,17 @@ function form(page) {
     : 'The keys in this browser are not enough. You get a file and a link for the others.')}</form>`;
 }
 
+/**
+ * A new account's address depends on the lane and sequence, which are only chosen at signing.
+ * @param {{type: string}} event
+ */
+const previewText = (event) => (event.type === 'accountCreated'
+  ? 'A multisig account is created. You get its address once the transaction is final.'
+  : eventText(event));
+
 /** By the events of the dry run: what the chain does, and not what this page believes. */
 const tried = ({ events }, deed) => ['The chain tried it',
-  paragraphs(events.slice(0, deed.eventsMax).map(eventText)),
+  [small('Dry run only:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
   [icon('seal', 'good'), ' It works now.']];
 
 const costs = ({ deed, transaction, simulation }, { deposit, fee }) => [
@@ -141,6 +159,9 @@ export function view(page) {
     ${terms([...deed.terms, ...(storage ? costs(page.data, storage) : []), payer(page),
     ...(deed.after ?? []), storage && tried(storage, deed),
     ['You sign as', signer(deed), session && 'With a session key.']])}
-    ${state.step === 'done' ? receipt(state.result, deed) : form(page)}${terminal(...commands)}
+    ${state.step === 'done' ? receipt(state.result, deed) : form(page)}
+    ${transaction && allFields(wire.actions, deed.actions
+      ?? [{ ...deed.action, reason: state.reason ?? '' }])}
+    ${terminal(...commands)}
     ${deed.file && folded('The file for it', html`<code>${deed.file}</code>`)}</div>`;
 }

@@ -1,15 +1,19 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
+import { allFields } from '../details.js';
 import { atPrice } from '../fees.js';
 import { intents, likeness } from '../intents.js';
-import { Problem, bdi, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
+import { Problem, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
   field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
-  lie, pageProblem, paragraphs, save, shell, small, terminal, terms, trouble } from '../kit.js';
+  lie, pageProblem, paragraphs, save, small, terminal, terms, trouble, userText } from '../kit.js';
+import { outcomeNotice, outcomeOfFile } from '../outcome.js';
+import { contractWarning } from '../recipients.js';
 import { keyShown, learnKeys, rightsOf, signersShown } from '../rights.js';
 import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../signers.js';
 import { blockTime, bytesOf, linkTo, messageOf, send, setsOf, signWith, simulate, useful }
   from '../transaction.js';
+import * as wire from '../wire.js';
 import { receipt } from './review.js';
 
 /** Adds what a file has to what is there. */
@@ -30,11 +34,23 @@ async function take({ state }, text) {
   }
 }
 
+/**
+ * The dry run comes first, so that the outcome explains a sequence number that it finds used.
+ * @param {import('../outcome.js').Transaction} transaction
+ * @param {import('../outcome.js').Outcome | null} [known] final if it has a hash
+ */
+async function standing(transaction, known) {
+  const simulation = await simulate(transaction);
+  const status = await get('status');
+  const outcome = known?.hash ? known : await outcomeOfFile(transaction, status);
+  return { simulation, status, outcome };
+}
+
 export async function load(page) {
   const { state, query } = page;
   if (!hasCrypto) throw pageProblem('plain', 'Without encryption this page cannot sign.');
   if (!state.signatures) {
-    Object.assign(state, { signatures: [], dropped: [] });
+    Object.assign(state, { signatures: [], dropped: [], attempts: 0 });
     if (query.has('file')) {
       await take(page, () => new TextDecoder().decode(fromBase64(query.get('file'))))
         .catch((problem) => { state.problem = problem; });
@@ -43,11 +59,13 @@ export async function load(page) {
   const { transaction, signatures } = state;
   if (!transaction || state.isBusy || state.result) return page.data ?? null;
   const { sender, feePayer, actions } = await learnKeys(transaction);
-  return { ...await page.recall('facts', async () => ({
-    status: await get('status'), pace: await blockTime(),
+  // A submission attempt invalidates the cached status.
+  return { ...await page.recall(`facts${state.attempts}`, async () => ({
+    ...await standing(transaction, page.data?.outcome), pace: await blockTime(),
+    warning: await contractWarning(actions.flatMap((each) =>
+      (each.type === 'transfer' ? { recipient: each.to } : each.actions ?? []))),
     alike: await Promise.all(actions.filter(({ to }) => to).slice(0, 8).map(({ to }) =>
       likeness(sender, to))),
-    simulation: await simulate(transaction),
   })),
   sets: await setsOf(transaction, await rightsOf(sender), feePayer && await rightsOf(feePayer),
     [...await learnKeys(signatures), ...keyring]) };
@@ -74,19 +92,39 @@ const upload = (page, text) => form(doing(page, async (typed) => {
   await take(page, () => content);
 }), text, field({ name: 'file', label: 'The file', type: 'file', required: true }), 'plain');
 
+/**
+ * Repeats the dry run first: a transaction that fails in a block uses up everyone's signatures.
+ * @param {{state: Record<string, any>, data: Record<string, any>}} page
+ * @param {Uint8Array} bytes the signed transaction
+ */
+async function submit({ state, data }, bytes) {
+  state.attempts += 1;
+  const { simulation } = Object.assign(data, await standing(state.transaction));
+  if (simulation.code !== 'ok') throw pageProblem('dry_run', 'Not submitted: the dry run failed.');
+  try {
+    state.result = await send(bytes);
+  } catch (problem) {
+    // Another signer may have submitted a copy in the meantime.
+    Object.assign(data, await standing(state.transaction));
+    throw problem;
+  }
+}
+
 function acts(page) {
-  const { state, data: { sets, simulation } } = page;
+  const { state, data: { sets, simulation, outcome } } = page;
   const { transaction, signatures } = state;
   const [own, chosen] = [useful(keyring, sets, signatures), choose(signatures, sets)];
   const bytes = bytesOf(transaction);
   const main = (text, act, isOff) => html`<button class="button" @click="${doing(page, act)}"
     ?disabled="${isOff || state.isBusy || contact.isLost || lie}">${text}</button>`;
-  return [html`<p role="status">${chosen ? 'Enough keys have signed. Anybody can send it.'
+  const ready = simulation.code === 'ok' ? 'Anybody can send it.'
+    : 'You can send it once its dry run succeeds.';
+  const progress = chosen ? `Enough keys have signed. ${ready}`
     : own.length ? 'Your signature is missing.'
-      : 'Give the file or the link to those who are missing.'}</p>
-    <p class="row">${chosen ? main('Send it', async () => {
-    state.result = await send(withSignatures(bytes, chosen));
-  }, simulation.code !== 'ok') : own.length > 0 && main('Sign', async () => {
+      : 'Give the file or the link to those who are missing.';
+  return [html`<p role="status">${!outcome && progress}</p>
+    <p class="row">${chosen ? main('Send it', () => submit(page, withSignatures(bytes, chosen)),
+    simulation.code !== 'ok') : own.length > 0 && main('Sign', async () => {
     for (const key of own) signatures.push(...await signWith([key], transaction));
   })}${button('Save the file', () =>
     save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
@@ -98,7 +136,8 @@ function acts(page) {
 /** Rows for the conditions under which the transaction is still valid. */
 function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pace }) {
   const lastBlockMs = status.timeMs + (validUntil - status.height) * pace;
-  const expired = (validUntil <= status.height || expiresAtMs <= status.timeMs) && 'It has expired.';
+  const expired = (validUntil <= status.height || expiresAtMs <= status.timeMs)
+    && 'This deadline has passed.';
   const estimate = lastBlockMs < expiresAtMs ? ` (about ${date(lastBlockMs)})` : '';
   return [
     expiresAtMs == null
@@ -113,33 +152,44 @@ function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pac
 export function view(page) {
   const { state, data } = page;
   const { transaction, signatures, dropped, problem, result } = state;
-  const failure = problem && html`<div id="result" tabindex="-1">${trouble(problem)}</div>`;
+  const failure = problem && html`<div id="result" tabindex="-1">${problem.outcome
+    ? outcomeNotice(problem.outcome) : trouble(problem)}</div>`;
   if (!data) {
     return column(heading('Sign together', 'Open a transaction that needs several keys.'),
       upload(page, 'Open it'), failure);
   }
   const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
-  const { simulation, sets } = data;
+  const { simulation, sets, outcome } = data;
+  const summary = [['The account', inFull(sender)], ...intents(actions),
+    memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
+  const details = allFields(wire.transaction, transaction);
+  const strangers = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
+  const ignored = dropped.length + strangers.length > 0 && caution('care',
+    'Some signatures are left out.', '',
+    [dropped.map((each) => (each ? keyShown(each, 'is not valid') : small('One cannot be read.'))),
+      strangers.map((each) => keyShown(each, 'has no say in this'))]);
+  const notice = outcome && !result && outcomeNotice(outcome);
+  // A pending transaction can still be replaced, and a sequence number executes only once.
+  if (notice && outcome.state !== 'pending') {
+    return column(heading('Shared transaction'),
+      html`<div id="result" tabindex="-1">${notice}</div>`, terms(summary),
+      dropped.length > 0 && ignored, details);
+  }
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
-  const strangers = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
-  return column(heading('Sign together'), terms([
-    ['The account', inFull(sender)], ...intents(actions), ...data.alike,
-    memo && ['Everybody reads', bdi(new TextDecoder().decode(fromHex(memo)))],
+  return column(heading('Sign together'), notice, data.warning, terms([
+    ...summary, ...data.alike,
     ['It costs', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
     simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
       && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
     ...preconditions(transaction, data),
-    ['The chain tried it', simulation.code === 'ok' ? [paragraphs(simulation.events.map(eventText)),
+    ['The chain tried it', simulation.code === 'ok' ? [small('Dry run only:'),
+      paragraphs(simulation.events.map(eventText)),
       simulation.proposals.map(({ dryRun }) => changes(dryRun))]
       : trouble({ ...simulation, message: simulation.error }),
     simulation.code === 'ok' && !result && [icon('seal', 'good'), ' It works now.']],
     ...sets.map((set) => [set.role, signersShown(set, mark)]),
-  ]), dropped.length + strangers.length > 0 && caution('care', 'Some signatures are left out.', '',
-    [dropped.map((each) => (each ? keyShown(each, 'is not valid') : small('One cannot be read.'))),
-      strangers.map((each) => keyShown(each, 'has no say in this'))]),
-  failure, result ? receipt(result, { done: 'It is done',
+  ]), ignored, failure, result ? receipt(result, { done: 'It is done',
     next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
-  folded('Every field of it', shell(JSON.stringify(transaction))),
-  terminal('tx sign FILE --key KEY', 'tx submit FILE'));
+  details, terminal('tx sign FILE --key KEY', 'tx submit FILE'));
 }

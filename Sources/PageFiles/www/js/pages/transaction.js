@@ -1,13 +1,11 @@
 // One transaction: what was asked for, and what became of it.
 
-import { bdi, chain, date, eventText, folded, get, heading, html, icon, link, listed, mono,
-  paragraphs, terminal, terms, trouble, who } from '../kit.js';
+import { chain, date, eventText, folded, get, heading, html, icon, link, listed, mono,
+  paragraphs, terminal, terms, trouble, userText, who } from '../kit.js';
+import { states } from '../outcome.js';
 
 export const title = () => 'Transaction';
 export const load = ({ id, data }) => (data?.height ? data : get(`txs/${id}`));
-
-const verdicts = { ok: ['check', 'good', 'Done'], failed: ['cross', 'bad', 'It failed'],
-  pending: ['clock', '', 'It waits for a block'] };
 
 /** An action as it was sent, field by field. */
 const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify(fields))}`;
@@ -15,8 +13,8 @@ const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify
 export function view({ data: transaction }) {
   const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,
     hint, code, expiresAtMs, rightsVersion } = transaction;
-  const [name, tone, text] = verdicts[status];
-  return html`${heading(html`<span class="${tone}">${icon(name)}</span> ${text}`,
+  const [tone, name, text] = states[status === 'ok' ? 'succeeded' : status];
+  return html`${heading(html`<span class="${tone || 'good'}">${icon(name)}</span> ${text}`,
     html`A transaction of ${who(sender)}.`)}
     ${error && trouble({ message: error, hint, code })}
     ${terms([
@@ -26,7 +24,7 @@ export function view({ data: transaction }) {
     feePayer && ['Paid by', who(feePayer)],
     expiresAtMs != null && ['Expiry', date(expiresAtMs)],
     rightsVersion != null && ['Rights version', String(rightsVersion)],
-    memoText && ['Note', bdi(memoText)],
+    memoText && ['Note', userText(memoText)],
     ['Hash', mono(hash)],
   ])}
     ${folded('What exactly was signed', listed('stack', actions, plain))}

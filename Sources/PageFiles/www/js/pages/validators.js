@@ -106,9 +106,9 @@ function columns({ state, set }, most) {
 function consequences({ exit, nextElection }, { moniker, commission }) {
   const until = ({ atMs }) => Math.max(0, atMs - chainNow());
   return html`<aside class="panel"><h2 class="small soft">What follows</h2>${times([
-    ['now', 'Now', 'It is staked', `It counts in ${eligibleVotes(chain)}`],
-    ['', duration(until(nextElection.expected)), 'It earns', `From the next election on. Of every
-      100, ${moniker} keeps ${commission / 100}`],
+    ['now', 'Now', 'It is staked', `It counts in ${eligibleVotes(chain, { nextElection })}`],
+    ['', duration(until(nextElection.expected)), 'It earns', html`From the next election on.
+      ${bdi(moniker)} takes a commission of ${commission / 100}%`],
     ['', duration(until(exit.free)), 'To get it back',
       'From the day you leave; you can leave any day'],
   ])}${note('care small', 'alert', html`If ${bdi(moniker)} cheats, or
@@ -130,7 +130,8 @@ function stakeForm({ data: { staking, free }, state, set }, rows) {
         rows.map(({ operator, moniker }) => [operator, moniker]), chosen.operator, choose)}
         ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
     required: true,
-    hint: me ? `${chain.has(free)} are free` : 'You need a wallet first' })}</div>`),
+    hint: me ? `${chain.has(free)} available. Leave a little for fees.`
+      : 'You need a wallet first' })}</div>`),
   soft(`Your ${chain.symbol} stay yours. They earn, and give you a vote.`))}
     ${consequences(staking, chosen)}</div>`;
 }
