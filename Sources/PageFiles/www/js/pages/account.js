@@ -1,10 +1,10 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { accounts, answered, bdi, button, callIt, chain, check, column, copy, date, field,
+import { accounts, amountOf, answered, bdi, button, callIt, chain, check, column, copy, date, field,
   figures, folded, form, gather, get, happened, heading, html, icon, inUnits, instant, isMine,
   keyring, lentFor, link, list, listed, maturedStake, me, more, nameOf, nativeOf, paragraph,
   paragraphs, proven, quiet, reading, section, series, short, small, soft, sure, table, terminal,
-  terms, titled, topics, unused, who } from '../kit.js';
+  terms, titled, topics, unused, userText, who } from '../kit.js';
 import { chainNow } from '../clock.js';
 import { alerts, guardiansShown, keyOf, keyShown, keysOf, review, rightsOf, safety, sessionShown,
   signersShown } from '../rights.js';
@@ -21,6 +21,43 @@ async function watched(id, recent) {
     Object.assign(await rightsOf(each), { isWard: !isMine(each) })));
 }
 
+/** @typedef {{text: string, path: string, amount?: string, asset?: number}} Claim */
+
+/**
+ * Vested stream payments, and refundable deposits for the proposals in the recent history.
+ * @param {string} address
+ * @param {Promise<{events: Record<string, any>[]}[]>} recent
+ * @returns {Promise<Claim[]>}
+ */
+async function claimsOf(address, recent) {
+  const events = (await recent).flatMap((item) => item.events)
+    .filter(({ account, proposer }) => (account ?? proposer) === address);
+  const proposals = (...types) =>
+    new Set(events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal));
+  const claimed = proposals('depositClaimed');
+  const streams = await list('streams', { recipient: address });
+  const claims = streams.filter(({ claimable }) => claimable !== '0').map((each) => ({
+    text: `Stream ${each.id}`, path: `do/claim-stream?id=${each.id}`, amount: each.claimable,
+    asset: each.asset }));
+  for (const id of proposals('deposited', 'proposalSubmitted')) {
+    if (claimed.has(id)) continue;
+    const { deposit } = await get(`gov/proposals/${id}`);
+    if (['held', 'none'].includes(deposit.refund)) continue;
+    if ((await list(`gov/proposals/${id}/deposits`)).some(({ account }) => account === address)) {
+      claims.push({ text: `Proposal ${id}`, path: `do/claim-deposit?id=${id}` });
+    }
+  }
+  return claims;
+}
+
+/** @param {Claim[] | null} claims null if they could not be loaded */
+function claimList(claims) {
+  if (!claims) return soft('Could not check for stream payments and deposit refunds.');
+  return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,
+    ({ text, path, amount, asset }) => html`<span>${text}</span>
+      <p>${amount ? amountOf(amount, asset) : 'Deposit refund'}</p>${act('Claim', path, text)}`));
+}
+
 export function load({ id, query, recall }) {
   const path = `accounts/${id}`;
   const kind = query.get('kind') ?? 'all';
@@ -31,6 +68,8 @@ export function load({ id, query, recall }) {
     account, recent, staking: get('staking'),
     set: account.then((each) => keysOf(each, keyring)),
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
+    claims: id === me?.address
+      ? recall(`claims${id}`, () => claimsOf(id, recent).catch(() => null)) : [],
     stake: proven(`${path}/stake`, { limit: 100 }, check.stake),
     representation: proven(`${path}/representatives`, {}, check.representatives),
     votes: get(`${path}/votes`, { limit: 10 }),
@@ -57,8 +96,8 @@ function possessions({ account, stake }, mine) {
     ['Staked', sure(stake, chain.staked(stake.bonded)), 'Earns, and votes'],
     ['Coming back', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
-    ['Earned, to collect', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
-      ? link('do/collect', 'Collect') : 'What joins the stake is not in it'],
+    ['Staking rewards', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
+      ? link('do/collect', 'Collect') : 'Excludes reinvested rewards'],
   ])}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
     quiet(`assets/${each.asset}`, sure(account, inUnits(each.amount, each))))),
   small(others.length > 98 && 'These are the first; there may be more.'))}`;
@@ -164,7 +203,7 @@ function past({ history, kind }, address) {
 
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
   listed('voices', items, (vote) => html`${answered(vote.weights)}
-    <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(bdi(vote.reason))}</div>
+    <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(userText(vote.reason))}</div>
     <span>${chain.staked(vote.power)}</span>`));
 
 export const nameForm = (address, text, save) => form(reading((typed) =>
@@ -175,7 +214,7 @@ const naming = (address, page) => folded('Give it a name',
   nameForm(address, 'Save', (name) => callIt(address, name).then(page.redraw)),
   small('Only you see it.'));
 
-export function view(page) {
+export function view(page, warning) {
   const { id: address, data } = page;
   const { account, staking, set } = data;
   const { authority: { module }, guardians, sessions = [] } = account;
@@ -192,7 +231,8 @@ export function view(page) {
         holds all of it. ${link('keys/change', 'Add a second key')} or
         ${link('keys/guardians', 'name guardians')}.</p>`}
       ${!data.account.exists && html`<p>${icon('ring')} Nobody has used it yet.</p>`}`)}
-    ${possessions(data, mine)}${aftermath(data, address)}${stakes(data, mine)}
+    ${warning}${possessions(data, mine)}${claimList(data.claims)}
+    ${aftermath(data, address)}${stakes(data, mine)}
     ${representatives(data, mine)}${!module && keys(data, mine)}
     ${ballots('Votes', data.votes)}${past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}

@@ -3,8 +3,8 @@
 // leaves the page.
 
 import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded, forgetKey, form,
-  fromHex, hasCrypto, heading, html, icon, keepKey, keyring, link, listed, me, openAccounts,
-  renameKey, save, sealed, section, shell, short, small, soft, unsealed } from '../kit.js';
+  fromHex, hasCrypto, heading, html, icon, keepKey, keyring, link, listed, mayEvictKeys, me,
+  openAccounts, renameKey, save, sealed, section, shell, short, small, soft, unsealed } from '../kit.js';
 import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
 import { keyShown } from '../rights.js';
 import * as account from './account.js';
@@ -14,7 +14,8 @@ export const title = () => 'Wallet';
 export async function load(page) {
   const canKeep = hasCrypto && await canKeepKeys();
   const isMaking = !me || page.query.has('new') || page.state.step;
-  return { canKeep, own: !isMaking && await account.load({ ...page, id: me.address }) };
+  return { canKeep, mayEvict: await mayEvictKeys(),
+    own: !isMaking && await account.load({ ...page, id: me.address }) };
 }
 
 const cannot = () => html`${heading('This page cannot hold a wallet', hasCrypto
@@ -53,11 +54,18 @@ function settings(page) {
     key.credential && button('Forget it', () => change(forgetKey(key.id)), 'plain slim')))}`);
 }
 
+/** @param {{data: {mayEvict: boolean}}} page */
+const evictionWarning = ({ data }) => data.mayEvict && caution('care small',
+  'This browser may delete your wallet.', `It has not granted persistent storage. Safari deletes
+  site data after 7 days without a visit, and other browsers when disk space is low. Keep your
+  recovery phrase and account addresses on paper.`);
+
 export function view(page) {
   const { canKeep, own } = page.data;
   if (!canKeep) return cannot();
   if (!own) return newWallet(page);
-  return [account.view({ ...page, id: me.address, data: own }), settings(page)];
+  return [account.view({ ...page, id: me.address, data: own }, evictionWarning(page)),
+    settings(page)];
 }
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
@@ -156,7 +164,7 @@ function ready(page) {
     <div><p class="soft small">Your address: with it people can send you tokens, and nothing
       else</p><p class="code">${me.address}</p></div>
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
-    ${backup(page)}`;
+    ${evictionWarning(page)}${backup(page)}`;
 }
 
 /** The words or the seed that somebody typed, or the file with its password. */
@@ -195,7 +203,7 @@ function reopen(page) {
 const advice = [
   ['If this device breaks', 'Type the 24 words on another one. Everything is there.'],
   ['If the paper is lost',
-    'This browser still works. Make a new wallet and give its key to the account.'],
+    'Make a new wallet and give its key to the account now, before the browser deletes its copy.'],
   ['If both are lost',
     'Only guardians whom you named before can bring it back. Two papers in two places help.'],
   ['If somebody asks for the words', 'They want to steal it. Nobody who helps you needs them.'],
