@@ -40,7 +40,8 @@ export function keyShown(key, remark) {
 export function signersShown({ keys, threshold }, remark) {
   const isEven = keys.every(({ weight }) => weight === 1);
   return [keys.map((key) => keyShown(key, [!isEven && `weighs ${key.weight} `, remark?.(key)])),
-    keys.length > 1 && paragraph(isEven ? `It takes ${threshold} of these ${keys.length} keys.`
+    (keys.length > 1 || threshold !== 1) && paragraph(isEven
+      ? `It takes ${threshold} of these ${keys.length} keys.`
       : `It takes keys that weigh ${threshold} together.`)];
 }
 
