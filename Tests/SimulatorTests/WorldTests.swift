@@ -18,6 +18,11 @@ import Testing
         #expect(outcome.violations.isEmpty, "seed \(seed): \(outcome.violations)")
     }
 
+    /// With this seed, a node restarts after storing a committed block for the second time.
+    @Test func `injected read errors damage only undecided blocks`() {
+        #expect(World(Swarm.plan(seed: 984)).run().violations.isEmpty)
+    }
+
     /// The rule must be able to fail: two of four are no quorum.
     @Test func `X8 a network that cannot go on is found`() {
         var plan = WorldPlan(seed: 1, validators: 4)

@@ -33,8 +33,10 @@ extension World {
     /// of a lone validator, who could never go on.
     private func loseDamagedBlocks(of node: SimulatedNode) {
         guard faults.readErrors > 0, plan.validators > 1 else { return }
-        for block in BlockStore(node.disk).undecided()
-        where chances.machines.chance(faults.readErrors) {
+        let blocks = BlockStore(node.disk)
+        for block in blocks.undecided() where chances.machines.chance(faults.readErrors) {
+            // A committed block is listed too if it arrived again. Losing it needs a repair.
+            guard blocks.hash(at: block.height) != block.hash else { continue }
             node.disk.write([.delete(.blocks, [UInt8(ascii: "b")] + block.hash.bytes)])
         }
         node.disk.sync()
