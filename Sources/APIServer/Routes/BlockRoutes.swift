@@ -126,9 +126,15 @@ extension Handlers {
 extension Query {
     /// Where a reader of events stands.
     func cursor() throws(Problem) -> Cursor? {
-        guard let text = text("since") ?? text("cursor") else { return nil }
+        // A pager adds `cursor` and leaves `since` in the query.
+        let since = try cursor(named: "since")
+        return try cursor(named: "cursor") ?? since
+    }
+
+    private func cursor(named name: String) throws(Problem) -> Cursor? {
+        guard let text = text(name) else { return nil }
         guard let cursor = Cursor(text: text) else {
-            throw .badParameter("since", "A cursor is a height, or height.position.")
+            throw .badParameter(name, "A cursor is a height, or height.position.")
         }
         return cursor
     }
