@@ -120,7 +120,7 @@ struct ProposalView {
         if proposal.isReceipt {
             lines.append("receipt   the chain no longer stores its text, actions and ballots")
         }
-        lines += bodyLines(proposal.body ?? "") + documents
+        lines += Self.bodyLines(proposal.body ?? "") + documents
         lines += actionLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
@@ -142,7 +142,7 @@ struct ProposalView {
     }
 
     /// Every line is marked and short enough not to wrap, so that none can imitate our output.
-    private func bodyLines(_ body: String) -> [String] {
+    static func bodyLines(_ body: String) -> [String] {
         guard !body.isEmpty else { return [] }
         var lines = body.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         while lines.last?.isEmpty == true { lines.removeLast() }
@@ -152,7 +152,7 @@ struct ProposalView {
     }
 
     /// Breaks at spaces where it can. A character outside ASCII may be two columns wide.
-    static func wrapped(_ text: String) -> [String] {
+    private static func wrapped(_ text: String) -> [String] {
         var (lines, rest) = ([String](), text[...])
         repeat {
             var width = 0

@@ -6,6 +6,21 @@ enum ActionSamples {
     static let all =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
         + [.submitProposal(draft)] + ofVersionTwo + ofRights.map { .account($0) }
+        + ofVersionThree.map { .misplaced($0) }
+
+    private static let ofVersionThree: [Decision] = [
+        .stream(
+            StreamPlan(
+                recipient: bob,
+                afterExecution: .linear(
+                    amount: Amount(5), start: Timestamp(0), cliff: Timestamp(2), end: Timestamp(9)))
+        ),
+        .stream(
+            StreamPlan(
+                recipient: bob,
+                afterExecution: .tranches([StreamTranche(time: Timestamp(5), amount: Amount(7))]))),
+        .upgrade(UpgradePlan(name: "four", version: hash)),
+    ]
 
     private static let passkey =
         AccountKey(.passkey, bytes: [2] + hash.bytes) ?? .ed25519(FakeChain.bob.key)

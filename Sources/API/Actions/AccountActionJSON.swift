@@ -87,8 +87,10 @@ extension ActionSentences {
         case .transfer(let to, let asset, let sum): "Send \(amount(sum, asset)) to \(account(to))."
         case .addDeposit(let proposal, let sum):
             "Add \(native(sum)) to the deposit of proposal \(proposal)."
-        case .castBallot(let proposal, _, let weights, _):
-            "Vote \(answer(weights)) on proposal \(proposal)."
+        case .castBallot(let proposal, let hash, let weights, let reason):
+            "Vote \(answer(weights)) on proposal \(proposal)"
+                + (reason.isEmpty ? "" : ", with the reason “\(line(reason))”")
+                + ". The proposal's content hash is \(hash)."
         case .cancelProposal(let proposal): "Withdraw proposal \(proposal)."
         case .claimDeposit(let proposal): "Take back the deposit of proposal \(proposal)."
         case .executeProposal(let proposal): "Try once more to execute proposal \(proposal)."
@@ -109,7 +111,7 @@ extension ActionSentences {
             ("yes", weights.yes), ("no", weights.no), ("abstain", weights.abstain),
             ("veto", weights.veto),
         ].filter { $0.1 > 0 }
-        guard parts.count != 1, !parts.isEmpty else { return parts.first?.0 ?? "nothing" }
+        guard parts.map(\.1) != [10_000], !parts.isEmpty else { return parts.first?.0 ?? "nothing" }
         return parts.map { "\(percent($0.1)) \($0.0)" }.joined(separator: ", ")
     }
 

@@ -38,6 +38,7 @@ public struct ActionSentences {
             return [sentence(of: action)]
         }
         return ["Propose “\(line(proposed.title))” with a deposit of \(native(proposed.deposit))."]
+            + (proposed.body.isEmpty ? [] : [body(Array(proposed.body.utf8))])
             + proposed.actions.map { "If it passes: \(sentence(of: $0))" }
             + proposed.conditions.map { "Only if \(condition($0))." }
             + proposed.documents.map {
@@ -57,10 +58,20 @@ public struct ActionSentences {
         }
     }
 
-    /// A text of a stranger: it must not look like more lines than one.
+    private func body(_ text: [UInt8]) -> String {
+        "With a text of \(text.count) bytes, fingerprint \(Digest(.message, text).hex.prefix(16))."
+    }
+
+    /// User text must not break the line, close its quotation marks or reorder what surrounds it.
     func line(_ text: String) -> String {
         String(
-            text.map { $0.isNewline || $0.unicodeScalars.contains { $0.value < 0x20 } ? " " : $0 })
+            String.UnicodeScalarView(
+                text.replacing("\r\n", with: " ").unicodeScalars.map { scalar in
+                    if scalar.properties.isBidiControl { return "\u{FFFD}" }
+                    if scalar == "“" || scalar == "”" { return "'" }
+                    let isControl = scalar.properties.generalCategory == .control
+                    return isControl || Character(scalar).isNewline ? " " : scalar
+                }))
     }
 
     func native(_ amount: Amount) -> String { self.amount(amount, .native) }

@@ -99,6 +99,7 @@ extension ActionSentences {
         case .callContract(let contract, let code, let method, let bytes, let payments, let most):
             "Call \(call(method, code.wrappedValue ?? presentCode[contract], bytes)) of "
                 + account(contract) + costs(payments, most)
+                + (code.wrappedValue.map { " It must still have the code \($0)." } ?? "")
         case .migrateContract(let contract, let code, let bytes, let depositMax):
             "Give \(account(contract)) the code \(code) by "
                 + call(ContractInterface.migrateName, code, bytes) + costs([], depositMax)

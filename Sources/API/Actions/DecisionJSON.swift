@@ -169,7 +169,7 @@ extension ActionSentences {
             "Let those whose stake escrow \(escrow) holds claim it back."
         case .upgrade(let name, let version, let first, let last):
             "Upgrade to \(line(name)) (\(version)) at the first start of an epoch "
-                + (last == .zero ? "after execution" : "from \(first) to \(last)")
+                + (max(first, last) == .zero ? "after execution" : "from \(first) to \(last)")
                 + " at which four fifths of the power are ready."
         case .cancelUpgrade(let version): "Drop the scheduled upgrade to \(version)."
         case .pause(let module, let duration):
@@ -187,8 +187,13 @@ extension ActionSentences {
         if parts.count == 1, let only = parts.first {
             return "Spend \(only.0) from the treasury to \(only.1)."
         }
+        var totals: [AssetBalance] = []
+        for payment in payments {
+            totals.add(AssetBalance(asset: payment.asset, amount: payment.amount))
+        }
         return "Spend from the treasury: "
-            + parts.map { "\($0.0) to \($0.1)" }.joined(separator: ", ") + "."
+            + parts.map { "\($0.0) to \($0.1)" }.joined(separator: ", ") + "; in total "
+            + totals.map { amount($0.amount, $0.asset) }.joined(separator: " and ") + "."
     }
 
     private func first(_ supply: [AllotmentJSON], _ symbol: String, _ decimals: UInt8) -> String {

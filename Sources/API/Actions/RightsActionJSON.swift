@@ -95,9 +95,9 @@ extension ActionSentences {
                 + "\(signers(keys, threshold))."
         case .createAccount(let keys, let threshold, let guardians):
             "Create an account that belongs to \(signers(keys, threshold)). " + guarding(guardians)
-        case .grantSession(let bytes, let kind, let may, let until, _, let daily):
+        case .grantSession(let bytes, let kind, let may, let until, let lane, let daily):
             "Let the key \(key(bytes, kind)) \(may.map(\.text).joined(separator: ", ")) "
-                + "for the account until \(time(TimeJSON(until))). "
+                + "for the account until \(time(TimeJSON(until))), in lane \(lane). "
                 + (daily.isEmpty
                     ? "Nothing may leave the account by it, not even a fee."
                     : "In a day, fees and stake counted, at most this may leave: "
@@ -111,7 +111,7 @@ extension ActionSentences {
     }
 
     private func signers(_ keys: [WeightedKeyJSON], _ threshold: UInt32) -> String {
-        guard keys.count > 1 else {
+        guard keys.map(\.weight) != [1] || threshold != 1 else {
             return keys.map { "the key \(key($0.publicKey, $0.kind)) alone" }.joined()
         }
         let isPlain = keys.allSatisfy { $0.weight == 1 }

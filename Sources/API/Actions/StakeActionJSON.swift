@@ -118,12 +118,14 @@ extension ActionSentences {
         case .delegate(let validator, let amount):
             "Stake \(native(amount)) with \(account(validator))."
         case .undelegate(let place, let amount):
-            "Take \(stake(amount)) from \(account(place.validator)); it is free later."
-        case .cancelUnbonding(let validator, _, _, let amount):
-            "Put \(stake(amount)) that is leaving back to \(account(validator))."
+            "Take \(stake(amount, place.origin)) from \(account(place.validator)); "
+                + "it is free later."
+        case .cancelUnbonding(let validator, let exit, let origin, let amount):
+            "Put \(stake(amount, origin.wrappedValue)) that is unbonding from epoch \(exit) "
+                + "back to \(account(validator))."
         case .redelegate(let place, let validator, let amount):
-            "Move \(stake(amount)) from the validator \(account(place.validator)) to the validator "
-                + "\(account(validator))."
+            "Move \(stake(amount, place.origin)) from the validator \(account(place.validator)) "
+                + "to the validator \(account(validator))."
         case .setStakeMode(let validator, let mode):
             mode == StakeMode.paying
                 ? "Have the rewards of \(account(validator)) paid."
@@ -142,8 +144,11 @@ extension ActionSentences {
         return told.joined(separator: ", ") + " and the network key \(profile.networkKey)"
     }
 
-    private func stake(_ amount: StakeAmountJSON) -> String {
-        amount.tokens.map { native($0) } ?? "all stake"
+    private func stake(_ amount: StakeAmountJSON, _ origin: OriginJSON?) -> String {
+        let lot = origin.map {
+            " (redelegated from \(account($0.validator)), exit epoch \($0.exitEpoch))"
+        }
+        return (amount.tokens.map { native($0) } ?? "all stake") + (lot ?? "")
     }
 }
 

@@ -88,6 +88,7 @@ struct SignerView {
                     Console.note)
             } else {
                 Console.note(text.sentence(json))
+                ProposalView.bodyLines(action.proposalDraft?.body ?? "").forEach(Console.note)
             }
         }
         await subjects(of: actions).forEach(Console.note)
