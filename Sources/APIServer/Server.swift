@@ -128,7 +128,7 @@ public struct Server: Service {
     }
 
     private func listen() async throws {
-        let router = api.makeRouter()
+        let (router, lag) = (api.makeRouter(), LagHeader(api.node))
         let listener = Listener(
             host: configuration.host, port: configuration.port,
             // Those that are just being closed have a descriptor, too.
@@ -138,7 +138,9 @@ public struct Server: Service {
                 await onListening(channel.localAddress?.port ?? 0)
             },
             respond: { request, channel in
-                try await api.gate.pass(request, APIContext(channel), to: router)
+                var response = try await api.gate.pass(request, APIContext(channel), to: router)
+                await lag.add(to: &response.headers)
+                return response
             })
         let http = HTTP1Channel.Configuration(
             idleTimeout: .seconds(Int64(configuration.idleSeconds)),

@@ -7,6 +7,8 @@ import FoundationNetworking
 public struct NodeConnection: Sendable {
     /// `http://127.0.0.1:7070`, without a slash at the end.
     public let base: String
+    /// Called for each response of a node that is behind, with the number of missing blocks.
+    public var onLag: (@Sendable (UInt64) -> Void)?
     private let components: URLComponents
     private let session: URLSession
 
@@ -56,6 +58,11 @@ public struct NodeConnection: Sendable {
             try await Task.sleep(for: .seconds(seconds))
             attempt += 1
             (data, response) = try await answer(to: request)
+        }
+        if let text = response?.value(forHTTPHeaderField: NodeStatus.lagHeader),
+            let lag = UInt64(text)
+        {
+            onLag?(lag)
         }
         return (response?.statusCode ?? 0, data)
     }

@@ -6,10 +6,13 @@ import Codec
 import Cryptography
 import Foundation
 import FoundationNetworking
+import Synchronization
 import Terminal
 
 /// Speaks to a node's API: one request, one JSON value or one error that the exit code tells.
 final class Client: Sendable {
+    private static let hasWarnedOfLag = Atomic(false)
+
     private let connection: NodeConnection
     /// Finds out what answers about the state should be; nil where the node's word is enough.
     private let check: AnswerCheck?
@@ -40,6 +43,17 @@ final class Client: Sendable {
     /// The same node, whose word is taken: for what only it can know, such as transactions that
     /// wait.
     var trusting: Client { Client(connection, check: nil) }
+
+    /// The same client, which warns once if the node says that it is behind.
+    var warningOfLag: Client {
+        var connection = connection
+        connection.onLag = { lag in
+            guard !Self.hasWarnedOfLag.exchange(true, ordering: .relaxed) else { return }
+            Console.note(
+                "warning: this node is \(lag) blocks behind, so its data may be out of date")
+        }
+        return Client(connection, check: check)
+    }
 
     /// Asks for what stands at a path.
     ///

@@ -39,7 +39,7 @@ final class ClientOptions: ParsableArguments {
     func client() throws -> Client {
         Devnet.takeTime(ofHome: home)
         let base = try address()
-        return try Client(base: base, check: check(of: base))
+        return try Client(base: base, check: check(of: base)).warningOfLag
     }
 
     /// nil for a node whose word is enough: one's own.

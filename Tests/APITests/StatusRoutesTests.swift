@@ -204,6 +204,18 @@ struct StatusRoutesTests {
         }
     }
 
+    @Test(arguments: [(5, nil), (6, "6")] as [(UInt64, String?)])
+    func `every response of a lagging node says so`(lag: UInt64, header: String?) async throws {
+        let chain = FakeChain()
+        chain.set(networkHeight: lag)
+        try await withServer(chain) { client in
+            for path in ["/v1/treasury", "/v1/gov/proposals/3"] {
+                let answer = try await client.get(path)
+                #expect(answer.headers["althing-blocks-behind"] == header)
+            }
+        }
+    }
+
     @Test func `readiness names every reason against it`() async throws {
         let chain = FakeChain()
         chain.set(peers: 0, isStarted: false, isDiskLow: true, networkHeight: 6)

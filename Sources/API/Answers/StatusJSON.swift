@@ -193,15 +193,13 @@ public struct ReadinessJSON: Codable, Sendable {
 }
 
 extension ReadinessJSON {
-    /// How many blocks a node may be behind the others and still count as up to date.
-    private static let lagMax: UInt64 = 5
     /// For how many milliseconds nothing may become final; idle chains make a block every few
     /// seconds.
     private static let finalityAgeMax: UInt64 = 60_000
 
     public init(_ status: NodeStatus, validatorCount: Int, isVerbose: Bool) {
         let behind =
-            status.isSyncing || status.lag > ReadinessJSON.lagMax
+            status.isSyncing || status.lag > NodeStatus.lagMax
             ? "The node is \(status.lag) blocks behind the others: it has \(status.progress)."
             : status.awaitedCheckpoint.map {
                 "The node is in epoch \(status.epoch), and waits for the end of epoch \($0.epoch) "

@@ -100,6 +100,10 @@ public struct NodeStatus: Sendable {
         self.validatorKey = validatorKey
     }
 
+    /// With a greater `lag` the node is not ready, and its responses carry `lagHeader`.
+    public static let lagMax: UInt64 = 5
+    public static let lagHeader = "Althing-Blocks-Behind"
+
     /// How many blocks the others have that the node does not.
     public var lag: UInt64 { networkHeight.lowered(by: height.value).value }
 
