@@ -68,6 +68,9 @@ static const struct PageFile files[] = {
     {"js/kit.js", (const unsigned char[]){
 #embed "www/js/kit.js" suffix(, 0)
     }},
+    {"js/lanes.js", (const unsigned char[]){
+#embed "www/js/lanes.js" suffix(, 0)
+    }},
     {"js/light/answers.js", (const unsigned char[]){
 #embed "www/js/light/answers.js" suffix(, 0)
     }},

@@ -12,7 +12,14 @@ export const responses = {
   validators: { items: [] },
 };
 
-Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null } });
+export const storage = new Map();
+
+Object.defineProperty(globalThis, 'localStorage', {
+  value: {
+    getItem: (key) => storage.get(key) ?? null,
+    setItem: (key, text) => storage.set(key, text),
+  },
+});
 globalThis.location = new URL('http://node.test/');
 globalThis.document = { baseURI: location.href };
 globalThis.fetch = async ({ pathname }) => {

@@ -4,6 +4,7 @@ import { encoded } from './codec.js';
 import { atPrice, outbid } from './fees.js';
 import { Problem, chain, concat, digest, duration, fromHex, get, keyring, list, pace, post, sign,
   sleep, toBase64, toHex, utf8 } from './kit.js';
+import { lanesOf, slotForFile } from './lanes.js';
 import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from './passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
@@ -47,24 +48,13 @@ export const useful = (keys, sets, signed = []) => keys.reduce((added, key) =>
 
 export const blockTime = async () => pace(await list('blocks', {}, 100)) || 500;
 
-const lanesOf = ({ address }) => list(`accounts/${address}/lanes`);
-
-/** By chance, since no node knows the lanes of files that are still being signed. */
-export async function freeLane(account, isForFile) {
-  const live = await lanesOf(account);
-  const taken = account.sessions?.map(({ lane }) => lane) ?? [];
-  if (isForFile && live.length >= 64) return live.find(({ lane }) => !taken.includes(lane));
-  const lane = 1 + Math.floor(Math.random() * 65_535);
-  return taken.includes(lane) || live.some((each) => each.lane === lane) ? freeLane(account)
-    : { lane, pendingSequence: 0 };
-}
-
 /**
  * Tries what an account asks for, and settles its gas and its highest fee.
  *
  * @param options `rightsVersion` comes from the account data that the user reviewed. Reading it
  *   here instead would let a stale form undo a newer key change.
- * @returns also `isWhole`: whether the keys suffice.
+ * @returns also `isWhole`: whether the keys suffice, and `isShortened`: whether a reused lane
+ *   limits the file's validity.
  * @throws the problem that sending it would meet.
  */
 export async function plan(sender, actions, options = {}) {
@@ -82,25 +72,28 @@ export async function plan(sender, actions, options = {}) {
     validUntil: height + 1_000 + Math.floor(Math.random() * 9_000),
   };
   if (needsRightsVersion(chain, actions)) transaction.rightsVersion = rightsVersion ?? 0;
-  const goOn = ({ lane, pendingSequence: sequence }) =>
-    Object.assign(transaction, { lane, sequence });
   const session = !choose(keys, [await keysOf(account, keys)]) && account.sessions?.find((each) =>
     among(keys, keyOf(each)) && actions.every(({ type }) => each.may.includes(needs[type])));
   if (session) {
-    goOn((await lanesOf(account)).find(({ lane }) => lane === session.lane)
-      ?? { ...session, pendingSequence: 0 });
+    const live = (await lanesOf(account)).find(({ lane }) => lane === session.lane);
+    Object.assign(transaction, { lane: session.lane, sequence: live?.pendingSequence ?? 0 });
   }
   const sets = await setsOf(transaction, account, payer, keys);
   const chosen = choose(useful(keys, sets), sets);
+  const head = { height, timeMs };
+  let isShortened = false;
   if (!chosen) {
     // Others need time, and no other payment of the account may end it meanwhile.
-    if (!session) goOn(await freeLane(account, true));
     if (protocolVersion(chain) >= 3) {
-      Object.assign(transaction, fileExpiry(chain, { height, timeMs }, Date.now()));
+      Object.assign(transaction, fileExpiry(chain, head, Date.now()));
     } else {
       const blocks = Math.round(FILE_LIFETIME_MS / await blockTime());
       transaction.validUntil = height + Math.min(FILE_BLOCKS_MAX, blocks);
     }
+    const { validUntil } = transaction;
+    Object.assign(transaction,
+      await slotForFile(account, head, { validUntil, sessionLane: session?.lane, isUrgent }));
+    isShortened = transaction.validUntil < validUntil;
   }
   let simulation;
   for (const gas of trialGas) {
@@ -124,7 +117,7 @@ export async function plan(sender, actions, options = {}) {
   }
   maxFee = outbid(maxFee, gasLimit, simulation.congestion);
   return { transaction: { ...transaction, gasLimit, maxFee }, simulation, sets, session,
-    isWhole: Boolean(chosen) };
+    head, isWhole: Boolean(chosen), isShortened, pace: isShortened && await blockTime() };
 }
 
 export async function signWith(keys, transaction) {

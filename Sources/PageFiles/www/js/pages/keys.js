@@ -4,12 +4,12 @@ import { Mistake, accounts, actAs, addressBytes, addressNamed, asTyped, asking, 
   get, goTo, handOver, html, inputs, keyring, me, nameOf, pageProblem,
   random, read, reading, renameKey, small, toHex, trouble, unitOf, unused, whoText }
   from '../kit.js';
+import { lanesOf, unusedLane } from '../lanes.js';
 import { hashOf } from '../light/rights.js';
 import { keepPasskey, makePasskey, reach, signWithPasskey } from '../passkeys.js';
 import { authorityActions, homes, keyOf, keysOf, keysTyped, learnKeys, rightsOf, uses }
   from '../rights.js';
 import { among, idOf, keyText, signersOf } from '../signers.js';
-import { freeLane } from '../transaction.js';
 
 const must = (name, type, description, more) =>
   ({ name, type, description, required: true, ...more });
@@ -133,8 +133,8 @@ const forms = {
     async deed({ key: text, lasts, daily }, { account }, typed) {
       const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
       if (!may[0]) throw new Mistake('0.key', 'Choose below what it may do.');
-      const { lane } = account.sessions.find((each) => among([own], keyOf(each)))
-        ?? await freeLane(account);
+      const lane = account.sessions.find((each) => among([own], keyOf(each)))?.lane
+        ?? unusedLane(account, await lanesOf(account));
       const sums = await Promise.all(daily.map(async ({ asset, amount }) =>
         ` --daily ${asTyped(amount, await unitOf(asset))}`));
       return { title: 'You grant a session key',

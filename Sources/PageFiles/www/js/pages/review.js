@@ -4,9 +4,10 @@
 import * as deeds from '../deeds.js';
 import { allFields } from '../details.js';
 import { splitStorageCosts } from '../fees.js';
-import { Problem, accounts, actAs, caution, chain, contact, eventText, field, folded, goTo,
+import { Problem, accounts, actAs, caution, chain, contact, date, eventText, field, folded, goTo,
   hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
   paragraphs, quoted, refreshParameters, select, small, terminal, terms, trouble } from '../kit.js';
+import { reserveLane, withLaneLock } from '../lanes.js';
 import { outcomeNotice } from '../outcome.js';
 import { linkTo, plan, send, signWith, signed, useful } from '../transaction.js';
 import * as wire from '../wire.js';
@@ -29,24 +30,38 @@ export async function load(page) {
   return { deed, ...trial };
 }
 
+/**
+ * Plans again: the reason is known now, and the account may have sent something else meanwhile.
+ * @param {Record<string, any>} reviewed updated if the user has to review it again
+ * @param {string} reason
+ */
+async function replan(reviewed, reason) {
+  const fresh = await planOf(reviewed.deed, reason);
+  const [now, before] = [fresh.transaction, reviewed.transaction];
+  const change = (now.maxFee > before.maxFee && ['fee_rose', 'The fee has risen.'])
+    || (fresh.isWhole !== reviewed.isWhole && ['keys_changed', 'The required signers have changed.'])
+    || (fresh.isShortened && now.validUntil < before.validUntil
+      && ['expiry_changed', 'The file would expire earlier.']);
+  if (!change) return fresh;
+  Object.assign(reviewed, fresh);
+  throw pageProblem(...change, 'Check the review again, then sign if you still want to.');
+}
+
 async function act(page, typed) {
-  const { deed, transaction, isWhole } = page.data;
   const reason = typed.get('reason')?.trim() ?? '';
   page.set({ step: 'sending', problem: null });
   try {
-    // Anew: the reason is known now, and the account may have sent something else meanwhile.
-    const fresh = await planOf(deed, reason);
-    if (fresh.transaction.maxFee > transaction.maxFee) {
-      Object.assign(page.data, fresh);
-      throw pageProblem('fee_rose', 'It has become dearer.',
-        'Look at the cost above, then sign if you still want to.');
-    }
-    if (isWhole && fresh.isWhole) {
-      const result = await send(await signed(fresh), () => page.set({ isSilent: true }));
+    if (page.data.isWhole) {
+      const bytes = await signed(await replan(page.data, reason));
+      const result = await send(bytes, () => page.set({ isSilent: true }));
       page.set({ step: 'done', result });
     } else {
-      location.href = linkTo(fresh.transaction,
-        await signWith(useful(keyring, fresh.sets), fresh.transaction));
+      await withLaneLock(async () => {
+        const { transaction, sets, head } = await replan(page.data, reason);
+        const signatures = await signWith(useful(keyring, sets), transaction);
+        reserveLane(transaction, head);
+        location.href = linkTo(transaction, signatures);
+      });
     }
     sessionStorage.removeItem(page.id);
     sessionStorage.removeItem(`${page.id}.form`);
@@ -147,6 +162,15 @@ const costs = ({ deed, transaction, simulation }, { deposit, fee }) => [
   fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
 ];
 
+/** @param {Record<string, any>} plan */
+function earlyExpiry({ isShortened, transaction, head, pace }) {
+  if (!isShortened) return null;
+  const { validUntil, expiresAtMs = Infinity } = transaction;
+  const atMs = Math.min(expiresAtMs, head.timeMs + (validUntil - head.height) * pace);
+  return ['Expires', `About ${date(atMs)}`,
+    `This file reuses a lane, so it must be submitted by block ${validUntil}.`];
+}
+
 export function view(page) {
   const { data: { deed, transaction, simulation, isWhole, session }, state } = page;
   if (!deed) return withoutKey();
@@ -157,7 +181,7 @@ export function view(page) {
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
     ${deed.warning}
     ${terms([...deed.terms, ...(storage ? costs(page.data, storage) : []), payer(page),
-    ...(deed.after ?? []), storage && tried(storage, deed),
+    earlyExpiry(page.data), ...(deed.after ?? []), storage && tried(storage, deed),
     ['You sign as', signer(deed), session && 'With a session key.']])}
     ${state.step === 'done' ? receipt(state.result, deed) : form(page)}
     ${transaction && allFields(wire.actions, deed.actions

@@ -7,6 +7,7 @@ import { intents, likeness } from '../intents.js';
 import { Problem, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
   field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
   lie, pageProblem, paragraphs, save, small, terminal, terms, trouble, userText } from '../kit.js';
+import { reserveLane, withLaneLock } from '../lanes.js';
 import { outcomeNotice, outcomeOfFile } from '../outcome.js';
 import { contractWarning } from '../recipients.js';
 import { keyShown, learnKeys, rightsOf, signersShown } from '../rights.js';
@@ -125,6 +126,7 @@ function acts(page) {
   return [html`<p role="status">${!outcome && progress}</p>
     <p class="row">${chosen ? main('Send it', () => submit(page, withSignatures(bytes, chosen)),
     simulation.code !== 'ok') : own.length > 0 && main('Sign', async () => {
+    await withLaneLock(async () => reserveLane(transaction, page.data.status));
     for (const key of own) signatures.push(...await signWith([key], transaction));
   })}${button('Save the file', () =>
     save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
