@@ -65,11 +65,17 @@ const decision = oneOf({
 export const content =
   { title: text, body: text, actions: list(decision), conditions: list(condition) };
 
+/**
+ * Replaces control and format characters, as the node does in a contract's `text` values.
+ * @param {string} value
+ */
+export const contractText = (value) => value.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '\ufffd');
+
 const argument = {
   u8, u64, asset: u64, address, bool: choice('false', 'true'),
   bytes: both((writer, value) => bytes(writer, value), (reader) => toHex(reader.raw(reader.rest))),
   text: both((writer, value) => writer.raw(utf8(value), new Uint8Array(64 - utf8(value).length)),
-    (reader) => String.fromCharCode(...reader.raw(64)).match(/^[ -~]*/)[0]),
+    (reader) => contractText(new TextDecoder().decode(reader.raw(64)).replace(/\0+$/, ''))),
 };
 
 export const argumentBytes = (fields) =>

@@ -1,7 +1,7 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { argumentsIn } from './actions.js';
+import { argumentsIn, contractText } from './actions.js';
 import { addressBytes, bdi, chain, date, descriptions, duration, exactDuration, folded, grouped,
   html, inFull, inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell,
   short, small, soft, sure, units, userText, who } from './kit.js';
@@ -47,9 +47,15 @@ function symbolOf(id) {
   return unit ? quiet(`assets/${id}`, unit.symbol.toUpperCase()) : numbered('asset', id);
 }
 
-/** An argument or an answer of a contract. */
-export const valueText = ({ type, value }) =>
-  ({ asset: symbolOf, address: who, text: JSON.stringify, bytes: mono }[type] ?? String)(value);
+const valueWriters = new Map([['asset', symbolOf], ['address', (address) => who(address)],
+  ['text', (text) => bdi(JSON.stringify(contractText(text)))], ['bytes', (hex) => mono(hex)]]);
+
+/** A contract's argument, result or event field. */
+export const valueText = ({ type, value }) => (valueWriters.get(type) ?? String)(value);
+
+/** @param {{label: string, type: string, value: string}[]} fields */
+const fieldList = (fields) => fields.map((each, index) =>
+  [index > 0 && ', ', each.label && [bdi(each.label), ': '], valueText(each)]);
 
 function argumentsText(bytes, { type, code, method }) {
   if (!bytes) return '';
@@ -57,8 +63,7 @@ function argumentsText(bytes, { type, code, method }) {
   const name = method ?? (type === 'createContract' ? 'init' : 'migrate');
   const described = descriptions[code]?.find((each) => each.name === name);
   const all = argumentsIn(bytes, described?.arguments, chain.prefix);
-  return all ? [' with what its author calls ', sure(null, html`${name}(${all.map((each, index) =>
-    [index > 0 && ', ', bdi(each.label), ': ', valueText(each)])})`)]
+  return all ? [' with what its author calls ', sure(null, html`${name}(${fieldList(all)})`)]
     : [' with the bytes ', mono(bytes)];
 }
 
@@ -81,6 +86,7 @@ const writers = {
   asset: (id) => numbered('asset', id),
   payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
   arguments: argumentsText,
+  fields: (all) => (all?.length ? html` (<span class="user">${fieldList(all)}</span>)` : ''),
   keeper: holder, minter: holder, name: userText, method: userText, code: mono, untilMs: date,
   duration: exactDuration, parameter: (_, { name }) => name,
   window: (_, plan) => windowText(plan),
@@ -260,7 +266,7 @@ const sentences = {
   codeStored: '{sender} stored the code {code}',
   contractCreated: '{creator} made the contract {contract}',
   contractCalled: '{caller} called {method} of {contract}',
-  contractEmitted: '{contract} reported {name}',
+  contractEmitted: '{contract} reported {name}{fields}',
   contractMigrated: '{contract} got the code {code}',
   keeperChanged: keeping,
   contractPaused: '{contract} stops until {untilMs}',
