@@ -92,6 +92,9 @@ static const struct PageFile files[] = {
     {"js/light/state.js", (const unsigned char[]){
 #embed "www/js/light/state.js" suffix(, 0)
     }},
+    {"js/lookalikes.js", (const unsigned char[]){
+#embed "www/js/lookalikes.js" suffix(, 0)
+    }},
     {"js/mnemonic.js", (const unsigned char[]){
 #embed "www/js/mnemonic.js" suffix(, 0)
     }},

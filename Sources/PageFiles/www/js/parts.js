@@ -3,7 +3,7 @@
 import { html } from './dom.js';
 import { date, moment } from './format.js';
 import { sleep } from './node.js';
-import { isMine, nameOf } from './session.js';
+import { isMine, lookalikes, nameOf } from './session.js';
 
 const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
 const icons = {
@@ -42,9 +42,21 @@ export const who = (address) => html`<a class="quiet ${nameOf(address) ? '' : 'c
 export const whoText = (address) =>
   nameOf(address)?.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e') ?? short(address);
 
+/** @param {string} address */
+export const lookalikeWarning = (address) => lookalikes.has(address)
+  && html`<span class="lookalike small care">${icon('alert')} Another validator has a similar name.
+    Check the address.</span>`;
+
+/**
+ * A validator's entry in a menu, which can only hold plain text.
+ * @param {{operator: string, moniker: string}} validator
+ */
+export const validatorOption = ({ operator, moniker }) =>
+  [operator, lookalikes.has(operator) ? `${short(operator)} (similar name): ${moniker}` : moniker];
+
 /** An account in the moment of signing: all of its address. */
 export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(address)}
-  ${isMine(address) && html`<span class="soft">(yours)</span>`}`;
+  ${isMine(address) && html`<span class="soft">(yours)</span>`}${lookalikeWarning(address)}`;
 
 export const bdi = (text) => html`<bdi>${text}</bdi>`;
 /**

@@ -6,6 +6,7 @@ import { syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './format.js';
 import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
+import { findLookalikes } from './lookalikes.js';
 import { get, getBytes, list } from './node.js';
 import { protocolVersion } from './protocol.js';
 
@@ -20,6 +21,8 @@ export let keyring = [];
 
 let given = new Map();
 export let monikers = new Map();
+/** Validators whose moniker resembles another validator's. */
+export let lookalikes = new Set();
 /** Names of the accounts that everybody may use on a development chain. */
 export const common = new Map();
 
@@ -61,6 +64,7 @@ async function learnCommon() {
 export async function learnValidators(question = get) {
   const validators = await list('validators', {}, 500, question);
   monikers = new Map(validators.map(({ operator, moniker }) => [operator, moniker]));
+  lookalikes = findLookalikes(monikers);
   return validators;
 }
 

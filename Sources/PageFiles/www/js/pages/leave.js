@@ -1,7 +1,7 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
 import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, parseField, reading,
-  select, time, times, whoText } from '../kit.js';
+  select, time, times, validatorOption, whoText } from '../kit.js';
 import { parsePositiveAmount } from '../numbers.js';
 
 export const load = ({ data }) => data ?? gather(
@@ -30,7 +30,7 @@ export function view(page) {
   const others = validators.filter(({ operator, status }) =>
     operator !== from && status === 'active');
   return asking(isMove ? 'Move stake' : 'Take stake back', html`from ${bdi(name)}.`, review, [
-    isMove && select('to', 'To', others.map(({ operator, moniker }) => [operator, moniker])),
+    isMove && select('to', 'To', others.map(validatorOption)),
     field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
       hint: 'Empty for all of it' }), steps(isMove, free, name)]);
 }

@@ -4,7 +4,8 @@
 import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get,
   getMine, goTo, heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono,
   nativeOf, note, numbered, paragraphs, parseField, part, percent, proven, quiet, reading, section,
-  select, small, soft, sure, table, terminal, terms, time, times } from '../kit.js';
+  select, small, soft, sure, table, terminal, terms, time, times, lookalikeWarning,
+  validatorOption } from '../kit.js';
 import { chainNow } from '../clock.js';
 import { eligibleVotes } from '../governance.js';
 import { parsePositiveAmount } from '../numbers.js';
@@ -89,7 +90,8 @@ function columns({ state, set }, most) {
   };
   return [
     ['Name', ({ operator, moniker, status }) => html`${quiet(`validators/${operator}`,
-      bdi(moniker))} <span class="small care">${standings[status]}</span>`],
+      bdi(moniker))} <span class="small care">${standings[status]}</span>
+      ${lookalikeWarning(operator)}`],
     ['Power', (row) => html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
       width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
       ? sure(row, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
@@ -127,7 +129,7 @@ function stakeForm({ data: { staking, free }, state, set }, rows) {
   return html`<div class="two">${section('stake', html`Stake with
     ${bdi(chosen.moniker)}`, form(review, 'Review my stake',
       html`<div class="thirds halves">${select('validator', 'Validator',
-        rows.map(({ operator, moniker }) => [operator, moniker]), chosen.operator, choose)}
+        rows.map(validatorOption), chosen.operator, choose)}
         ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
     required: true,
     hint: me ? `${chain.has(free)} available. Leave a little for fees.`
@@ -177,7 +179,8 @@ const warnings = ({ absence, jail, offences }) => [
 export function viewOne({ data: validator }) {
   const { moniker, operator, seat, nextSeat, bonded, selfBond, commission, rise, website, contact,
     publicKey, votes } = validator;
-  return html`${heading(bdi(moniker), '', link('validators', 'All validators'), html`
+  return html`${heading(bdi(moniker), lookalikeWarning(operator),
+    link('validators', 'All validators'), html`
       <p class="row">${link('validators', 'Stake', 'button')}
         ${link(`accounts/${operator}`, 'Its account', 'button plain')}</p>`)}
     ${warnings(validator)}

@@ -1,0 +1,58 @@
+// Finds names that are easily mistaken for each other. The chain only requires distinct bytes.
+
+/** Common Cyrillic and Greek homoglyphs of Latin letters; not all of Unicode's confusables. */
+const HOMOGLYPHS = {
+  a: 'аАΑαɑ',
+  b: 'ВΒЬ',
+  c: 'сС',
+  d: 'ԁ',
+  e: 'еЕΕ',
+  g: 'ɡ',
+  h: 'һНΗ',
+  i: 'іІΙιıӏӀ',
+  j: 'јЈϳ',
+  k: 'кКΚκ',
+  m: 'МΜ',
+  n: 'Ν',
+  o: 'оОΟο',
+  p: 'рРΡρ',
+  q: 'ԛԚ',
+  s: 'ѕЅ',
+  t: 'ТΤ',
+  u: 'υ',
+  v: 'νѵѴ',
+  w: 'ԝԜ',
+  x: 'хХΧχ',
+  y: 'уУүҮΥγ',
+  z: 'Ζ',
+};
+const LATIN = new Map(
+  Object.entries(HOMOGLYPHS).flatMap(([latin, all]) => [...all].map((each) => [each, latin])),
+);
+
+/** @param {string} name */
+const skeleton = (name) =>
+  name
+    .normalize('NFKD')
+    .replace(/[\u0300-\u036f]|[\p{Default_Ignorable_Code_Point}\p{Cc}\p{Cf}\p{Z}\u2800]/gu, '')
+    .replace(/./gu, (character) => LATIN.get(character) ?? character)
+    .toLowerCase()
+    .replace(/\p{Dash}/gu, '-')
+    .replace(/[i1|]/g, 'l')
+    .replaceAll('0', 'o')
+    .replaceAll('rn', 'm');
+
+/**
+ * @param {Map<string, string>} names by address
+ * @returns {Set<string>} the addresses whose name resembles another
+ */
+export function findLookalikes(names) {
+  const owners = new Map();
+  const found = new Set();
+  for (const [address, name] of names) {
+    const key = skeleton(name);
+    if (owners.has(key)) found.add(owners.get(key)).add(address);
+    else owners.set(key, address);
+  }
+  return found;
+}
