@@ -23,6 +23,9 @@ static const struct PageFile files[] = {
     {"js/app.js", (const unsigned char[]){
 #embed "www/js/app.js" suffix(, 0)
     }},
+    {"js/attachments.js", (const unsigned char[]){
+#embed "www/js/attachments.js" suffix(, 0)
+    }},
     {"js/bytes.js", (const unsigned char[]){
 #embed "www/js/bytes.js" suffix(, 0)
     }},

@@ -10,6 +10,7 @@ import contextlib
 import json
 import os
 import pathlib
+import random
 import tempfile
 
 from selenium.webdriver.common.keys import Keys
@@ -39,6 +40,19 @@ const [to, count, done] = arguments;
     hashes.push((await (index % 50 ? kit.post('txs', bytes) : tools.send(bytes))).hash);
   }
   return hashes;
+})().then(done, (error) => done(error.message));
+"""
+# Reserves all of an account's remaining lanes but one.
+RESERVE_LANES = """
+const [sender, done] = arguments;
+(async () => {
+  const [kit, lanes] = await Promise.all([import('./js/kit.js'), import('./js/lanes.js')]);
+  const [account, head] = [await kit.get(`accounts/${sender}`), await kit.get('status')];
+  for (let count = 0; count < 63; count += 1) {
+    const slot = await lanes.slotForFile(account, head, { validUntil: head.height + 100_000 });
+    lanes.reserveLane({ ...slot, sender }, head);
+    await kit.sleep(30);
+  }
 })().then(done, (error) => done(error.message));
 """
 # An address of this chain that begins like another one.
@@ -277,6 +291,69 @@ def refuse_files(world, content):
     assert "The account" not in world.browser.text()
     open_with("It is for another chain", genesisHash="00" * 32)
     world.browser.check()
+
+
+def attach_files(world):
+    """A single signer's attachment is uploaded automatically, and a multisig's afterwards."""
+    browser = world.browser
+    file = world.folder / "fjárlög.csv"
+
+    def choose(path, text):
+        browser.driver.find_element("id", "files").send_keys(str(path))
+        browser.wait(text)
+
+    def draft(device, size):
+        file.write_bytes(random.Random(size).randbytes(size))
+        world.on(device, "/propose/text", "Attachments")
+        world.put("title", "Budget")
+        choose(file, f"{size:,} bytes")
+
+    draft("friend", 1_200_000)
+    world.on("friend", "/propose/text", "Attach this file again")
+    world.press("Review my proposal")
+    browser.wait("was lost when this tab reloaded")
+    choose(file, "1,200,000 bytes")
+    world.look("attach")
+    world.press("Review my proposal")
+    sign(browser, "The attachments are uploaded")
+    world.look("attached")
+    world.on("friend", "/proposals/2", "1200000 bytes, complete")
+    assert ask(world.net.node, "gov/proposals/2")["deposit"]["missing"] == "0"
+    world.press("Withdraw my proposal")
+    sign(browser, "It is withdrawn")
+
+    draft("laptop", 100)
+    world.press("Review my proposal")
+    world.press("Sign, then ask the others")
+    world.follow("friend", file.name)
+    world.press("Sign")
+    world.send()
+    world.press("Upload them on the proposal’s page")
+    browser.wait("Upload missing documents")
+    choose(world.net.home / "validator1/genesis.json", "is not a document of this proposal")
+    world.look("upload")
+    choose(file, "100 bytes, complete")
+
+
+def exhaust_lanes(world, group):
+    """The 65th outstanding file is refused before anybody signs, until another is submitted."""
+    browser = world.browser
+    payment = f"/do/send?to={world.address('dave')}&amount=1"
+    world.on("laptop", "/book")
+    error = browser.driver.execute_async_script(RESERVE_LANES, group)
+    assert not error, error
+    world.on("laptop", payment, "This file reuses a lane")
+    world.look("reused")
+    world.press("Sign, then ask the others")
+    browser.wait("Give the file or the link")
+    link = browser.run("return location.hash")[1:]
+    world.on("laptop", payment, "all 64 lanes of this account are in use")
+    assert "Sign, then" not in browser.text()
+    world.look("exhausted")
+    world.on("friend", link, "Your signature is missing")
+    world.press("Sign")
+    world.send()
+    world.on("laptop", payment, "Sign, then ask the others")
 
 
 def vote_by_phone(world):
@@ -526,6 +603,9 @@ def tell(folder):
         stake_together(world, group)
         vote_together(world, group)
         refuse_files(world, pay_together(world, group))
+        step("attachments, and the 65th file")
+        attach_files(world)
+        exhaust_lanes(world, group)
         step("a phone with a passkey")
         holder = vote_by_phone(world)
         step("200 signatures of it")

@@ -57,6 +57,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         self.pass_on(self.rfile.read(int(self.headers.get("Content-Length", 0))))
 
+    do_PUT = do_POST
+
     def pass_on(self, body):
         node = http.client.HTTPConnection(self.server.node, timeout=90)
         kept = {name: self.headers[name] for name in ("Accept", "Content-Type", "Last-Event-ID")

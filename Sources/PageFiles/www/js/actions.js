@@ -105,16 +105,27 @@ export async function contentHash(proposal) {
   return toHex(all ? await digest('alt.docs.v1', hash, documentBytes(all)) : hash);
 }
 
-export async function rootOf(bytes) {
-  let level = [];
+/**
+ * A document's Merkle root, and its chunks with their proofs.
+ * @param {Uint8Array} bytes
+ * @returns {Promise<{root: string, chunks: {bytes: Uint8Array, siblings: Uint8Array[]}[]}>}
+ */
+export async function documentTree(bytes) {
+  const chunks = [];
   for (let start = 0; start < bytes.length; start += 1 << 18) {
-    level.push(await digest('alt.docleaf.v1', bytes.subarray(start, start + (1 << 18))));
+    chunks.push({ bytes: bytes.subarray(start, start + (1 << 18)), siblings: [] });
   }
-  const count = integer(level.length, 8);
+  let level = await Promise.all(chunks.map((chunk) => digest('alt.docleaf.v1', chunk.bytes)));
   const node = (...parts) => digest('alt.docroot.v1', ...parts);
-  while (level.length > 1) {
+  for (let depth = 0; level.length > 1; depth += 1) {
+    for (const [index, { siblings }] of chunks.entries()) {
+      const sibling = level[(index >> depth) ^ 1];
+      if (sibling) siblings.push(sibling);
+    }
     level = await Promise.all(level.flatMap((left, index, all) =>
       (index % 2 ? [] : [all[index + 1] ? node(left, all[index + 1]) : left])));
   }
-  return toHex(await node(count, ...level));
+  return { root: toHex(await node(integer(chunks.length, 8), ...level)), chunks };
 }
+
+export const rootOf = async (bytes) => (await documentTree(bytes)).root;

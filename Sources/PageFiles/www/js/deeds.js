@@ -2,6 +2,7 @@
 // A link opens the review and signs nothing.
 
 import { argumentBytes, contentHash } from './actions.js';
+import { requireLoaded } from './attachments.js';
 import { proposalDetails } from './details.js';
 import { caveat, held } from './documents.js';
 import { proposalFile } from './draft.js';
@@ -10,7 +11,7 @@ import { addressBytes, amountOf, answers, asTyped, ballot, becomesFree, bold,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, maturedStake, me, monikers, pageProblem,
   paragraphs, outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
-  particulars, userText, who, whoText, written } from './kit.js';
+  grouped, particulars, userText, who, whoText, written } from './kit.js';
 import { intents, likeness } from './intents.js';
 import { NumberError, parseInteger, parsePositiveAmount } from './numbers.js';
 import { protocolVersion } from './protocol.js';
@@ -310,7 +311,8 @@ export async function represent({ topic, account = '', weight = '' }) {
   };
 }
 
-const submission = (draft, deposit) => ({ ...draft, type: 'submitProposal', deposit });
+const submission = (draft, deposit) => ({ ...draft, deposit,
+  type: draft.documents?.length ? 'proposeWithDocuments' : 'submitProposal' });
 
 /** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
 async function tried(draft) {
@@ -331,10 +333,11 @@ function trackReason({ track, actions }, { rule }) {
 
 export async function propose() {
   const draft = draftOf('propose');
+  const { title, body, documents = [] } = draft;
+  requireLoaded(documents);
   const proposal = await tried(draft);
   await Promise.all(proposal.actions.map(learnCode));
   const { rules, deposit, track, dryRun } = proposal;
-  const { title, body } = draft;
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
     title: 'You propose', lead: html`${userText(title)}.`,
@@ -342,6 +345,9 @@ export async function propose() {
     terms: [
       ['If it passes', [sentences(proposal), changes(dryRun)]],
       body && ['You say', written(body)],
+      documents.length > 0 && ['Attachments', paragraphs(documents.map(({ name, length }) =>
+        [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
+        final. If others must sign too, upload them yourself on the proposal’s page.`],
       ['The vote', html`lasts <b>${duration(rules.period)}</b>, then holders can object for
         ${duration(rules.delay)}.`,
         `${ratioPercent(rules.quorum)} of all stake must take part, and more
@@ -354,9 +360,10 @@ export async function propose() {
     after: [['You cannot change it',
       `Everybody votes on exactly this text. You can withdraw it until its first voting period
       ends, and lose the deposit.`]],
-    action: submission(draft, deposit.required),
+    action: submission(draft, deposit.required), documents,
     // Files can say all that a form can.
-    command: 'gov propose custom --file proposal.json',
+    command: ['gov propose custom --file proposal.json',
+      ...documents.map(({ name }) => quoted(`--attach=${name}`))].join(' '),
     file: await proposalFile(draft, { unitOf, entry: chain.entry }), done: 'Your proposal is there',
   };
 }

@@ -1,6 +1,7 @@
 // The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
 
 import { rootOf } from './actions.js';
+import { filePicker, uploadMatching } from './attachments.js';
 import { bdi, button, caution, get, getBytes, hasCrypto, html, listed, pageProblem, paragraph,
   save, section, trouble } from './kit.js';
 
@@ -24,13 +25,31 @@ async function download({ name, length, root }, page) {
       throw pageProblem('other_document', 'This node sent another file than the chain names.');
     }
     save(name, bytes);
-    page.set({ unsaved: null });
-  } catch (unsaved) {
-    page.set({ unsaved });
+    page.set({ documentProblem: null });
+  } catch (documentProblem) {
+    page.set({ documentProblem });
   }
+}
+
+/** Anybody who has a missing document can supply it. */
+function uploader(page) {
+  const { data, state } = page;
+  if (!hasCrypto || data.documents.every(({ presence }) =>
+    ['complete', 'refused'].includes(presence))) return null;
+  return filePicker('Upload missing documents', state.isUploading ? 'Uploading. Keep this tab open.'
+    : 'Choose the original files. Uploading needs no signature or fee.', async (files) => {
+    page.set({ isUploading: true, documentProblem: null });
+    try {
+      await uploadMatching(data.documents, files);
+      page.data.documents = await held(data.proposal);
+    } catch (problem) {
+      state.documentProblem = problem;
+    }
+    page.set({ isUploading: false });
+  });
 }
 
 export const documentList = (page) => page.data.documents.length > 0 && section('documents',
   'Documents', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
     <p>${each.length} bytes, ${each.text}</p>${button('Save', () => download(each, page))}`),
-  page.state.unsaved && trouble(page.state.unsaved)]);
+  uploader(page), page.state.documentProblem && trouble(page.state.documentProblem)]);

@@ -62,6 +62,11 @@ export const post = (path, body, query, type = 'octet-stream') => get(path, quer
   method: 'POST', headers: { 'Content-Type': `application/${type}` }, body,
 }, 75_000);
 
+/** @type {(path: string, body: Uint8Array) => Promise<unknown>} */
+export const put = (path, body) => get(path, {}, {
+  method: 'PUT', headers: { 'Content-Type': 'application/octet-stream' }, body,
+}, 75_000);
+
 /**
  * Calls `tell(event, data)` for all that happens, for as long as somebody looks at the page: a
  * browser has six connections to a node for all of its windows. One that returns is told `gap`.

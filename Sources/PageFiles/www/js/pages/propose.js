@@ -1,8 +1,9 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { chain, field, get, handOver, heading, html, inputs, link, list, listed, read, reading,
-  select, small } from '../kit.js';
-import { proposalFields } from '../protocol.js';
+import { attach, filePicker, isLoaded, requireLoaded } from '../attachments.js';
+import { bdi, button, chain, field, get, grouped, handOver, hasCrypto, heading, html, inputs, link,
+  list, listed, paragraph, read, reading, select, small, trouble } from '../kit.js';
+import { proposalFields, protocolVersion } from '../protocol.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
   fields: [] };
@@ -15,8 +16,9 @@ export async function load(page) {
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
   const name = page.query.get('name');
   const isResumed = page.id && before.kind === page.id && (!name || before.typed['0.name'] === name);
-  const { typed, counts } = isResumed ? before : { typed: { '0.name': name }, counts: {} };
-  Object.assign(page.state, { typed, counts });
+  const { typed, counts, documents = [] } = isResumed ? before
+    : { typed: { '0.name': name }, counts: {} };
+  Object.assign(page.state, { typed, counts, documents });
   const all = kinds.items.map((kind) => ({ ...kind, fields: proposalFields(chain, kind.fields) }));
   return { kinds, assets, all: [...all, opinion] };
 }
@@ -32,22 +34,22 @@ function conditionsFrom(typed, { kinds, assets }) {
   return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
 }
 
-const review = ({ data }, kind) => reading((typed) => handOver('propose', {
+const review = ({ data, state }, kind) => reading((typed) => handOver('propose', {
   kind: kind.kind,
   actions: kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }]
     : [],
   title: typed.get('title').trim(), body: typed.get('body').trim(),
-  conditions: conditionsFrom(typed, data), rule: kind.trackRule,
+  conditions: conditionsFrom(typed, data), rule: kind.trackRule, documents: state.documents,
 }));
 
 /**
  * Keeps the form's contents across reloads and navigation, until the proposal is signed.
- * @param {{id: string, state: {counts: Record<string, number>}}} page
+ * @param {{id: string, state: {counts: Record<string, number>, documents: object[]}}} page
  * @param {HTMLFormElement} form
  */
-function saveDraft({ id: kind, state: { counts } }, form) {
+function saveDraft({ id: kind, state: { counts, documents } }, form) {
   const typed = Object.fromEntries(new FormData(form));
-  sessionStorage.setItem('propose.form', JSON.stringify({ kind, typed, counts }));
+  sessionStorage.setItem('propose.form', JSON.stringify({ kind, typed, counts, documents }));
 }
 
 function conditions({ data: { kinds } }, form) {
@@ -56,6 +58,24 @@ function conditions({ data: { kinds } }, form) {
     is true then</summary><div class="stack">${select('c.kind', 'Condition', [['', 'None'],
       ...kinds.conditions.map(({ action, summary }) => [action, summary])], chosen?.action)}
     ${chosen && inputs(chosen.fields, `c.${chosen.action}`, form)}</div></details>`;
+}
+
+function attachments(page) {
+  if (!hasCrypto || protocolVersion(chain) < 2) return null;
+  const { documents, problem } = page.state;
+  const keep = (all) => {
+    page.set({ documents: all, problem: null });
+    if (page.isOpen()) saveDraft(page, document.getElementById('files').form);
+  };
+  const row = (each) => [bdi(each.name), isLoaded(each) ? paragraph(`${grouped(each.length)} bytes`)
+    : paragraph('Attach this file again.', 'care'),
+  button(html`Remove<span class="hear"> ${each.name}</span>`,
+    () => keep(documents.filter((other) => other !== each)), 'plain slim')];
+  return [filePicker('Attachments',
+    'Optional. Up to 8 files of 10 MiB in total. They are public and increase the deposit.',
+    (files) => attach(documents, files).then(keep, (error) => page.set({ problem: error }))),
+  documents.length > 0 && listed('voices', documents, row),
+  problem && html`<div role="alert">${trouble(problem)}</div>`];
 }
 
 export function view(page) {
@@ -70,6 +90,11 @@ export function view(page) {
   };
   const submit = (typed, element) => {
     saveDraft(page, element);
+    try {
+      requireLoaded(state.documents);
+    } catch (problem) {
+      return page.set({ problem });
+    }
     return review(page, kind)(typed, element);
   };
   return html`<div class="narrow stack">${heading(kind.summary.replace(/[.;:].*/, ''), '',
@@ -82,7 +107,7 @@ export function view(page) {
       <div class="field"><label for="body">Why</label><textarea id="body" name="body" rows="8"
         .value="${state.typed.body ?? ''}"></textarea>
         <span class="hint">Everybody reads it before they vote.</span></div>
-      ${conditions(page, form)}
+      ${attachments(page)}${conditions(page, form)}
       <button class="button">Review my proposal</button></form>
     ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a
       ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.`)}</div>`;

@@ -1,6 +1,7 @@
 // The moment of signing: what will happen, what it costs, until when it can be changed and what can
 // not be undone, in this order, every time.
 
+import { upload } from '../attachments.js';
 import * as deeds from '../deeds.js';
 import { allFields } from '../details.js';
 import { splitStorageCosts } from '../fees.js';
@@ -47,6 +48,20 @@ async function replan(reviewed, reason) {
   throw pageProblem(...change, 'Check the review again, then sign if you still want to.');
 }
 
+/**
+ * Never throws: the proposal exists, so a failure must not lead back to the sign button.
+ * @param {{set: (change: object) => void}} page
+ * @param {import('../attachments.js').Attachment[]} documents
+ */
+async function uploadAttachments(page, documents) {
+  const report = (uploadNotice) => page.set({ uploadNotice });
+  report(note('care', 'clock', 'Uploading attachments. Keep this tab open.'));
+  await upload(documents).then(
+    () => report(note('', 'check', 'The attachments are uploaded.')),
+    ({ message }) => report(caution('bad', 'The proposal exists, but the upload failed.',
+      `${message} Do not propose it again. Upload the attachments on the proposal’s page.`)));
+}
+
 async function act(page, typed) {
   const reason = typed.get('reason')?.trim() ?? '';
   page.set({ step: 'sending', problem: null });
@@ -55,6 +70,8 @@ async function act(page, typed) {
       const bytes = await signed(await replan(page.data, reason));
       const result = await send(bytes, () => page.set({ isSilent: true }));
       page.set({ step: 'done', result });
+      const { documents } = page.data.deed;
+      if (result.status === 'ok' && documents?.length) uploadAttachments(page, documents);
     } else {
       await withLaneLock(async () => {
         const { transaction, sets, head } = await replan(page.data, reason);
@@ -184,6 +201,7 @@ export function view(page) {
     earlyExpiry(page.data), ...(deed.after ?? []), storage && tried(storage, deed),
     ['You sign as', signer(deed), session && 'With a session key.']])}
     ${state.step === 'done' ? receipt(state.result, deed) : form(page)}
+    ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
     ${transaction && allFields(wire.actions, deed.actions
       ?? [{ ...deed.action, reason: state.reason ?? '' }])}
     ${terminal(...commands)}

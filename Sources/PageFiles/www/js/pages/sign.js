@@ -6,7 +6,8 @@ import { atPrice } from '../fees.js';
 import { intents, likeness } from '../intents.js';
 import { Problem, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
   field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
-  lie, pageProblem, paragraphs, save, small, terminal, terms, trouble, userText } from '../kit.js';
+  lie, link, pageProblem, paragraphs, save, small, terminal, terms, trouble, userText }
+  from '../kit.js';
 import { reserveLane, withLaneLock } from '../lanes.js';
 import { outcomeNotice, outcomeOfFile } from '../outcome.js';
 import { contractWarning } from '../recipients.js';
@@ -151,6 +152,18 @@ function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pac
   ];
 }
 
+/**
+ * A transaction file carries only the hashes of a proposal's attachments.
+ * @param {{type: string}[]} actions
+ * @param {{events: {type: string, proposal?: number}[]}} result
+ */
+function uploadReminder(actions, { events }) {
+  const submitted = events.find(({ type }) => type === 'proposalSubmitted');
+  return submitted && actions.some(({ type }) => type === 'proposeWithDocuments')
+    && caution('care', 'Voters need the attachments.',
+      link(`proposals/${submitted.proposal}`, 'Upload them on the proposal’s page'));
+}
+
 export function view(page) {
   const { state, data } = page;
   const { transaction, signatures, dropped, problem, result } = state;
@@ -193,5 +206,6 @@ export function view(page) {
     ...sets.map((set) => [set.role, signersShown(set, mark)]),
   ]), ignored, failure, result ? receipt(result, { done: 'It is done',
     next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
+  result && uploadReminder(actions, result),
   details, terminal('tx sign FILE --key KEY', 'tx submit FILE'));
 }
