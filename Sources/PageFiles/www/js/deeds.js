@@ -348,13 +348,14 @@ export async function propose() {
       documents.length > 0 && ['Attachments', paragraphs(documents.map(({ name, length }) =>
         [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
         final. If others must sign too, upload them yourself on the proposal’s page.`],
-      ['The vote', html`lasts <b>${duration(rules.period)}</b>, then holders can object for
-        ${duration(rules.delay)}.`,
+      ['The vote', html`lasts <b>${duration(rules.period)}</b>${rules.delay > 0
+        && `, then holders can object for ${duration(rules.delay)}`}.`,
         `${ratioPercent(rules.quorum)} of all stake must take part, and more
           than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
           “${track}”${trackReason(proposal, draft)}.`],
       mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
-        second call: one more period, with a reduced quorum and a doubled timelock.`],
+        second call: one more period, with a reduced quorum${
+        rules.delay > 0 ? ' and a doubled timelock' : ''}.`],
       ['You deposit', bold(chain.exact(deposit.required)), refund],
     ],
     after: [['You cannot change it',

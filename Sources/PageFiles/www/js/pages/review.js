@@ -133,7 +133,9 @@ function form(page) {
   const { data: { deed, problem, isWhole, sets }, state } = page;
   const back = link(...deed.back, 'button plain');
   if (problem) {
-    return html`${trouble(problem, 'Nothing was signed and nothing was paid.')}<p>${back}</p>`;
+    const fee = problem.code === 'bank.insufficient_funds' && !deed.feePayer
+      ? `The fee is set aside first, so you cannot spend all your ${chain.symbol}. ` : '';
+    return html`${trouble(problem, `${fee}Nothing was signed and nothing was paid.`)}<p>${back}</p>`;
   }
   // Signing again would create a second transaction.
   if (state.problem?.outcome) {
