@@ -3,11 +3,12 @@ import test from 'node:test';
 import { module, responses } from './app.mjs';
 
 const { addressText } = await module('address');
-const { outcomeOfError, outcomeOfFile } = await module('outcome');
+const { outcomeOfError, outcomeOfFile, outcomeOfHash } = await module('outcome');
 
 const sender = addressText(new Uint8Array(32), 'alth');
 const transfer = { type: 'transfer', to: sender, asset: 0, amount: 5 };
 const file = {
+  chainID: 'test',
   sender,
   lane: 7,
   sequence: 0,
@@ -16,35 +17,49 @@ const file = {
   gasLimit: 1,
   actions: [transfer],
 };
-const used = { sequence: '1', pendingSequence: '1' };
+const head = { height: 50, timeMs: 10 };
 
-for (const [name, expected, { lane, found, height = 50, completeFrom = 1 }] of [
-  ['unsent', undefined, {}],
-  ['in the mempool', 'pending', { lane: { sequence: '0', pendingSequence: '1' } }],
-  ['executed', 'succeeded', { lane: used, found: {} }],
-  ['executed and past its expiry', 'succeeded', { height: 200, found: {} }],
-  ['included with an error', 'failed', { lane: used, found: { status: 'failed' } }],
-  ['outbid', 'replaced', { lane: used, found: { maxFee: 2 } }],
-  ['matched except for its actions', 'unknown', { lane: used, found: { actions: [] } }],
-  ['never sent and past its expiry', 'expired', { height: 200 }],
-  ['past its expiry on a pruned node', 'unknown', { height: 200, completeFrom: 150 }],
-  ['used on a pruned node', 'unknown', { lane: used, completeFrom: 40 }],
-  ['in a lane that may have restarted', 'unknown', { height: 200, found: { maxFee: 2 } }],
-]) {
-  test(`a file that is ${name}: ${expected ?? 'open'}`, async () => {
-    responses[`accounts/${sender}/lanes`] = { items: lane ? [{ lane: 7, ...lane }] : [] };
-    responses[`accounts/${sender}/history`] = {
-      completeFrom,
-      items: found ? [{ sender, tx: 'aa' }] : [],
-    };
-    responses['txs/aa'] = { ...file, status: 'ok', ...found };
-    assert.equal((await outcomeOfFile(file, { height, timeMs: 0 }))?.state, expected);
+for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown']) {
+  test(`the node reports ${state}`, async () => {
+    responses['txs/status'] = { status: state, hash: 'aa', unused: false, detail: 'Why.' };
+    responses['txs/bb/status'] = responses['txs/status'];
+    const expected = { state, hash: 'aa', detail: 'Why.' };
+    assert.deepEqual(await outcomeOfFile(file, head), expected);
+    assert.deepEqual(await outcomeOfHash('bb'), expected);
+    assert.deepEqual(await outcomeOfError('tx.sequence_too_low', true), expected);
+    assert.deepEqual(await outcomeOfError('tx.superseded', false), expected);
   });
 }
 
-test('a rejected retry does not prove that the first attempt was not executed', () => {
-  assert.equal(outcomeOfError('tx.sequence_too_low', false), null);
-  assert.equal(outcomeOfError('tx.sequence_too_low', true).state, 'unknown');
-  assert.equal(outcomeOfError('tx.expired', true).state, 'unknown');
-  assert.equal(outcomeOfError('tx.dropped', false).state, 'pending');
+test('only an unused file is open for signing', async () => {
+  responses['txs/status'] = { status: 'unknown', unused: true };
+  assert.equal(await outcomeOfFile(file, head), null);
+  // Another node may still hold the first attempt.
+  assert.equal((await outcomeOfError('fee.cannot_pay', true)).state, 'unknown');
+  responses['txs/status'] = { status: 'from a newer node' };
+  assert.equal((await outcomeOfFile(file, head)).state, 'unknown');
+});
+
+for (const [name, expected, change, lane] of [
+  ['unsent', undefined, {}],
+  ['in the mempool', 'pending', {}, { sequence: '0', pendingSequence: '1' }],
+  ['used', 'unknown', {}, { sequence: '1', pendingSequence: '1' }],
+  ['past its expiry time', 'expired', { expiresAtMs: 5 }],
+  ['past its last block in lane 0', 'expired', { lane: 0, validUntil: 50 }],
+  ['in a lane that may have reset', 'unknown', { validUntil: 50 }],
+]) {
+  test(`on an older node, a file that is ${name}: ${expected ?? 'open'}`, async () => {
+    delete responses['txs/status'];
+    responses[`accounts/${sender}`] = { sequence: '0', pendingSequence: '0' };
+    responses[`accounts/${sender}/lanes`] = { items: lane ? [{ lane: 7, ...lane }] : [] };
+    assert.equal((await outcomeOfFile({ ...file, ...change }, head))?.state, expected);
+  });
+}
+
+test('a rejected retry does not prove that the first attempt was not executed', async () => {
+  delete responses['txs/status'];
+  assert.equal(await outcomeOfError('tx.sequence_too_low', false), null);
+  assert.equal((await outcomeOfError('tx.sequence_too_low', true)).state, 'unknown');
+  assert.equal((await outcomeOfError('tx.expired', true)).state, 'unknown');
+  assert.equal((await outcomeOfError('tx.dropped', false)).state, 'pending');
 });

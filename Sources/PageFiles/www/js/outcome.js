@@ -1,18 +1,16 @@
 // The status of a transaction. It is reported as not executed only if the node's data rules
 // execution out, because a user who reads that will pay again.
 
-import { toHex } from './bytes.js';
+import { concat } from './bytes.js';
 import { encoded } from './codec.js';
-import { get, list } from './node.js';
+import { isExpired, lanesOf } from './lanes.js';
+import { get, post } from './node.js';
 import { bold, link, note, paragraphs } from './parts.js';
 import * as wire from './wire.js';
 
 /** @typedef {keyof typeof states} State */
-/** @typedef {{state: State, hash?: string}} Outcome */
-/** @typedef {Record<string, any>} Transaction */
-
-/** Each transaction from the sender's history costs one request. */
-const LOOKUPS_MAX = 25;
+/** @typedef {{state: State, hash?: string | null, detail?: string}} Outcome */
+/** @typedef {import('./lanes.js').Slot & {sender: string}} Transaction */
 
 /** @type {Outcome} */
 const UNKNOWN = { state: 'unknown' };
@@ -58,95 +56,72 @@ export const states = {
 };
 
 /** @param {Outcome} outcome */
-export function outcomeNotice({ state, hash }) {
+export function outcomeNotice({ state, hash, detail }) {
   const [tone, icon, label, advice] = states[state];
-  return note(
-    tone,
-    icon,
-    paragraphs([bold(label), advice, hash && link(`txs/${hash}`, 'Details')]),
-  );
+  // The node may add that the transaction was dropped, or can become valid again.
+  const text = (['pending', 'replaced'].includes(state) && detail) || advice;
+  const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
+  return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
 }
+
+/**
+ * @param {{status: State, hash: string | null, detail: string}} response
+ * @returns {Outcome}
+ */
+const fromResponse = ({ status, hash, detail }) =>
+  Object.hasOwn(states, status) ? { state: status, hash, detail } : UNKNOWN;
+
+/**
+ * @param {string} hash
+ * @returns {Promise<Outcome>}
+ */
+export const outcomeOfHash = (hash) => get(`txs/${hash}/status`).then(fromResponse, () => UNKNOWN);
 
 /**
  * @param {string} code the error that a submission returned
  * @param {boolean} isRetry whether an earlier attempt may have reached the node
- * @returns {Outcome | null} null if the node never accepted the transaction
+ * @param {Uint8Array} bytes the signed transaction
+ * @returns {Promise<Outcome | null>} null if the node never accepted the transaction
  */
-export function outcomeOfError(code, isRetry) {
-  if (code === 'tx.superseded') return { state: 'replaced' };
+export async function outcomeOfError(code, isRetry, bytes) {
   // These only left this node's mempool. Other nodes may still have them.
   if (code === 'tx.replaced' || code === 'tx.dropped') return { state: 'pending' };
-  if (isRetry) return UNKNOWN;
+  // A copy with other signatures also supersedes a transaction, so only the node can tell.
+  if (isRetry || code === 'tx.superseded') {
+    const response = await post('txs/status', bytes).catch(() => null);
+    return response && !response.unused ? fromResponse(response) : UNKNOWN;
+  }
   return code === 'tx.expired' ? { state: 'expired' } : null;
 }
 
 /**
- * The API flattens the signers and keys of account actions.
- * @param {Record<string, any>} action
- */
-function fromAPI(action) {
-  const { keys, threshold, key, kind } = action;
-  return {
-    ...action,
-    signers: { keys, threshold },
-    key: { kind: kind ?? 'ed25519', publicKey: key },
-  };
-}
-
-/**
+ * For nodes without the status route.
  * @param {Transaction} transaction
- * @param {Transaction} found in the API's format
- * @returns {boolean | null} null if only the actions differ, which may be due to that format
+ * @param {import('./lanes.js').Head} head
+ * @returns {Promise<Outcome | null>}
  */
-function isSame(transaction, found) {
-  /** @type {(each: Transaction, actions: unknown[]) => string} */
-  const hex = (each, actions) =>
-    toHex(encoded(wire.transaction, { ...each, chainID: '', actions }));
-  if (hex(transaction, []) !== hex(found, [])) return false;
-  try {
-    return hex(transaction, transaction.actions) === hex(found, found.actions.map(fromAPI)) || null;
-  } catch {
-    return null;
-  }
-}
-
-/**
- * Searches by lane and sequence: the hash depends on signatures that this copy may lack.
- * @param {Transaction} transaction
- * @param {boolean} isLaneCurrent false if the lane may have expired and restarted at sequence 0
- * @returns {Promise<Outcome>}
- */
-async function searchHistory(transaction, isLaneCurrent) {
-  const { sender, lane, sequence } = transaction;
-  /** @type {{items: Transaction[], next?: string, completeFrom: number}} */
-  const history = await get(`accounts/${sender}/history`, { limit: 100 });
-  const sent = history.items.filter((item) => item.tx && item.sender === sender);
-  for (const { tx: hash } of sent.slice(0, LOOKUPS_MAX)) {
-    const found = await get(`txs/${hash}`);
-    if (found.lane !== lane || BigInt(found.sequence) !== BigInt(sequence)) continue;
-    const same = isSame(transaction, found);
-    if (same) return { state: found.status === 'ok' ? 'succeeded' : 'failed', hash };
-    return { state: same === false && isLaneCurrent ? 'replaced' : 'unknown', hash };
-  }
-  const isComplete = history.completeFrom <= 1 && !history.next && sent.length <= LOOKUPS_MAX;
-  return { state: isComplete && !isLaneCurrent ? 'expired' : 'unknown' };
+async function outcomeBySequence(transaction, head) {
+  const { sender, lane, sequence, validUntil } = transaction;
+  // The lane may have been used and then reset.
+  if (lane && validUntil <= head.height) return UNKNOWN;
+  const next = lane
+    ? (await lanesOf({ address: sender })).find((each) => each.lane === lane)
+    : await get(`accounts/${sender}`);
+  if (BigInt(next?.sequence ?? 0) > BigInt(sequence)) return UNKNOWN;
+  if (isExpired(transaction, head)) return { state: 'expired' };
+  return BigInt(next?.pendingSequence ?? 0) > BigInt(sequence) ? { state: 'pending' } : null;
 }
 
 /**
  * @param {Transaction} transaction from a shared file
- * @param {{height: number, timeMs: number}} head the node's status
+ * @param {import('./lanes.js').Head} head the node's status
  * @returns {Promise<Outcome | null>} null while the transaction can still be submitted
  */
-export async function outcomeOfFile(transaction, { height, timeMs }) {
-  const { sender, lane, sequence, validUntil, expiresAtMs } = transaction;
-  const next = lane
-    ? (await list(`accounts/${sender}/lanes`)).find((each) => each.lane === lane)
-    : await get(`accounts/${sender}`);
-  const isExpired = validUntil <= height || (expiresAtMs != null && expiresAtMs < timeMs);
-  const isLaneCurrent = !lane || !isExpired;
-  if (!isLaneCurrent || BigInt(next?.sequence ?? 0) > BigInt(sequence)) {
-    return searchHistory(transaction, isLaneCurrent).catch(() => UNKNOWN);
-  }
-  if (isExpired) return { state: 'expired' };
-  return BigInt(next?.pendingSequence ?? 0) > BigInt(sequence) ? { state: 'pending' } : null;
-}
+export const outcomeOfFile = (transaction, head) =>
+  post('txs/status', concat(encoded(wire.transaction, transaction), [0])).then(
+    (response) => (response.unused ? null : fromResponse(response)),
+    (problem) => {
+      if (problem.status !== 404 && problem.status !== 405) throw problem;
+      return outcomeBySequence(transaction, head);
+    },
+  );

@@ -152,7 +152,10 @@ export async function send(bytes, onSilence) {
         seconds: duration(Date.now() - start) };
     } catch (problem) {
       const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
-      if (!isOpen) throw Object.assign(problem, { outcome: outcomeOfError(problem.code, isRetry) });
+      if (!isOpen) {
+        problem.outcome = await outcomeOfError(problem.code, isRetry, bytes);
+        throw problem;
+      }
       onSilence?.();
       await sleep(1_500);
     }

@@ -39,12 +39,11 @@ async function take({ state }, text) {
 /**
  * The dry run comes first, so that the outcome explains a sequence number that it finds used.
  * @param {import('../outcome.js').Transaction} transaction
- * @param {import('../outcome.js').Outcome | null} [known] final if it has a hash
  */
-async function standing(transaction, known) {
+async function standing(transaction) {
   const simulation = await simulate(transaction);
   const status = await get('status');
-  const outcome = known?.hash ? known : await outcomeOfFile(transaction, status);
+  const outcome = await outcomeOfFile(transaction, status);
   return { simulation, status, outcome };
 }
 
@@ -63,7 +62,7 @@ export async function load(page) {
   const { sender, feePayer, actions } = await learnKeys(transaction);
   // A submission attempt invalidates the cached status.
   return { ...await page.recall(`facts${state.attempts}`, async () => ({
-    ...await standing(transaction, page.data?.outcome), pace: await blockTime(),
+    ...await standing(transaction), pace: await blockTime(),
     warning: await contractWarning(actions.flatMap((each) =>
       (each.type === 'transfer' ? { recipient: each.to } : each.actions ?? []))),
     alike: await Promise.all(actions.filter(({ to }) => to).slice(0, 8).map(({ to }) =>

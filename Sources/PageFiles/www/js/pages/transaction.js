@@ -1,16 +1,29 @@
 // One transaction: what was asked for, and what became of it.
 
-import { chain, date, eventText, folded, get, heading, html, icon, link, listed, mono,
+import { chain, column, date, eventText, folded, get, heading, html, icon, link, listed, mono,
   paragraphs, terminal, terms, trouble, userText, who } from '../kit.js';
-import { states } from '../outcome.js';
+import { outcomeNotice, outcomeOfHash, states } from '../outcome.js';
 
 export const title = () => 'Transaction';
-export const load = ({ id, data }) => (data?.height ? data : get(`txs/${id}`));
+
+export async function load({ id, data }) {
+  if (data?.height) return data;
+  try {
+    return await get(`txs/${id}`);
+  } catch (problem) {
+    if (![404, 410].includes(problem.status)) throw problem;
+    const { hash, ...outcome } = await outcomeOfHash(id);
+    return { outcome: { ...outcome, hash: hash === id ? null : hash } };
+  }
+}
 
 /** An action as it was sent, field by field. */
 const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify(fields))}`;
 
-export function view({ data: transaction }) {
+export function view({ id, data: transaction }) {
+  if (transaction.outcome) {
+    return column(heading('Transaction', mono(id)), outcomeNotice(transaction.outcome));
+  }
   const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,
     hint, code, expiresAtMs, rightsVersion } = transaction;
   const [tone, name, text] = states[status === 'ok' ? 'succeeded' : status];
