@@ -128,6 +128,9 @@ static const struct PageFile files[] = {
     {"js/pages/devnet.js", (const unsigned char[]){
 #embed "www/js/pages/devnet.js" suffix(, 0)
     }},
+    {"js/pages/discover.js", (const unsigned char[]){
+#embed "www/js/pages/discover.js" suffix(, 0)
+    }},
     {"js/pages/epoch.js", (const unsigned char[]){
 #embed "www/js/pages/epoch.js" suffix(, 0)
     }},

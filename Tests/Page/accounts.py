@@ -316,6 +316,7 @@ def attach_files(world):
     world.look("attach")
     world.press("Review my proposal")
     sign(browser, "The attachments are uploaded")
+    assert "can object" not in browser.text() and "timelock" not in browser.text()
     world.look("attached")
     world.on("friend", "/proposals/2", "1200000 bytes, complete")
     assert ask(world.net.node, "gov/proposals/2")["deposit"]["missing"] == "0"
@@ -353,7 +354,49 @@ def exhaust_lanes(world, group):
     world.on("friend", link, "Your signature is missing")
     world.press("Sign")
     world.send()
+    world.on("laptop", link, "has already been executed")
     world.on("laptop", payment, "Sign, then ask the others")
+
+
+def outlive_files(world):
+    """A file that was cancelled or has expired says so, and cannot be signed."""
+    for status in "Replaced", "Expired":
+        file = world.folder / f"{status}.json"
+        world.run("send", "carol", "1alt", "--from", "dave", "--save", file, "--valid", "10m")
+        if status == "Replaced":
+            world.run("tx", "cancel", file)
+        else:
+            world.net.run("devnet", "warp", "11m")
+        world.on("laptop", "/sign", "Open a transaction")
+        world.upload(file, "Open it")
+        world.browser.wait(status, "#result")
+        assert not world.browser.text("main button")
+        world.look(status.lower())
+
+
+def restore_rotated_key(world):
+    """A new key's recovery phrase leads to its account, which is offered but not adopted."""
+    browser = world.browser
+    account = world.new_key("before")
+    world.new_key("after")
+    world.run("send", account, "70alt", "--from", "alice")
+    world.run("account", "authority", "--keys", "after", "--from", "before")
+    world.bring("phone", "after")
+    assert account not in browser.text()
+    world.look("restored")
+    world.press("Review these accounts")
+    browser.wait("All its signer keys are in this browser")
+    world.press("Add to wallet")
+    browser.wait("Act for an account")
+    world.put("0.name", "rotated")
+    world.press("Add it to the wallet")
+    browser.wait("Your wallet")
+    assert account in browser.text() and "Review these accounts" not in browser.text()
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=70", "The fee is set aside first")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
+    sign(browser, "It has arrived")
+    world.on("friend", "/discover", "It takes 2 of these 3 keys")
+    assert browser.text().count("not in this browser") == 2, browser.text()
 
 
 def vote_by_phone(world):
@@ -543,6 +586,10 @@ def lose_everything(world, owner):
     last = world.bring("phone", "last")
     recover(world, owner, last)
     world.on("friend", "/wallet", "new keys on")
+    world.on("phone", "/discover", "Signers after recovery")
+    browser.wait("Your key is not a current signer")
+    world.check_proven()
+    world.look("discover")
     world.net.run("devnet", "warp", "23h")
     assert world.account(owner)["authority"]["publicKey"] != last
     world.net.run("devnet", "warp", "1h")
@@ -606,6 +653,7 @@ def tell(folder):
         step("attachments, and the 65th file")
         attach_files(world)
         exhaust_lanes(world, group)
+        outlive_files(world)
         step("a phone with a passkey")
         holder = vote_by_phone(world)
         step("200 signatures of it")
@@ -616,6 +664,8 @@ def tell(folder):
         owner = name_guardians(world)
         stop_thief(world, owner)
         lose_everything(world, owner)
+        step("a restored key finds its account")
+        restore_rotated_key(world)
         step("an address book")
         keep_book(world)
         browser.leave()

@@ -292,6 +292,8 @@ def read_chart(browser, net, pool):
     assert re.sub(r"[\d.]+", "", path) == "M,HVHVHVH", path
     for drawn, right in zip(re.findall(r"[\d.]+", path), steps):
         assert abs(float(drawn) - right) < 0.001, f"{path} has not the steps {steps}"
+    browser.go(f"#/accounts/{pool}", "reported “reserves” (")
+    browser.wait(f": {gold}, ")
     browser.check()
 
 

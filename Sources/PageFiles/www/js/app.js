@@ -16,7 +16,7 @@ const pages = {
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
-  'search', 'sign', 'book']) pages[name] = [name, name];
+  'search', 'sign', 'book', 'discover']) pages[name] = [name, name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse'].map((id) =>
   [id, document.getElementById(id)]));

@@ -70,7 +70,7 @@ const forms = {
       const set = await learnKeys(await signersFrom(values));
       return { title: 'You change the keys', command: `authority ${keysTyped(set)}`,
         actions: authorityActions(set, account.guardians), after: [
-          ['Write down the address', 'The 24 words of another key do not lead to it.'],
+          ['Write down the address', 'You need it to recognize this account when you restore a key.'],
           set.keys.some((each) => homes.get(each.publicKey) === me.address && !among(old.keys, each))
             && ['An old key returns', 'What it once signed, and has not ended, counts again.']] };
     },

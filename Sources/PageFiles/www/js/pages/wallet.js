@@ -4,17 +4,22 @@
 
 import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded, forgetKey, form,
   fromHex, hasCrypto, heading, html, icon, keepKey, keyring, link, listed, mayEvictKeys, me,
-  openAccounts, renameKey, save, sealed, section, shell, short, small, soft, unsealed } from '../kit.js';
+  nativeOf, openAccounts, renameKey, save, sealed, section, shell, short, small, soft,
+  unsealed } from '../kit.js';
 import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
 import { keyShown } from '../rights.js';
 import * as account from './account.js';
+import { discoveryNotice, findAccounts } from './discover.js';
 
 export const title = () => 'Wallet';
+
+const search = ({ recall }) =>
+  recall(`search${accounts.map(({ id }) => id)}`, () => findAccounts(keyring));
 
 export async function load(page) {
   const canKeep = hasCrypto && await canKeepKeys();
   const isMaking = !me || page.query.has('new') || page.state.step;
-  return { canKeep, mayEvict: await mayEvictKeys(),
+  return { canKeep, mayEvict: await mayEvictKeys(), found: await search(page),
     own: !isMaking && await account.load({ ...page, id: me.address }) };
 }
 
@@ -42,7 +47,8 @@ function settings(page) {
         : button('Use it', () => change(actAs(id)), 'plain slim')}`)}
     ${account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
     <p class="row">${account.links({ 'wallet?new': 'Add another', 'keys/use': 'Act for an account',
-    'keys/group': 'Make a group', sign: 'Sign a file', book: 'Address book' })}
+    discover: 'Find my accounts', 'keys/group': 'Make a group', sign: 'Sign a file',
+    book: 'Address book' })}
       ${button('Remove this one', () => (me.publicKey ? page.set({ isForgetting: true })
     : change(forgetKey(me.id))), 'plain slim')}</p>
     ${page.state.isForgetting && caution('care', 'Are its 24 words on paper?',
@@ -61,11 +67,13 @@ const evictionWarning = ({ data }) => data.mayEvict && caution('care small',
   recovery phrase and account addresses on paper.`);
 
 export function view(page) {
-  const { canKeep, own } = page.data;
+  const { canKeep, own, found } = page.data;
   if (!canKeep) return cannot();
   if (!own) return newWallet(page);
-  return [account.view({ ...page, id: me.address, data: own }, evictionWarning(page)),
-    settings(page)];
+  // Third parties can trigger this notice, so it only comes first if the account looks empty.
+  const [notice, isEmpty] = [discoveryNotice(found), nativeOf(own.account) === '0'];
+  return [account.view({ ...page, id: me.address, data: own },
+    [isEmpty && notice, evictionWarning(page)]), !isEmpty && notice, settings(page)];
 }
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
@@ -81,7 +89,7 @@ const asked = () => [0, 8, 16].map((from) => from + Math.floor(Math.random() * 8
 
 async function keep(page, name, seed) {
   await actAs(await keepKey(name, seed));
-  go(page, 'ready', { seed, words: null });
+  go(page, 'ready', { seed, words: null, found: await search(page) });
 }
 
 const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
@@ -164,7 +172,7 @@ function ready(page) {
     <div><p class="soft small">Your address: with it people can send you tokens, and nothing
       else</p><p class="code">${me.address}</p></div>
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
-    ${evictionWarning(page)}${backup(page)}`;
+    ${discoveryNotice(page.state.found)}${evictionWarning(page)}${backup(page)}`;
 }
 
 /** The words or the seed that somebody typed, or the file with its password. */
