@@ -11,6 +11,9 @@ static const struct PageFile files[] = {
     {"icon.svg", (const unsigned char[]){
 #embed "www/icon.svg" suffix(, 0)
     }},
+    {"app.webmanifest", (const unsigned char[]){
+#embed "www/app.webmanifest" suffix(, 0)
+    }},
     {"style.css", (const unsigned char[]){
 #embed "www/style.css" suffix(, 0)
     }},

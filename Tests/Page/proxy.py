@@ -13,7 +13,8 @@ import threading
 import urllib.parse
 
 WWW = pathlib.Path(__file__).resolve().parents[2] / "Sources/PageFiles/www"
-TYPES = {".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".html": "text/html"}
+TYPES = {".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".html": "text/html",
+         ".webmanifest": "application/manifest+json"}
 HOP_BY_HOP = {"connection", "keep-alive", "transfer-encoding", "content-length", "date", "server"}
 
 

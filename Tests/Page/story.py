@@ -105,6 +105,8 @@ def make_wallet(browser, net):
     browser.open(net.page, "The chain is alive")
     browser.wait("enough validators signed", "footer")
     assert "of 4 validators" not in browser.text("body")
+    errors = browser.driver.execute_cdp_cmd("Page.getInstallabilityErrors", {})
+    assert not errors["installabilityErrors"], errors
     # As in Firefox, while its question stands unanswered.
     browser.run("navigator.storage.persist = () => new Promise(() => {})")
     browser.press("Wallet")
