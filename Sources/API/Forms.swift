@@ -76,6 +76,10 @@ struct FormEncoder: Encoder {
 /// The key of `unknown`: no form has this name.
 private let unknownForm = "*"
 
+/// This form's `fields` are stored in its `data`: a fourth associated value would break programs
+/// that match the case.
+private let emittedForm = "contractEmitted"
+
 /// Shows an object as if it were the value of the one key that its form has the name of.
 private struct FormDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     let decoder: any Decoder
@@ -91,13 +95,20 @@ private struct FormDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     func decodeNil(forKey key: Key) throws -> Bool { false }
 
     func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
-        try Value(from: decoder)
+        guard name == emittedForm, key.stringValue != "_0" else { return try Value(from: decoder) }
+        let object = try decoder.container(keyedBy: FieldName.self)
+        let value = try object.decode(type, forKey: FieldName(key.stringValue))
+        guard var data = value as? BytesJSON else { return value }
+        data.fields = try object.decodeIfPresent([EventFieldJSON].self, forKey: FieldName("fields"))
+        return data as? Value ?? value
     }
 
     func nestedContainer<Field: CodingKey>(
         keyedBy type: Field.Type, forKey key: Key
     ) throws -> KeyedDecodingContainer<Field> {
-        guard key.stringValue == unknownForm else { return try decoder.container(keyedBy: type) }
+        guard key.stringValue == unknownForm || key.stringValue == emittedForm else {
+            return try decoder.container(keyedBy: type)
+        }
         return KeyedDecodingContainer(FormDecoding<Field>(decoder: decoder, name: name))
     }
 
@@ -113,11 +124,18 @@ private struct FormDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
 private struct FormEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
     let encoder: any Encoder
     let tag: String
+    var isEmitted = false
 
     var codingPath: [any CodingKey] { encoder.codingPath }
 
     func encodeNil(forKey key: Key) throws {}
-    func encode(_ value: some Encodable, forKey key: Key) throws { try value.encode(to: encoder) }
+
+    func encode(_ value: some Encodable, forKey key: Key) throws {
+        guard isEmitted else { return try value.encode(to: encoder) }
+        var object = encoder.container(keyedBy: FieldName.self)
+        try object.encode(value, forKey: FieldName(key.stringValue))
+        try object.encodeIfPresent((value as? BytesJSON)?.fields, forKey: FieldName("fields"))
+    }
 
     func nestedContainer<Field: CodingKey>(
         keyedBy type: Field.Type, forKey key: Key
@@ -131,7 +149,9 @@ private struct FormEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
         } catch {
             preconditionFailure("JSON can say every text: \(error)")
         }
-        return encoder.container(keyedBy: type)
+        guard key.stringValue == emittedForm else { return encoder.container(keyedBy: type) }
+        return KeyedEncodingContainer(
+            FormEncoding<Field>(encoder: encoder, tag: tag, isEmitted: true))
     }
 
     func nestedUnkeyedContainer(forKey key: Key) -> any UnkeyedEncodingContainer {

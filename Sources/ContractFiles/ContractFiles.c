@@ -9,6 +9,9 @@ static const unsigned char sdk[] = {
 static const unsigned char methods[] = {
 #embed "../ContractKit/SDK/Methods.swift"
 };
+static const unsigned char events[] = {
+#embed "../ContractKit/SDK/TypedEvents.swift"
+};
 static const unsigned char host[] = {
 #embed "../ContractKit/SDK/Host.h"
 };
@@ -58,6 +61,7 @@ static const unsigned char fundraiser[] = {
 static const struct ContractFile files[] = {
     {"SDK/SDK.swift", sdk, sizeof sdk},
     {"SDK/Methods.swift", methods, sizeof methods},
+    {"SDK/TypedEvents.swift", events, sizeof events},
     {"SDK/Host.h", host, sizeof host},
     {"SDK/Runtime.c", runtime, sizeof runtime},
     {"SDK/contract.ld", layout, sizeof layout},

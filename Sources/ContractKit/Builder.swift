@@ -11,8 +11,9 @@ struct Builder {
         "-enable-experimental-feature", "Embedded", "-swift-version", "6", "-Osize", "-g",
         "-parse-as-library", "-disable-stack-protector", "-function-sections",
         "-module-name", "Contract", "-import-objc-header", "SDK/Host.h",
-        "-file-compilation-dir", "/contract", "-c", "-o", "contract.o",
+        "-file-compilation-dir", "/contract",
     ]
+    private static let silOptions = ["-gnone", "-suppress-warnings", "-emit-silgen", "-o", "sil"]
     private static let clangOptions = [
         "-Os", "-g", "-ffreestanding", "-ffunction-sections", "-fdata-sections",
         "-ffile-compilation-dir=/contract", "-c", "SDK/Runtime.c", "-o", "runtime.o",
@@ -29,7 +30,7 @@ struct Builder {
         .appendingPathComponent("althing-\(UUID())").path
 
     func build(_ sources: [String: [UInt8]], sdk: [String: [UInt8]]) throws(KitError) -> (
-        image: Image, elf: [UInt8]
+        image: Image, elf: [UInt8], sil: String
     ) {
         defer { try? FileManager.default.removeItem(atPath: folder) }
         try Files.write(sources, into: folder)
@@ -40,16 +41,18 @@ struct Builder {
         var options = ["-frontend"] + Builder.target + Builder.machine.flatMap { ["-Xcc", $0] }
         options += Builder.swiftOptions + ["-file-prefix-map", "\(folder)=/contract"]
         try run(
-            ("swift-frontend", options + files.sorted()),
+            ("swift-frontend", options + ["-c", "-o", "contract.o"] + files.sorted()),
+            ("swift-frontend", options + Builder.silOptions + files.sorted()),
             ("clang", Builder.target + Builder.machine + Builder.clangOptions),
             else: KitError.compiler)
         try run(("ld.lld", Builder.linkerOptions), else: KitError.linker)
         try run(copy(section: "text"), copy(section: "data"), else: KitError.linker)
         let (text, data) = (try Files.read("\(folder)/text"), try Files.read("\(folder)/data"))
         let elf = try Files.read("\(folder)/contract.elf")
+        let sil = String(decoding: try Files.read("\(folder)/sil"), as: UTF8.self)
         let length = (0..<4).map { UInt8(truncatingIfNeeded: text.count >> (8 * $0)) }
         do {
-            return (try Image(checking: Array("ALT\u{1}".utf8) + length + text + data), elf)
+            return (try Image(checking: Array("ALT\u{1}".utf8) + length + text + data), elf, sil)
         } catch {
             throw .image(error)
         }

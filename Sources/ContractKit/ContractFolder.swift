@@ -14,7 +14,13 @@ public struct ContractFolder: Sendable {
 
     private static let stampName = ".built"
 
+    /// The only file that the SDK of release 0.2 lacks. It sorts last, so that it changes no
+    /// image that does not use it.
+    private static let eventsFile = "TypedEvents.swift"
+
     public let path: String
+    /// False turns source check errors into warnings, to reproduce code that is already deployed.
+    public var isStrict = true
 
     public init(path: String) {
         self.path = path
@@ -73,7 +79,8 @@ public struct ContractFolder: Sendable {
     /// The files that were changed, added or removed in this directory's copy of the SDK.
     public var modifiedSDKFiles: [String] {
         guard let own = try? inputs().sdk else { return [] }
-        let shipped = EmbeddedFiles.inFolder("SDK")
+        var shipped = EmbeddedFiles.inFolder("SDK")
+        if own[Self.eventsFile] == nil { shipped[Self.eventsFile] = nil }
         return Set(own.keys).union(shipped.keys).sorted()
             .filter { $0 != "TOOLCHAIN" && own[$0] != shipped[$0] }.map { "SDK/\($0)" }
     }
@@ -82,6 +89,14 @@ public struct ContractFolder: Sendable {
     public func compile(anyToolchain: Bool = false) throws(KitError) -> (image: Image, elf: [UInt8])
     {
         try compile(inputs(), anyToolchain: anyToolchain, warn: { _ in })
+    }
+
+    /// The image that release 0.2 built from a directory without its own copy of the SDK.
+    public func imageWithEarlierSDK(anyToolchain: Bool) -> Image? {
+        guard (try? Files.read(in: file("SDK")))?.isEmpty == true, var inputs = try? inputs()
+        else { return nil }
+        inputs.sdk[Self.eventsFile] = nil
+        return try? compile(inputs, anyToolchain: anyToolchain, warn: { _ in }).image
     }
 
     private func inputs() throws(KitError) -> Inputs {
@@ -95,6 +110,8 @@ public struct ContractFolder: Sendable {
     /// The folder's place is part of it, so that the stamp of a stranger's folder says nothing.
     private func stamp(of inputs: Inputs, image: [UInt8], elf: [UInt8]) -> [UInt8] {
         var parts = [Array(URL(fileURLWithPath: path).standardizedFileURL.path.utf8), image, elf]
+        // A lenient build, or one by release 0.2, must not spare a strict build its checks.
+        if isStrict { parts.append(Array("strict".utf8)) }
         for files in [inputs.sources, inputs.sdk] {
             parts += files.sorted { $0.key < $1.key }.flatMap { [Array($0.key.utf8), $0.value] }
         }
@@ -116,7 +133,10 @@ public struct ContractFolder: Sendable {
         }
         let built = try Builder(toolchain: toolchain, warn: warn).build(sources, sdk: sdk)
         try DescriptionCheck.run(on: built.image)
-        return built
+        let check = SourceCheck(sil: built.sil)
+        guard check.errors.isEmpty || !isStrict else { throw .source(problems: check.errors) }
+        for problem in check.errors + check.warnings { warn("warning: " + problem) }
+        return (built.image, built.elf)
     }
 
     /// Names the line, as `Vault.swift:14`, that an address of the last build comes from.

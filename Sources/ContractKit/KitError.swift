@@ -11,6 +11,7 @@ public enum KitError: Error, Hashable {
     case linker(output: String)
     case image(ImageError)
     case description(problem: String)
+    case source(problems: [String])
     case resultSize(method: String, described: Int, found: Int)
 
     public var message: String {
@@ -26,6 +27,9 @@ public enum KitError: Error, Hashable {
         case .image(.size(let found)): "the image has \(found) bytes, more than \(Image.bytesMax)"
         case .image(let error): "the image has a bad \(error.name) at byte \(error.offset)"
         case .description(let problem): "the contract describes itself wrongly: \(problem)"
+        case .source(let problems):
+            (problems.count > 1 ? "the contract has \(problems.count) errors:\n" : "")
+                + problems.joined(separator: "\n")
         case .resultSize(let method, let described, let found):
             "the result of \(method) has \(found) bytes, and its type describes \(described)"
         }
@@ -45,6 +49,7 @@ public enum KitError: Error, Hashable {
         case .image(.size), .image(.data): "make the contract smaller, or split it in two"
         case .image: "a contract uses RV64IM alone: no atomics and no assembly of other kinds"
         case .description: "check `methods` and the `type` of each result"
+        case .source: "correct the source; a deployed contract also needs its data migrated"
         case .resultSize: "list every field in `type`, and order the fields from wide to narrow"
         }
     }

@@ -11,7 +11,10 @@ public enum StandardContract: String, CaseIterable, Sendable {
 
     /// The hexadecimal code digests that earlier releases deployed under this name.
     public var earlierCodes: [String] {
-        self == .lending ? ["12f12dfda71910cbc404f80853d9149da7f8d441795debb4d2ed334fddc8960f"] : []
+        [
+            .lending: ["12f12dfda71910cbc404f80853d9149da7f8d441795debb4d2ed334fddc8960f"],
+            .pool: ["7b4268ee3f76c0254191fc00cad92134061eecf04b6b044d0190caffd374b547"],
+        ][self] ?? []
     }
 
     public var summary: String {

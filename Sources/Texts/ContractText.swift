@@ -104,9 +104,20 @@ public enum ContractText {
         case .u8, .u64, .asset: String(bytes.reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) })
         case .bool: String(bytes != [0])
         case .address: Address(bytes).text(prefix: prefix)
-        case .text: String(printable: bytes.prefix { $0 != 0 })
+        case .text: visible(String(decoding: bytes.prefix { $0 != 0 }, as: UTF8.self))
         case .bytes: bytes.hex
         }
+    }
+
+    /// Replaces the characters that could control a terminal or reorder the surrounding text.
+    private static func visible(_ text: String) -> String {
+        let hidden: [Unicode.GeneralCategory] = [
+            .control, .format, .lineSeparator, .paragraphSeparator,
+        ]
+        let scalars = text.unicodeScalars.map {
+            hidden.contains($0.properties.generalCategory) ? "\u{FFFD}" : $0
+        }
+        return String(String.UnicodeScalarView(scalars))
     }
 
     private static func form(of type: ContractInterface.ValueType) -> String {

@@ -233,7 +233,8 @@ extension ContractEvent {
                 contract: text(contract), caller: text(caller), method: method,
                 result: BytesJSON(result))
         case .emitted(let contract, let name, let data):
-            .contractEmitted(contract: text(contract), name: name, data: BytesJSON(data))
+            EventJSON(
+                emittedBy: text(contract), name: name, data: data, prefix: chain.addressPrefix)
         case .migrated(let contract, let code):
             .contractMigrated(contract: text(contract), code: code)
         case .keeperChanged(let contract, let keeper):

@@ -74,7 +74,7 @@ public struct ContractInterface: Hashable, Sendable {
     public subscript(name: String) -> Method? { methods.first { $0.name == name } }
 
     /// Reads `u64`, or `seller: address, left: u64`.
-    private static func fields(_ text: String) -> [Field]? {
+    public static func fields(_ text: String) -> [Field]? {
         if let type = ValueType(rawValue: text) { return [Field(label: "", type: type)] }
         var fields: [Field] = []
         for part in text.split(separator: ",") {

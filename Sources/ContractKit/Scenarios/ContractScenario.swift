@@ -13,7 +13,16 @@ public struct ContractScenario: Sendable {
         public let isUnreadable: Bool
     }
 
+    /// What a successful call cost and emitted.
+    public struct Trace: Codable, Sendable {
+        public let line: Int
+        public let call: String
+        public let gas: UInt64
+        public let events: [String]
+    }
+
     public struct Report: Sendable {
+        public fileprivate(set) var trace: [Trace] = []
         public fileprivate(set) var mismatches: [Mismatch] = []
         public fileprivate(set) var callCount = 0
         /// The text with the outcomes that the run found, and otherwise byte for byte as it was.
@@ -36,8 +45,10 @@ public struct ContractScenario: Sendable {
     /// Runs the scenario on a new chain, on which it can deploy the standard contracts.
     ///
     /// - Parameter own: a folder with its last build, which the scenario deploys by its name.
-    public func run(own: (folder: ContractFolder, image: Image)? = nil) -> Report {
-        var run = ScenarioRun(own: own)
+    public func run(own: (folder: ContractFolder, image: Image)? = nil, anyToolchain: Bool = false)
+        -> Report
+    {
+        var run = ScenarioRun(own: own, anyToolchain: anyToolchain)
         var report = Report()
         // Swift takes CR LF for one character, so the scenario is split by its bytes.
         var texts = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
@@ -50,7 +61,12 @@ public struct ContractScenario: Sendable {
                     isUnreadable: isUnreadable)
             }
             do {
+                let callsBefore = run.callCount
                 let (found, isSuccess) = try run.perform(line.words())
+                if run.callCount > callsBefore, let (gas, events) = run.receipt {
+                    report.trace.append(
+                        Trace(line: index + 1, call: line.call, gas: gas, events: events))
+                }
                 if !(line.expected.map { $0 == found } ?? isSuccess) {
                     report.mismatches.append(mismatch(found, isUnreadable: false))
                 }

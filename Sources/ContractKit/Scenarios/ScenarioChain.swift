@@ -41,7 +41,7 @@ struct ScenarioChain {
         state.apply(Ledger.genesis(Self.genesis).changes)
     }
 
-    mutating func perform(_ actions: [Action], by person: Int) -> Result<[Event], Rejection> {
+    mutating func perform(_ actions: [Action], by person: Int) -> Result<Receipt, Rejection> {
         let sender = Address(Self.keys[person])
         let (next, parameters) = (height.advanced(by: 1), Self.genesis.parameters)
         let context = BlockContext(
@@ -59,7 +59,7 @@ struct ScenarioChain {
         {
             state.apply(block.changes)
             height = next
-            return .success(receipt.events)
+            return .success(receipt)
         }
         // A receipt has only the facts of a failure; a simulation gives the rejection itself.
         do {

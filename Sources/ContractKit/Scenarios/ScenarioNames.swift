@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import Ledger
 import Texts
@@ -103,6 +104,16 @@ struct ScenarioNames {
     func gain(_ amount: Amount, _ id: AssetID, of account: Address) -> String {
         let number = AmountText.number(amount, decimals: assets[id]?.decimals ?? 0)
         return "\(name(of: account)) +\(number)\(name(of: id))"
+    }
+
+    /// As in `pool.reserves(x: 5, y: 7)`; nil for the ledger's own events.
+    func contractEvent(_ event: Event) -> String? {
+        guard case .contract(.emitted(let contract, let label, let data)) = event else {
+            return nil
+        }
+        let typed = TypedEvent(name: label, data: data)
+        let value = typed.map { result($0.value, as: $0.fields) } ?? data.hex
+        return "\(name(of: contract)).\(typed?.name ?? label)(\(value))"
     }
 
     func result(_ bytes: [UInt8], as fields: [ContractInterface.Field]) -> String {

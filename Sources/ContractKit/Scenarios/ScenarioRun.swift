@@ -11,38 +11,33 @@ struct ScenarioRun {
 
     private enum Verb: String { case deploys, migrates, creates, sends }
 
-    private struct Code {
-        let image: [UInt8]
-        let interface: ContractInterface
-        let isOwn: Bool
-
-        var digest: Digest { Digest(.code, image) }
-
-        /// The SDK answers `init` and `migrate` also where the author wrote none.
-        subscript(hook name: String) -> ContractInterface.Method {
-            interface[name] ?? ContractInterface.Method(name: name)
-        }
-    }
-
     /// One transaction, with what the run needs to read its receipt.
     private struct Step {
         let actions: [Action]
         var result: [ContractInterface.Field] = []
         /// The contract that gets new code, by its name.
-        var change: (name: String, code: Code)?
+        var change: (name: String, code: ScenarioCode)?
     }
 
     private(set) var callCount = 0
+    /// Of the latest call; nil if it failed.
+    private(set) var receipt: (gas: UInt64, events: [String])?
     private let own: (folder: ContractFolder, image: Image)?
+    private let anyToolchain: Bool
     private var chain = ScenarioChain()
     private var names = ScenarioNames()
-    private var contracts: [String: Code] = [:]
+    private var contracts: [String: ScenarioCode] = [:]
 
-    init(own: (folder: ContractFolder, image: Image)?) {
+    init(own: (folder: ContractFolder, image: Image)?, anyToolchain: Bool = false) {
         self.own = own
+        self.anyToolchain = anyToolchain
     }
 
     mutating func perform(_ words: [String]) throws(UnreadableLine) -> Outcome {
+        if words == ["events"] {
+            let events = receipt?.events ?? []
+            return (events.isEmpty ? "none" : events.joined(separator: "; "), true)
+        }
         if words.first == "later" {
             // The ledger adds periods to its time, so the clock stays far below 64 bits.
             guard words.count == 2, let span = try? DurationText.parse(words[1]),
@@ -60,8 +55,13 @@ struct ScenarioRun {
         let step = try step(words[1], words[2], words[3...], by: Address(key))
         callCount += 1
         switch chain.perform(step.actions, by: person) {
-        case .success(let events): return (take(events, of: step), true)
-        case .failure(let rejection): return (text(of: rejection, in: step), false)
+        case .success(let found):
+            let outcome = take(found.events, of: step)
+            receipt = (found.gasUsed, found.events.compactMap(names.contractEvent))
+            return (outcome, true)
+        case .failure(let rejection):
+            receipt = nil
+            return (text(of: rejection, in: step), false)
         }
     }
 
@@ -100,7 +100,8 @@ struct ScenarioRun {
         throws(UnreadableLine) -> Step
     {
         let alias = words.first == "as" ? words.dropFirst().first : nil
-        let (name, code) = (alias ?? word, try code(named: word))
+        let stem = (word.split(separator: "/").last ?? "").replacing(".image", with: "")
+        let (name, code) = (alias ?? String(stem), try code(named: word))
         guard names.accounts[name] == nil, Verb(rawValue: name) == nil else {
             throw UnreadableLine("the name `\(name)` is taken; write `deploys \(word) as NAME`")
         }
@@ -127,15 +128,8 @@ struct ScenarioRun {
             result: method.result, change: (name, code))
     }
 
-    private func code(named name: String) throws(UnreadableLine) -> Code {
-        let isOwn = name == own?.folder.name
-        guard let image = isOwn ? own?.image.bytes : StandardContract(rawValue: name)?.image else {
-            throw UnreadableLine("`\(name)` is neither the folder's name nor a standard contract")
-        }
-        guard let interface = Queries.interface(of: image) else {
-            throw UnreadableLine("\(name) does not describe its methods")
-        }
-        return Code(image: image, interface: interface, isOwn: isOwn)
+    private func code(named name: String) throws(UnreadableLine) -> ScenarioCode {
+        try ScenarioCode(named: name, own: own, anyToolchain: anyToolchain)
     }
 
     /// Learns the new names, and tells the result and what was paid by contracts or minted.
@@ -177,7 +171,7 @@ struct ScenarioRun {
         let name = names.name(of: address)
         let code =
             name == step.change?.name ? step.change?.code : contracts[name] ?? step.change?.code
-        let line = code?.isOwn == true ? own?.folder.sourceLine(of: place) : nil
+        let line = code?.folder?.sourceLine(of: place)
         return "stopped at \(line ?? "0x" + String(place, radix: 16)): \(cause)"
     }
 }

@@ -58,6 +58,7 @@ extension ContractCommand {
 
         @Argument(help: "The contract's folder.") var folder = "."
         @Flag(help: "Write what came of each call into the scenarios.") var update = false
+        @Flag(help: "Show the gas and events of each successful call.") var trace = false
         @OptionGroup var build: BuildOptions
         @OptionGroup var output: OutputOptions
 
@@ -71,7 +72,8 @@ extension ContractCommand {
             var failed: [ContractScenario.Mismatch] = []
             for path in folder.scenarioPaths {
                 let text = try GivenText.read(fileOrInput: path)
-                let report = ContractScenario(text: text).run(own: (folder, image))
+                let report = ContractScenario(text: text).run(
+                    own: (folder, image), anyToolchain: build.anyToolchain)
                 if update, report.updatedText != text {
                     try report.updatedText.write(toFile: path, atomically: true, encoding: .utf8)
                 }
@@ -89,6 +91,7 @@ extension ContractCommand {
         private func show(_ report: ContractScenario.Report, of path: String) {
             let json = JSON.object([
                 "scenario": .string(path), "calls": .number(report.callCount),
+                "trace": JSON(sent: report.trace),
                 "mismatches": .array(
                     report.mismatches.map {
                         .object([
@@ -99,7 +102,11 @@ extension ContractCommand {
             ])
             let count = report.mismatches.count
             let result = count == 0 ? "ok" : "\(count) \(update ? "changed" : "failed")"
-            let lines = report.mismatches.flatMap {
+            var lines = (trace ? report.trace : []).flatMap {
+                ["\(path):\($0.line): \($0.call)", "  gas       \($0.gas)"]
+                    + $0.events.map { "  event     \($0)" }
+            }
+            lines += report.mismatches.flatMap {
                 [
                     "\(path):\($0.line): \($0.call)", "  expected  \($0.expected)",
                     "  found     \($0.found)",
@@ -128,8 +135,8 @@ extension ContractCommand {
 
         func run() async throws {
             let found = try await codeDigest()
-            let built = try await ContractCode(named: code, build, options).digest
-            guard built == found else {
+            let built = try await ContractCode(named: code, build, options, isStrict: false).digest
+            guard built == found || isFromEarlierRelease(found) else {
                 throw CommandError(
                     "contract.differs", "the contract has the code \(found); \(code) is \(built)",
                     hint: "sources, SDK and toolchain must all be the author's")
@@ -147,6 +154,18 @@ extension ContractCommand {
             options.output.show(json, id: found.hex) {
                 ["the contract has the code of \(code)", "code  \(found)"]
             }
+        }
+
+        private func isFromEarlierRelease(_ digest: Digest) -> Bool {
+            var folder = ContractFolder(path: code)
+            folder.isStrict = false
+            let earlier =
+                StandardContract(rawValue: code)?.earlierCodes
+                ?? folder.imageWithEarlierSDK(anyToolchain: build.anyToolchain)
+                .map { [Digest(.code, $0.bytes).hex] }
+            guard earlier?.contains(digest.hex) == true else { return false }
+            Console.note("note: this is \(printable(code)) as an earlier release built it")
+            return true
         }
 
         private func codeDigest() async throws -> Digest {

@@ -52,7 +52,9 @@ struct ContractCode {
     }
 
     /// The code that a person names; a folder is built.
-    init(named name: String, _ options: BuildOptions, _ client: ClientOptions) async throws {
+    init(
+        named name: String, _ options: BuildOptions, _ client: ClientOptions, isStrict: Bool = true
+    ) async throws {
         var isFolder: ObjCBool = false
         let exists = FileManager.default.fileExists(atPath: name, isDirectory: &isFolder)
         if let standard = StandardContract(rawValue: name) {
@@ -63,7 +65,9 @@ struct ContractCode {
             }
             self.init(standard.image)
         } else if isFolder.boolValue {
-            self.init(try options.build(ContractFolder(path: name)).bytes)
+            var folder = ContractFolder(path: name)
+            folder.isStrict = isStrict
+            self.init(try options.build(folder).bytes)
         } else if exists {
             let bytes = try GivenText.bytes(file: name, atMost: Image.bytesMax)
             do {

@@ -18,7 +18,18 @@ extension TransactionBuilder {
         let lines = told.map(text.action)
         return try await send(
             actions, summary: lines.first ?? "", effects: Array(lines.dropFirst()),
-            details: { try await Self.movements($0.events, book, names, client) })
+            details: { trial in
+                var lines = try await Self.movements(trial.events, book, names, client)
+                for case .contractEmitted(_, let name, let data) in trial.events {
+                    let fields =
+                        data.fields?.map { ActionText.eventField(JSON(sent: $0)) } ?? [
+                            data.formText
+                        ]
+                    lines.append(
+                        "  emits        \(printable(name))(\(fields.joined(separator: ", ")))")
+                }
+                return lines
+            })
     }
 
     static func movements(

@@ -67,15 +67,25 @@ struct ActionText {
     func fields(of value: some Encodable) -> String {
         let json = JSON(sent: value)
         guard case .object(let members) = json else { return json.shown }
-        // Without the asset's decimals its amounts are in base units.
-        let isNative = (json["asset"]?.integer ?? 0) == 0
-        let fields = members.filter { $0.name != "type" && !$0.value.isNull }.map { member in
-            let value =
-                member.name == "amount" && isNative
-                ? member.value.integer.map { chain.text(Amount($0)) } ?? "?"
-                : member.value.shown
+        let asset = AssetID(json["asset"]?.integer ?? 0)
+        // Decoded fields replace a contract event's raw data.
+        let hidden = json["fields"] == nil ? ["type"] : ["type", "data"]
+        let fields = members.filter { !hidden.contains($0.name) && !$0.value.isNull }.map {
+            member in
+            var value = member.value.shown
+            if member.name == "amount", let units = member.value.integer {
+                value = (book ?? AssetBook(chain)).text(Amount(units), of: asset)
+            } else if member.name == "fields", let items = member.value.items {
+                value = "(\(items.map(Self.eventField).joined(separator: ", ")))"
+            }
             return "\(member.name)=\(names?.relabel(value) ?? value)"
         }
         return ([(json["type"] ?? .null).shown] + fields).joined(separator: " ")
+    }
+
+    static func eventField(_ field: JSON) -> String {
+        let (label, value) = (field["label"]?.shown ?? "", field["value"]?.shown ?? "")
+        return (label.isEmpty ? "" : "\(label): ")
+            + (field["type"]?.text == "text" ? String(reflecting: value) : value)
     }
 }

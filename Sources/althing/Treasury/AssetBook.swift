@@ -145,7 +145,7 @@ struct AssetBook {
     }
 
     func text(_ amount: Amount, of asset: AssetID) -> String {
-        guard let entry = self[asset] else { return "\(amount) of asset \(asset)" }
+        guard let entry = self[asset] else { return "\(amount) base units of asset \(asset)" }
         return AmountText.print(amount, unit: entry.symbol, decimals: entry.decimals)
     }
 }
