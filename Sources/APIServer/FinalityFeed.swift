@@ -82,6 +82,14 @@ public final class FinalityFeed: Sendable {
         return taken
     }
 
+    /// Nil unless all of these blocks are in memory.
+    func recent(_ heights: ClosedRange<Height>) -> [FinalizedBlock]? {
+        let blocks = state.withLock { $0.recent.filter { heights.contains($0.height) } }
+        return blocks.first?.height == heights.lowerBound
+            && blocks.last?.height == heights.upperBound
+            ? blocks : nil
+    }
+
     /// Wakes every reader, so that a stream can show that it lives and notice that nobody reads.
     func wakeReaders() {
         for reader in state.withLock({ Array($0.readers.values) }) {

@@ -1,6 +1,8 @@
+import API
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
+import ServiceLifecycle
 import UnixSignals
 
 /// Serves the page from this program to a browser on this machine, in front of a node anywhere: the
@@ -35,7 +37,9 @@ public struct PageServer: Sendable {
 
     /// Of a batch of transactions.
     private static let bodyBytesMax = 8 << 20
-    private static let keptHeaders = ["cache-control", "etag", "retry-after"]
+    private static let keptHeaders = [
+        "cache-control", "etag", "retry-after", NodeStatus.lagHeader.lowercased(),
+    ]
     private static let binaryType = "application/octet-stream"
     /// The API's media types. A browser runs none of them as a document or a script.
     private static let relayedTypes = [
@@ -75,7 +79,7 @@ public struct PageServer: Sendable {
             return Response(status: .misdirectedRequest)
         }
         let parts = PathPattern.parts(of: request.uri.path)
-        guard parts.count > 1, parts[0] == "v1", [.get, .post].contains(request.method) else {
+        guard parts.count > 1, parts[0] == "v1", [.get, .post, .put].contains(request.method) else {
             return PageRoutes.answer(request) ?? Response(status: .notFound)
         }
         var response = try await forward(request)
@@ -120,7 +124,8 @@ public struct PageServer: Sendable {
         return Response(
             status: status, headers: headers,
             body: ResponseBody { writer in
-                for try await part in answer.body {
+                // An event stream would otherwise delay the shutdown forever.
+                for try await part in answer.body.cancelOnGracefulShutdown() {
                     try await writer.write(ByteBuffer(bytes: part))
                 }
                 try await writer.finish(nil)

@@ -164,6 +164,7 @@ struct Handlers: Sendable {
     let metricsNamespace: String
     let bodyTime: TimeAmount
     let validatorIndex = ValidatorIndexCache()
+    let keyIndex = KeyIndex()
     let names = NameIndexCache()
     let paidPrices = PaidPricesCache()
     let clearingPrices = ClearingPriceCache()
@@ -183,6 +184,7 @@ struct Handlers: Sendable {
         var table = RouteTable()
         addStatusRoutes(to: &table)
         addTransactionRoutes(to: &table)
+        addTransactionStatusRoutes(to: &table)
         addBuildRoute(to: &table)
         addBlockRoutes(to: &table)
         addAccountRoutes(to: &table)

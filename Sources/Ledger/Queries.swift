@@ -54,6 +54,15 @@ public enum Queries {
             bonded: Staking.bonded(of: address, in: state))
     }
 
+    /// Visits every account that has changed its keys.
+    public static func forEachRights(
+        over reader: some StateReader, _ body: (Address, Rights) -> Void
+    ) {
+        State(over: reader).forEach(in: StateKeyRange(.accounts, kind: 3)) { key, value in
+            body(Address(Array(key.suffix(32))), State.decode(value))
+        }
+    }
+
     /// Nil for an account that has never changed its keys.
     public static func rights(of address: Address, over reader: some StateReader) -> Rights? {
         State(over: reader).read(.rights(address))

@@ -27,7 +27,7 @@ def values(route, parameter):
     name = parameter["name"]
     if parameter["in"] == "path":
         owner = CONTRACT if route.startswith("/v1/contracts") else ACCOUNT
-        return {"address": [owner], "id": [1, 2], "table": [0, 1]}[name]
+        return {"address": [owner], "key": ["00" * 32], "id": [1, 2], "table": [0, 1]}[name]
     samples = {
         "code": [get(f"/v1/contracts/{CONTRACT}")["code"]],
         "recipient": [stream["recipient"] for stream in get("/v1/streams")["items"]],

@@ -48,6 +48,9 @@ extension Parameter {
     }
 
     static let account = text("address", "An account's address.", format: "address")
+    static let key = Parameter(
+        "key", "A public key: `HEX` for Ed25519, `p256:HEX` or `passkey:HEX`.",
+        ["type": "string", "pattern": "^((ed25519:)?|(p256|passkey):0[23])[0-9a-f]{64}$"])
     static let table = Parameter(
         "table", "A table's number.", ["type": "integer", "minimum": 0, "maximum": 255])
     static let proposal = number("id", "A proposal's number.")

@@ -64,6 +64,14 @@ public enum Routes {
             .transactionNotFound, .transactionExpired, .transactionReplaced,
             .transactionSuperseded, .transactionDropped,
         ])
+    public static let transactionStatus = Route<TransactionStatusJSON>(
+        "/v1/txs/:hash/status", "The status of a transaction, by its hash.",
+        [.text("hash", "Its hash.", format: "hash")])
+    public static let statusOfCopies = Route<TransactionStatusJSON>(
+        "/v1/txs/status", "The status of a transaction, whichever keys signed it.",
+        body: BodyDescription(
+            summary: "A transaction in BCS, signed or with an empty list of signatures.",
+            isAlsoText: true), problems: [.malformedTransaction, .tooLarge])
     /// Without `wait=final` it answers with a hash.
     public static let submit = Route<TransactionJSON>(
         "/v1/txs", "Sends a transaction; the same one happens once, however often it comes.",
@@ -116,6 +124,9 @@ public enum Routes {
     public static let accountVotes = Route<Page<AccountBallotJSON>>(
         "/v1/accounts/:address/votes", "What an account voted on and how, the newest first.",
         [.account] + Parameter.page())
+    public static let keyAccounts = Route<Page<KeyAccountJSON>>(
+        "/v1/keys/:key/accounts", "The rotated and multisig accounts that list a key as a signer.",
+        [.key] + Parameter.page("address"))
     public static let treasury = Route<TreasuryJSON>.ofState(
         "/v1/treasury", "What the treasury has.")
     public static let supply = Route<Page<SupplyJSON>>.ofState(

@@ -19,6 +19,9 @@ extension Handlers {
         table.answer(Routes.lanes) { request, context in
             try await lanes(request, context)
         }
+        table.answer(Routes.keyAccounts) { request, context in
+            try await keyAccounts(request.query, context)
+        }
         table.answer(Routes.treasury) { _, _ in
             let state = await node.state()
             return TreasuryJSON(
@@ -43,6 +46,27 @@ extension Handlers {
             lanes: Queries.liveLaneCount(
                 of: address, at: status.height.advanced(by: 1), over: state),
             after: status, node.chain)
+    }
+
+    private func keyAccounts(_ query: Query, _ context: APIContext) async throws -> Page<
+        KeyAccountJSON
+    > {
+        guard let key = AccountKey(text: context.parameter("key")) else {
+            throw Problem.badParameter("key", "Write a key as HEX, p256:HEX or passkey:HEX.")
+        }
+        let (size, last) = (try query.pageSize(), try address("cursor", in: query))
+        let head = await node.status().height
+        let state = await node.state()
+        var found: [KeyAccountJSON] = []
+        for account in await keyIndex.candidates(for: key, at: head, over: state, feed) {
+            guard found.count <= size else { break }
+            guard last.map({ $0 < account }) ?? true,
+                let rights = Queries.rights(of: account, over: state),
+                let item = KeyAccountJSON(account, rights, key: key, node.chain)
+            else { continue }
+            found.append(item)
+        }
+        return Page(first: size, of: found) { $0.address.text }
     }
 
     /// The lanes other than 0 that an account uses, and where each goes on.

@@ -40,7 +40,7 @@ extension Handlers {
     }
 
     /// Transactions that one page reads: a place costs its whole block, which may have thousands.
-    private static let transactionsPerPage = 16_384
+    static let transactionsPerPage = 16_384
 
     private func history(_ request: Request, _ context: APIContext) async throws -> HistoryJSON {
         let account = try address(in: context)
@@ -97,7 +97,7 @@ extension FinalizedBlock {
     /// The transaction at a place, or what the block did by itself from there on.
     ///
     /// - Parameter items: of this block.
-    fileprivate func entry(
+    func entry(
         at place: Cursor, among items: [BlockItem]
     ) -> (receipt: Receipt, transaction: Transaction?)? {
         guard let item = items.dropFirst(Int(place.position)).first else { return nil }

@@ -14,7 +14,7 @@ struct PageRoutes {
     private static let policy = """
         default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
         connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
-        require-trusted-types-for 'script'; trusted-types althing
+        manifest-src 'self'; require-trusted-types-for 'script'; trusted-types althing
         """
 
     /// By their paths.
@@ -55,6 +55,7 @@ struct PageRoutes {
             case "js": "text/javascript"
             case "css": "text/css"
             case "svg": "image/svg+xml"
+            case "webmanifest": "application/manifest+json"
             default: "text/html"
             }
         return type + "; charset=utf-8"

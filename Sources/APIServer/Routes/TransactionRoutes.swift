@@ -154,7 +154,7 @@ extension Handlers {
     }
 
     /// A transaction in binary, or in hexadecimal digits as text.
-    private func readTransaction(
+    func readTransaction(
         _ request: Request, _ context: APIContext
     ) async throws -> SignedTransaction {
         let type = request.headers[.contentType] ?? ""

@@ -40,7 +40,12 @@ extension Handlers {
     ) -> [String] {
         var paid: Set<Address> = []
         for case .transfer(let recipient, _, _) in transaction.actions { paid.insert(recipient) }
+        for case .token(.mint(_, _, let recipient)) in transaction.actions {
+            paid.insert(recipient)
+        }
         for draft in transaction.actions.compactMap(\.proposalDraft) {
+            for case .mint(let mint) in draft.decisions { paid.insert(mint.recipient) }
+            for case .stream(let stream) in draft.decisions { paid.insert(stream.recipient) }
             for case .spend(let spend) in draft.decisions {
                 paid.formUnion(spend.payments.map(\.recipient))
             }

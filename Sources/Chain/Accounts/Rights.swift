@@ -164,6 +164,15 @@ public struct Rights: CanonicalCodable, Hashable, Sendable {
         agreed?.signers == new.signers && new.guardians == custody.guardians
     }
 
+    /// The current signers, then those of a planned change and of a running recovery.
+    public var signerSets: [SignerSet] {
+        [
+            custody.signers, planned?.custody.signers,
+            agreed?.isStopped == false ? agreed?.signers : nil,
+        ]
+        .compactMap(\.self)
+    }
+
     /// When a block has to look at the account next.
     public var due: Timestamp? { [planned?.at, agreed?.at].compactMap(\.self).min() }
 }

@@ -1,0 +1,48 @@
+import API
+import Chain
+import Cryptography
+import Ledger
+import StateTree
+
+/// Finds accounts by signer key.
+///
+/// The first query builds it from the state, so it is complete on pruned and state-synced nodes.
+/// Later queries add the accounts that recent blocks changed, or rebuild it after a long gap.
+actor KeyIndex {
+    /// May also hold former signers until the next rebuild.
+    private var accounts: [AccountKey: Set<Address>] = [:]
+    private var height: Height?
+
+    /// The accounts that may list the key, ascending.
+    ///
+    /// - Parameter state: at least as new as `head`.
+    func candidates(
+        for key: AccountKey, at head: Height, over state: any StateReader & Sendable,
+        _ feed: FinalityFeed
+    ) -> [Address] {
+        if height.map({ $0 < head }) ?? true {
+            update(to: head, over: state, feed)
+            height = head
+        }
+        return accounts[key]?.sorted() ?? []
+    }
+
+    private func update(to head: Height, over state: some StateReader, _ feed: FinalityFeed) {
+        guard let height, let blocks = feed.recent(height.advanced(by: 1)...head) else {
+            accounts = [:]
+            return Queries.forEachRights(over: state, add)
+        }
+        for block in blocks {
+            for case .account(let event) in block.receipts.flatMap(\.events) + block.events {
+                guard let rights = Queries.rights(of: event.account, over: state) else { continue }
+                add(event.account, rights)
+            }
+        }
+    }
+
+    private func add(_ account: Address, _ rights: Rights) {
+        for signer in rights.signerSets.flatMap(\.keys) {
+            accounts[signer.key, default: []].insert(account)
+        }
+    }
+}

@@ -1,0 +1,39 @@
+import Chain
+import Codec
+import Cryptography
+import Testing
+
+@Suite(.timeLimit(.minutes(10)))
+struct KeyIndexTests {
+    private let chain = FakeChain()
+
+    private func rotateAlice(from old: Person, to new: Person, sequence: UInt64) {
+        let action = Action.account(.setAuthority(Custody(SignerSet(new.key))))
+        let transaction = chain.signed([action], sequence: sequence, gasLimit: 500_000).transaction
+        let bytes = transaction.signBytes(genesisHash: chain.genesis.hash)
+        let signatures = [old, new].map {
+            TransactionSignature(key: $0.key, signature: $0.sign(bytes))
+        }
+        chain.makeBlock(of: [SignedTransaction(transaction: transaction, signatures: signatures)])
+    }
+
+    @Test func `the index follows rotations, also through pruned blocks`() async throws {
+        let (laptop, phone) = (Person(60), Person(61))
+        try await withServer(chain) { client throws in
+            func accounts(_ person: Person) async throws -> [String?] {
+                try await client.get("/v1/keys/\(person.key.hex)/accounts").items
+                    .map { $0["address"] as? String }
+            }
+            #expect(try await accounts(laptop) == [])
+            rotateAlice(from: FakeChain.alice, to: laptop, sequence: 0)
+            #expect(try await accounts(laptop) == [FakeChain.alice.text])
+            rotateAlice(from: laptop, to: phone, sequence: 1)
+            #expect(try await accounts(laptop) == [])
+            rotateAlice(from: phone, to: Person(62), sequence: 2)
+            chain.makeBlocks(70)
+            chain.prune(below: 60)
+            #expect(try await accounts(Person(62)) == [FakeChain.alice.text])
+            #expect(try await client.get("/v1/keys/alice/accounts").status == 400)
+        }
+    }
+}
