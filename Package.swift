@@ -32,6 +32,8 @@ let package = Package(
         .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(
+            name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
         .systemLibrary(name: "CPrefetch"),
 
         // The pure core: no I/O, no clock, no chance, no tasks, no Foundation.
@@ -77,7 +79,9 @@ let package = Package(
         // A program's way to a node, for the commands and for strangers' packages.
         .target(
             name: "AlthingClient",
-            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API"]),
+            dependencies: [
+                "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingCurl",
+            ]),
 
         // The page for people that every node serves, as part of the program.
         .target(name: "PageFiles", exclude: ["www"]),

@@ -162,6 +162,14 @@ public final class NodeClient: Sendable {
         return try await answer(to: request)
     }
 
+    /// What became of a transaction, whichever keys signed it. Ask before you repeat a payment.
+    public func status(of transaction: Transaction) async throws -> TransactionStatusJSON {
+        var request = try connection.request(Routes.statusOfCopies)
+        let unsigned = SignedTransaction(transaction: transaction, signatures: [])
+        request.post(unsigned.encoded(), as: "application/octet-stream")
+        return try await answer(to: request)
+    }
+
     // MARK: Checking
 
     /// The validators as far as they were followed, for the next run.

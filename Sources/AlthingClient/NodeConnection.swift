@@ -10,7 +10,7 @@ public struct NodeConnection: Sendable {
     /// Called for each response of a node that is behind, with the number of missing blocks.
     public var onLag: (@Sendable (UInt64) -> Void)?
     private let components: URLComponents
-    private let session: URLSession
+    private let http: NodeTransport
 
     /// Nil if the text is no address of an API.
     ///
@@ -23,10 +23,7 @@ public struct NodeConnection: Sendable {
             let components = URLComponents(string: base)
         else { return nil }
         self.components = components
-        ProxyExemption.apply(to: host)
-        let configuration = URLSessionConfiguration.ephemeral
-        configuration.timeoutIntervalForRequest = TimeInterval(patience)
-        session = URLSession(configuration: configuration)
+        http = NodeTransport(timeout: .seconds(patience))
     }
 
     /// - Parameter names: what stands for each parameter of the path, in order.
@@ -50,27 +47,33 @@ public struct NodeConnection: Sendable {
     /// - Throws: `URLError` if none comes.
     public func reply(to request: URLRequest) async throws -> (status: Int, body: Data) {
         var attempt = 1
-        var (data, response) = try await answer(to: request)
+        var (head, data) = try await answer(to: request)
         while let seconds = Self.pause(
-            status: response?.statusCode ?? 0,
-            retryAfter: response?.value(forHTTPHeaderField: "Retry-After"), attempt: attempt)
+            status: head.status, retryAfter: head.headers["retry-after"], attempt: attempt)
         {
             try await Task.sleep(for: .seconds(seconds))
             attempt += 1
-            (data, response) = try await answer(to: request)
+            (head, data) = try await answer(to: request)
         }
-        if let text = response?.value(forHTTPHeaderField: NodeStatus.lagHeader),
+        if let text = head.headers[NodeStatus.lagHeader.lowercased()],
             let lag = UInt64(text)
         {
             onLag?(lag)
         }
-        return (response?.statusCode ?? 0, data)
+        return (head.status, data)
     }
 
-    private func answer(to request: URLRequest) async throws -> (Data, HTTPURLResponse?) {
-        if let plain = PlainRequest(request) { return try await plain.answer() }
-        let (data, response) = try await session.data(for: request)
-        return (data, response as? HTTPURLResponse)
+    private func answer(to request: URLRequest) async throws -> (NodeTransport.Head, Data) {
+        var request = request
+        let path = String((request.url?.path ?? "").trimmingPrefix(components.path))
+        for _ in 0...Redirect.hopsMax {
+            let (head, body) = try await http.fetch(request)
+            guard Redirect.statuses.contains(head.status), let source = request.url,
+                let location = head.headers["location"]
+            else { return (head, body) }
+            request.url = try Redirect.target(location, from: source, path: path)
+        }
+        throw URLError(.httpTooManyRedirects, "too many redirects")
     }
 
     /// For how many seconds to wait before the same request goes out again: a node that was asked

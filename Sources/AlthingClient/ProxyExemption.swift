@@ -4,8 +4,8 @@ import Foundation
 /// (`http_proxy`): it could not reach a node that listens here. All others follow `no_proxy`, as
 /// with every other program.
 public enum ProxyExemption {
-    /// Adds a host of this machine to this process's `no_proxy`, which the HTTP library reads with
-    /// each request.
+    /// Adds a local host to this process's `no_proxy`, for a program's own HTTP client. It is not
+    /// thread-safe, and `NodeConnection` does not need it.
     public static func apply(to host: String) {
         let environment = ProcessInfo.processInfo.environment
         let before = environment["no_proxy"] ?? environment["NO_PROXY"]

@@ -24,7 +24,7 @@ final class Client: Sendable {
     convenience init(base: String, patience: Int = 30, check: AnswerCheck? = nil) throws {
         guard let connection = NodeConnection(base, patience: patience) else {
             throw CommandError(
-                "node.address", "`\(base)` is not the address of a node's API",
+                "node.address", "`\(base.withoutPassword)` is not the address of a node's API",
                 hint: "write it as http://127.0.0.1:7070", exit: .usage)
         }
         self.init(connection, check: check)
@@ -37,6 +37,9 @@ final class Client: Sendable {
 
     /// `http://127.0.0.1:7070`, without a slash at the end.
     var base: String { connection.base }
+
+    /// The address without its password.
+    var displayedBase: String { base.withoutPassword }
 
     var isChecked: Bool { check != nil }
 
@@ -98,6 +101,11 @@ final class Client: Sendable {
         return try Answered(try await call(request(Routes.simulate, carrying: unsigned)))
     }
 
+    /// What became of a transaction or of any copy with other signatures.
+    func status(of signed: SignedTransaction) async throws -> Answered<TransactionStatusJSON> {
+        try Answered(try await call(request(Routes.statusOfCopies, carrying: signed)))
+    }
+
     /// Runs a method of a contract on the node, which keeps nothing.
     func query(
         _ contract: String, _ query: ContractQueryJSON
@@ -118,7 +126,17 @@ final class Client: Sendable {
 
     /// Sends a transaction and does not wait for what becomes of it.
     func send(_ transaction: SignedTransaction) async throws {
-        _ = try await call(request(Routes.submit, carrying: transaction))
+        do {
+            _ = try await call(request(Routes.submit, carrying: transaction))
+        } catch let error as CommandError
+            where error.code.hasPrefix("http.5")
+            || ["node.unreachable", "node.answer"].contains(error.code)
+        {
+            throw CommandError(
+                error.code, error.message,
+                hint: "the transaction may have arrived; before you create a new one, run: "
+                    + NextCommand.text(["tx", "status", transaction.id.hex]), exit: error.exit)
+        }
     }
 
     /// Sends a transaction and waits until it is final.
@@ -137,13 +155,16 @@ final class Client: Sendable {
             try await send(transaction)
             return nil
         } catch let error as CommandError
-            where error.exit == .timedOut || error.code == "http.502"
+            where error.exit == .timedOut || error.code == "node.answer"
+            || error.code.hasPrefix("http.5")
         {
             // The time was over, or a proxy lost the node.
             return nil
         } catch  where !(error is CommandError) {
             let code = (error as? URLError)?.code
-            guard code != .cannotConnectToHost, code != .cannotFindHost else { throw unreachable }
+            guard code != .cannotConnectToHost, code != .cannotFindHost else {
+                throw unreachable(error)
+            }
             return nil
         }
     }
@@ -153,7 +174,8 @@ final class Client: Sendable {
         _ query: [(String, String)] = [], carrying transaction: SignedTransaction? = nil
     ) throws -> URLRequest {
         guard var request = try? connection.request(route, names, query) else {
-            throw CommandError("node.address", "`\(base)` is not an address", exit: .usage)
+            throw CommandError(
+                "node.address", "`\(base.withoutPassword)` is not an address", exit: .usage)
         }
         if let transaction { request.post(transaction.encoded(), as: "application/octet-stream") }
         return request
@@ -193,16 +215,26 @@ final class Client: Sendable {
         do {
             return try await exchange()
         } catch  where !(error is CommandError) {
-            throw unreachable
+            throw unreachable(error)
         }
     }
 
-    private var unreachable: CommandError {
-        CommandError(
-            "node.unreachable", "no node answers at \(base)",
-            hint: NextCommand.start(nodeAt: base).map { "start it: \($0)" }
-                ?? "is it running? --node names another",
-            exit: .notReached)
+    private func unreachable(_ error: any Error) -> CommandError {
+        let hint =
+            switch (error as? URLError)?.code {
+            case .serverCertificateUntrusted?:
+                "check the host name; to trust a private CA, set SSL_CERT_FILE to its certificate"
+            case .secureConnectionFailed?: "if the node does not use TLS, write http://"
+            case .unsupportedURL?, .httpTooManyRedirects?: "pass the node's final URL to --node"
+            case .cannotFindHost?: "check the host name in --node"
+            default:
+                NextCommand.start(nodeAt: base).map { "start it: \($0)" }
+                    ?? "is it running? --node names another"
+            }
+        return CommandError(
+            "node.unreachable",
+            "no node answers at \(displayedBase): \(printable(error.localizedDescription))",
+            hint: hint, exit: .notReached)
     }
 
     /// - Throws: a `CommandError` for an answer that is no success; another error if none comes.
@@ -223,7 +255,7 @@ final class Client: Sendable {
     private func value(of data: Data) throws -> JSON {
         guard let body = try? JSON(parsing: Array(data)) else {
             throw CommandError(
-                "node.answer", "the node at \(base) answers with something else than JSON",
+                "node.answer", "the node at \(displayedBase) answers with something else than JSON",
                 hint: "is this the API of a node?", exit: .notReached)
         }
         return body
@@ -240,6 +272,11 @@ final class Client: Sendable {
     /// The error that a problem stands for.
     static func error(status: Int, body: Data) -> CommandError {
         let problem = (try? JSONDecoder().decode(Problem.self, from: body)) ?? Problem()
+        if status == 401, problem.code == nil {
+            return CommandError(
+                "http.401", "the server requires a valid user name and password (HTTP 401)",
+                hint: "set ALTHING_NODE or --node to https://USER:PASSWORD@HOST")
+        }
         let exit: CommandError.Exit =
             switch status {
             case 404, 410: .notFound
@@ -252,5 +289,16 @@ final class Client: Sendable {
             printable(problem.code ?? "http.\(status)"),
             printable(problem.detail ?? problem.title ?? "the node answers \(status)"),
             hint: problem.hint.map(printable), exit: exit)
+    }
+}
+
+extension String {
+    /// A URL as messages show it.
+    var withoutPassword: String {
+        let start = firstRange(of: "://")?.upperBound ?? startIndex
+        guard let end = lastIndex(of: "@"), start < end,
+            let colon = self[start..<end].firstIndex(of: ":")
+        else { return self }
+        return self[...colon] + "PASSWORD" + self[end...]
     }
 }

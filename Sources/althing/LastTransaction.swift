@@ -57,7 +57,9 @@ struct LastTransaction: Codable {
         _ result: TransactionJSON, _ chain: ChainJSON, asked: Timestamp, recipients: [AddressJSON]?,
         _ options: ClientOptions
     ) {
-        guard let node = try? options.address(), let height = result.height else { return }
+        guard let node = try? options.address().withoutPassword, let height = result.height else {
+            return
+        }
         let last = LastTransaction(
             node: node, timeMs: .now, sender: result.sender, sequence: result.sequence,
             height: height, chain: chain, askedMs: asked, recipients: recipients)
@@ -81,7 +83,7 @@ extension LastTransaction {
         guard options.sends, options.signingKeys == nil, options.feePayer == nil,
             let text = try? GivenText.read(file: LastTransaction.file(home)),
             let last = try? JSONDecoder().decode(LastTransaction.self, from: Data(text.utf8)),
-            last.node == (try options.client.address()),
+            last.node == (try options.client.address().withoutPassword),
             let sender = try? Keystore.open(home: home).address(named: try options.from()),
             let chain = try? ChainInfo(last.chain), chain.text(sender) == last.sender.text,
             last.timeMs <= now, last.blocks(chain, now: now) <= LastTransaction.blocksMax,

@@ -13,8 +13,8 @@ enum NextCommand {
         arguments: [String] = Array(CommandLine.arguments.dropFirst())
     ) -> String {
         let from = senders.map { ["--from", $0.joined(separator: ",")] } ?? []
-        let flags = isOfHome ? ["--home"] : ["--home", "--node"]
-        return Shell.command(words + from + given(flags, in: arguments))
+        let node = isOfHome ? [] : given(["--node"], in: arguments).map(\.withoutPassword)
+        return Shell.command(words + from + given(["--home"], in: arguments) + node)
     }
 
     /// What starts the node that was asked, if the home of this call is the node's own.

@@ -39,7 +39,7 @@ enum Imports {
         ]),
         "Sources/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
         "Sources/AlthingClient": pure.union(system).union([
-            "API", "Chain", "FoundationNetworking", "LightClient", "StateTree",
+            "API", "AlthingCurl", "Chain", "FoundationNetworking", "LightClient", "StateTree",
         ]),
         "Sources/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",

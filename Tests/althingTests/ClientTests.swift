@@ -43,43 +43,23 @@ import Testing
         #expect(try Client(base: text).base == "http://127.0.0.1:7070")
     }
 
-    private static func plain(_ address: String) throws -> PlainRequest {
-        var request = URLRequest(url: try #require(URL(string: address)))
-        request.httpMethod = "POST"
-        request.httpBody = Data("ab".utf8)
-        return try #require(PlainRequest(request))
-    }
-
-    @Test func `a request to an IPv6 address has its host in brackets`() throws {
-        let plain = try Self.plain("http://[2001:db8::1]:7070/v1/txs?wait=final")
-        let text = String(decoding: plain.bytes, as: UTF8.self)
-        #expect(text.hasPrefix("POST /v1/txs?wait=final HTTP/1.1\r\nHost: [2001:db8::1]:7070\r\n"))
-        #expect(text.hasSuffix("\r\n\r\nab"))
-        let other = URLRequest(url: try #require(URL(string: "http://127.0.0.1:7070/")))
-        #expect(PlainRequest(other) == nil)
-    }
-
     @Test(
         arguments: [
-            ("HTTP/1.1 429 Too Many\r\nRetry-After: 2\r\nContent-Length: 2\r\n\r\n{}", "{}"),
-            (
-                "HTTP/1.1 429 No\r\nretry-after:2\r\nTransfer-Encoding: chunked\r\n\r\n"
-                    + "1\r\n{\r\n1;a=b\r\n}\r\n0\r\n\r\n", "{}"
-            ),
-            ("HTTP/1.1 429 No\r\nContent-Length: 3\r\n\r\n{}", nil),
-            ("HTTP/1.1 429 No\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{", nil),
-            ("HTTP/1.1 429 No", nil), ("SSH-2.0\r\n\r\n", nil),
-        ] as [(String, String?)])
-    func `an answer from an IPv6 address is whole or an error`(text: String, body: String?) throws {
-        let plain = try Self.plain("http://[::1]/")
-        guard let body else {
-            #expect(throws: URLError.self) { try plain.read(Data(text.utf8)) }
-            return
-        }
-        let (data, response) = try plain.read(Data(text.utf8))
-        #expect(String(decoding: data, as: UTF8.self) == body)
-        #expect(response?.statusCode == 429)
-        #expect(response?.value(forHTTPHeaderField: "Retry-After") == "2")
+            ("http://u:p%40@a.test", "https://a.test/v1/x", "https://u:p%40@a.test/v1/x"),
+            ("https://u:p@a.test", "/api/v1/x", "https://u:p@a.test/api/v1/x"),
+            ("https://u:p@a.test", "https://b.test/v1/x", "https://b.test/v1/x"),
+            ("https://u:p@a.test", "https://a.test:81/v1/x", "https://a.test:81/v1/x"),
+            ("https://a.test", "http://a.test/v1/x", nil),
+            ("http://a.test", "http://b.test/reboot", nil),
+            ("http://a.test", "http://localhost/v1/x", nil),
+            ("http://a.test", "file://a.test/v1/x", nil),
+        ] as [(String, String, String?)])
+    func `a redirect may only move the API`(base: String, location: String, expected: String?)
+        throws
+    {
+        let source = try #require(URL(string: base + "/v1/x"))
+        let target = try? Redirect.target(location, from: source, path: "/v1/x")
+        #expect(target?.absoluteString == expected)
     }
 
     @Test func `text from a chain cannot steer a terminal`() {

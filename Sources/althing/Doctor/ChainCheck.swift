@@ -168,7 +168,7 @@ struct ChainCheck {
     private func explain(
         _ own: Genesis, beside hash: Digest, _ client: Client, _ checkup: inout Checkup
     ) async {
-        let node = "the node at \(client.base)"
+        let node = "the node at \(client.displayedBase)"
         guard own.continuation?.genesisHash != hash else {
             return checkup.unknown(
                 "others", "\(node) is left on the old chain, which this home's continues")

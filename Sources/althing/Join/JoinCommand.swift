@@ -123,7 +123,8 @@ extension NodeCommand {
             // Only a node of 0.1 does not say it.
             guard status.oldestHeight != nil else {
                 throw CommandError(
-                    "node.outdated", "the node at \(client.base) is too old to be joined by",
+                    "node.outdated",
+                    "the node at \(client.displayedBase) is too old to be joined by",
                     hint: "name another, or make the home from a genesis file",
                     exit: .refused)
             }

@@ -48,7 +48,7 @@ struct MonitorSource {
         self.client = client
         self.voter = voter
         self.home = home
-        facts = MonitorFacts(node: client.base)
+        facts = MonitorFacts(node: client.displayedBase)
     }
 
     /// Asks once; what cannot be had stays as it was.

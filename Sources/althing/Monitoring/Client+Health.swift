@@ -18,10 +18,8 @@ extension Client {
     }
 
     private func body(at path: String) async throws -> Data {
-        guard let url = URL(string: base + path) else { throw URLError(.badURL) }
-        var request = URLRequest(url: url)
-        request.timeoutInterval = 10
-        if let plain = PlainRequest(request) { return try await plain.answer().0 }
-        return try await URLSession.shared.data(for: request).0
+        guard let url = URL(string: base + path), let node = NodeConnection(base, patience: 10)
+        else { throw URLError(.badURL) }
+        return try await node.reply(to: URLRequest(url: url)).body
     }
 }

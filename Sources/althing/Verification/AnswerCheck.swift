@@ -50,7 +50,8 @@ actor AnswerCheck {
             self.chain = chain
         } catch let error as LightClientError {
             throw CommandError(
-                "proof.refused", "the proof of \(node.base) does not hold: \(error.sentence)",
+                "proof.refused",
+                "the proof of \(node.displayedBase) does not hold: \(error.sentence)",
                 hint: error.advice, exit: .refused)
         } catch  where !(error is CommandError) {
             return try giveUp("its proof for \(target) is none that this program knows")
