@@ -96,7 +96,7 @@ struct Profile: Equatable {
     /// Where the API of the node is whose home this is.
     static func ownNode(home: String?) -> String? {
         let file = NodeHome(Home.path(home)).configuration
-        guard let text = try? String(contentsOfFile: file, encoding: .utf8),
+        guard let text = try? GivenText.read(file: file),
             let settings = try? NodeConfiguration.load(toml: text, environment: [:]).0
         else { return nil }
         let isEverywhere = ["0.0.0.0", "::", "[::]"].contains(settings.api.host)

@@ -35,7 +35,7 @@ struct ProfileCommand: ParsableCommand {
             ])
             options.output.show(json, id: node) {
                 [
-                    "home    \(Home.path(options.home))", "node    \(node)",
+                    "home    \(Home.path(options.home))", "node    \(node.withoutPassword)",
                     "from    \(from ?? "each command names it")", "prefix  \(prefix)",
                 ]
             }
@@ -74,6 +74,11 @@ struct ProfileCommand: ParsableCommand {
         }
 
         func run() async throws {
+            // If this fails, so does the write, which reports it.
+            try? FileManager.default.createDirectory(
+                atPath: Home.path(home), withIntermediateDirectories: true)
+            let lock = EditLock(Profile.file(home: home))
+            defer { lock?.release() }
             var profile = try Profile.read(home: home)
             if let node {
                 let client = node.isEmpty ? nil : try Client(base: node, patience: 5)
@@ -112,10 +117,7 @@ struct ProfileCommand: ParsableCommand {
 
         private func write(_ profile: Profile) throws {
             let file = Profile.file(home: home)
-            let before = (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
-            // Without the folder the file cannot be written, which is what the person is told.
-            try? FileManager.default.createDirectory(
-                atPath: Home.path(home), withIntermediateDirectories: true)
+            let before = (try? GivenText.read(file: file)) ?? ""
             try profile.written(into: before).save(as: file)
         }
     }

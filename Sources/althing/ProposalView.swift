@@ -11,6 +11,8 @@ struct ProposalView {
     var book: AssetBook
     /// By which the arguments of calls are told in words.
     var interfaces: [Digest: ContractInterface] = [:]
+    /// The recipients of payments that are contracts.
+    var paidContracts: [String] = []
 
     // MARK: One line
 
@@ -226,6 +228,9 @@ struct ProposalView {
             lines.append("contract  \(chain.text(contract))")
         }
         return lines
+            + paidContracts.map {
+                "warning   \(printable($0)) is a contract; tokens sent without a call are usually lost"
+            }
             + proposal.conditions.map { "only if   \(text.condition($0))" }
     }
 
@@ -377,6 +382,13 @@ extension ProposalView {
         view.interfaces = await client.interfaces(for: proposal.actions)
         view.book = try await book.adding(in: proposal.actions, view.interfaces, client)
             .adding(in: proposal, client)
+        let recipients = JSON(sent: proposal.actions).values(named: "recipient").compactMap(\.text)
+        for address in Set(recipients).sorted() where !proposal.isOver {
+            guard (try? await client.trusting.get(Routes.contract, address)) != nil else {
+                continue
+            }
+            view.paidContracts.append(address)
+        }
         return view
     }
 }

@@ -120,6 +120,8 @@ final class TransactionBuilder {
     ) async throws -> [TransactionJSON] {
         var failures = GroupFailures(of: senders.count)
         var plans: [TransactionPlan] = []
+        let lock = options.file == nil ? nil : SavedLanes.lock(home: options.client.home)
+        defer { lock?.release() }
         for sender in senders {
             try await failures.collect(of: sender) {
                 plans.append(
@@ -144,6 +146,7 @@ final class TransactionBuilder {
         }
         if let file = options.file {
             try write(plans, to: file)
+            for plan in plans { reserveLane(of: plan, for: file) }
             try failures.check()
             return []
         }
@@ -336,6 +339,19 @@ final class TransactionBuilder {
         try Self.write(lines, to: file)
         guard file != "-" else { return }
         options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
+    }
+
+    private func reserveLane(of plan: TransactionPlan, for file: String) {
+        guard let (others, warnings) = plan.reservation else { return }
+        let saved = plan.transaction
+        let slot = SavedLanes.Slot(
+            lane: saved.lane, sequence: saved.sequence, validUntil: saved.validUntil,
+            expiresAt: saved.expiresAt,
+            file: SavedLanes.absolutePath(file))
+        SavedLanes(of: saved.sender, chain, home: options.client.home).record(others + [slot])
+        for warning in warnings {
+            Console.note("warning: the account has no free lane: \(warning)")
+        }
     }
 
     /// Writes a transaction that others can read and sign.

@@ -11,7 +11,8 @@ struct TransactionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tx", abstract: "Show, wait for, make and submit transactions.",
         subcommands: [
-            Show.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self, Cancel.self,
+            Show.self, Status.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self,
+            Cancel.self,
         ])
 
     struct Show: AsyncParsableCommand {
@@ -27,12 +28,10 @@ struct TransactionCommand: ParsableCommand {
 
         func run() async throws {
             let options = reading.client
-            if (try? TransactionCommand.digest(hash)) == nil,
-                FileManager.default.fileExists(atPath: hash) || hash.contains(".")
-            {
+            if TransactionCommand.isFile(hash) {
                 let shared = try SharedTransaction(file: hash)
                 let view = try await SignerView(of: shared, reading)
-                if let error = CommandError.spent(try await view.show(shared)) { throw error }
+                try await view.show(shared)
                 for one in shared.invalid { Console.note("warning: \(one) is not valid") }
                 return view.report(shared, in: hash, options.output)
             }
@@ -44,7 +43,8 @@ struct TransactionCommand: ParsableCommand {
             let view = TransactionView(
                 chain: chain, names: NameBook(chain, home: options.home),
                 book: try await AssetBook(chain).adding(
-                    in: transaction.actions, interfaces, client),
+                    in: transaction.actions, interfaces, client
+                ).adding(in: transaction.events, client),
                 interfaces: interfaces)
             options.output.show(transaction, id: hash.hex) { view.lines(transaction.value) }
         }
@@ -174,9 +174,19 @@ struct TransactionCommand: ParsableCommand {
                 if !options.quiet { show() }
                 let earlier = try? await client.trusting.get(Routes.transaction, signed.id).value
                 if let earlier, earlier.status == "failed" {
+                    Console.note("this transaction has already failed; a retry needs a new file")
                     try TransactionView.checkSuccess(earlier)
+                } else if earlier?.height != nil {
+                    options.output.note([
+                        "this transaction has already succeeded; it is not repeated"
+                    ])
                 }
-                try await client.send(signed)
+                do {
+                    try await client.send(signed)
+                } catch let error as CommandError {
+                    try await client.checkIsUsable(signed.transaction, dryRun: error.code)
+                    throw error
+                }
                 if options.quiet { show() }
                 for address in signed.transaction.createdAccounts {
                     let text = try await ChainInfo(client).text(address)
@@ -195,7 +205,7 @@ struct TransactionCommand: ParsableCommand {
             let parties = try await shared.parties(client, chain)
             let trial = try await client.simulate(shared.transaction)
             guard let signed = shared.signed(parties) else {
-                if let error = CommandError.spent(trial.code) { throw error }
+                try await client.checkIsUsable(shared.transaction, dryRun: trial.code)
                 let names = NameBook(chain, home: options.home)
                 let missing = parties.missing(beside: shared.keys, for: shared.transaction, names)
                 throw CommandError(
@@ -203,11 +213,13 @@ struct TransactionCommand: ParsableCommand {
                     hint: "each adds a signature with the command `tx sign`", exit: .refused)
             }
             // The very same bytes may be sent again: a script asks so what became of them.
-            if let error = CommandError.spent(trial.code) ?? failure(of: trial.value),
+            if trial.code != "ok",
                 (try? await client.trusting.get(Routes.transaction, signed.id)) == nil
             {
-                throw error
+                try await client.checkIsUsable(shared.transaction, dryRun: trial.code)
+                if let error = failure(of: trial.value) { throw error }
             }
+            if !force, let error = await client.orderError(for: shared.transaction) { throw error }
             return [signed.encoded()]
         }
 

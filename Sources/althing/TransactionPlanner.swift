@@ -11,6 +11,9 @@ struct TransactionPlan {
     /// The actions of a transaction, for the highest fee that it may have and the sender's balance.
     typealias Actions = (_ maxFee: Amount, _ balance: Amount) throws -> [Action]
 
+    /// For a transaction that was given a lane: the other saved files, and the lane's drawbacks.
+    typealias Reservation = (others: [SavedLanes.Slot], warnings: [String])
+
     /// The name of the sender's first key, or its address.
     let sender: String
     var transaction: Transaction
@@ -23,6 +26,7 @@ struct TransactionPlan {
     let keys: [KeyEntry]
     /// Whether it takes the place of a transaction that waits.
     var replaces = false
+    var reservation: Reservation?
 
     /// Whether the node's pool would not take it at the least price.
     var isUnwelcome: Bool { simulation.pool != nil }
@@ -71,6 +75,7 @@ struct TransactionPlanner {
         var payer: Address?
         var parties = Parties()
         var keys: [KeyEntry] = []
+        var reservation: TransactionPlan.Reservation?
 
         init(sequence: UInt64, balance: Amount, after height: Height, blocks: UInt64 = 0) {
             let validity = TransactionPlanner.validityHeights
@@ -157,7 +162,7 @@ struct TransactionPlanner {
         var plan = TransactionPlan(
             sender: name, transaction: transaction, simulation: simulation,
             balance: standing.balance, actions: actions, parties: standing.parties,
-            keys: standing.keys)
+            keys: standing.keys, reservation: standing.reservation)
         plan.transaction.gasLimit = min(
             GasTrial.limit(simulated: simulation.gasUsed.value, of: transaction.actions),
             chain.parameters.blockGasLimit)
@@ -179,7 +184,7 @@ struct TransactionPlanner {
             return simulation.hint
         }
         return (simulation.hint.map { $0 + " " } ?? "")
-            + "If the key signs for another account, name that one with --from."
+            + "If the key signs for another account (see `account list`), pass that to --from."
     }
 
     /// The ledger's refusal names no topics, so the program finds them by the same rules.
@@ -272,6 +277,7 @@ struct TransactionPlanner {
         if options.valid != nil || isShared && options.file != nil {
             try await prolong(&standing, of: account, at: sender, after: status.value)
         }
+        if session != nil || cancelled != nil { standing.reservation = nil }
         if let session {
             standing.lane = session.lane
             standing.sequence = try await sequence(of: sender, lane: session.lane)
@@ -297,7 +303,8 @@ struct TransactionPlanner {
         if let stranger = named.first(where: { !isOfAccount($0) }) {
             throw CommandError(
                 "tx.wrong_signers", "the key \(stranger.name) does not sign for \(name)",
-                hint: "`\(NextCommand.text(["account", "show", name]))` lists the keys that do")
+                hint: "`\(NextCommand.text(["account", "show", name]))` lists the keys that do; "
+                    + "a session key may have expired or been revoked")
         }
         return named + all.filter { !isOfAccount($0) }
     }
@@ -338,18 +345,25 @@ struct TransactionPlanner {
         standing.validUntil = status.height.advanced(by: blocks)
         // The ledger lets only a transaction of lane 0 be valid for longer.
         guard blocks <= most else { return }
-        let (live, reserved) = (
-            try await liveLanes(of: address), (account.sessions ?? []).map(\.lane)
-        )
-        // An account that may open no more goes on in the lane that lives longest.
-        let last = live.filter { !reserved.contains($0.lane) }.max { $0.validUntil < $1.validUntil }
-        if live.count >= Limits.lanesPerAccountMax, let last {
-            (standing.lane, standing.sequence) = (last.lane, last.pendingSequence.value)
-        } else {
-            (standing.lane, standing.sequence) = (
-                Self.freeLane(beside: live.map(\.lane) + reserved), 0
-            )
+        let live = try await liveLanes(of: address)
+        let outstanding = SavedLanes(of: address, chain, home: options.client.home)
+            .outstanding(beside: live, at: status)
+        let slot = LaneChoice(
+            for: status.height...standing.validUntil, live: live, saved: outstanding,
+            sessions: (account.sessions ?? []).map(\.lane),
+            path: options.file.flatMap(SavedLanes.absolutePath))
+        // A transaction that is sent now cannot wait for a file, so it stays in lane 0.
+        guard slot.warning == nil || options.file != nil else { return }
+        var warnings = slot.warning.map { [$0] } ?? []
+        let left = slot.validUntil.lowered(by: status.height.value).value
+        if slot.validUntil < standing.validUntil, left < chain.blocks(in: span) {
+            let end = max(.now, status.timeMs).advanced(by: left * chain.parameters.blockInterval)
+            standing.expiresAt = standing.expiresAt.map { min($0, end) }
+            warnings.append("the file expires early, with its lane, on \(WhenText.time(end))")
         }
+        (standing.lane, standing.sequence) = (slot.lane, slot.sequence)
+        standing.validUntil = slot.validUntil
+        standing.reservation = (outstanding, warnings)
     }
 
     func liveLanes(of account: Address) async throws -> [LaneJSON] {

@@ -70,6 +70,6 @@ struct TransactionView {
             transaction.code ?? "tx.failed",
             transaction.error.map(printable) ?? "the transaction failed on the chain",
             hint: (transaction.hint.map { printable($0) + " " } ?? "")
-                + "Its fee was charged, nothing else happened.")
+                + "Its fee was charged, and none of its actions took effect.")
     }
 }

@@ -42,7 +42,9 @@ struct TransactionWaiter {
                 if TransactionWaiter.curable.contains(error.code), let sent {
                     try? await client.send(sent)
                 }
-            } catch let error as CommandError where error.exit == .notReached {
+            } catch let error as CommandError
+                where error.exit == .notReached || error.code.hasPrefix("http.5")
+            {
                 reason = "the node does not answer"
             }
             guard clock.now < deadline else {
@@ -99,6 +101,8 @@ struct TransactionWaiter {
         guard let status = try? await client.get(Routes.status) else { return }
         let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
         guard time != nil || status.height > validUntil else { return }
+        // It may have been included in the meantime, or in a block that is pruned by now.
+        guard (try? await client.status(of: sent).status) ?? .expired == .expired else { return }
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and is in no block",

@@ -46,13 +46,17 @@ struct AccountCommand: ParsableCommand {
                 lines += text.rights(of: account.value)
             }
             options.output.show(account, id: address) { lines }
+            guard !options.quiet else { return }
+            let keys = (try? Keystore.open(home: options.home).entry(self.account)).map { [$0] }
+            await KeyAccounts.note(
+                keys ?? [], except: [address], client, NameBook(chain, home: options.home))
         }
     }
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "Show the accounts of the keys here, and the contacts that they sign for.",
+            abstract: "Show the accounts of the keys here, and find others that they sign for.",
             discussion: "Example:\n  althing account list")
 
         @OptionGroup var options: ClientOptions
@@ -85,6 +89,10 @@ struct AccountCommand: ParsableCommand {
                     chain.texts(account.answer.balances).joined(separator: ", "),
                 ]
             }
+            guard !options.quiet else { return }
+            await KeyAccounts.note(
+                try keystore.readableEntries(), except: list.map(\.answer.address.text), client,
+                NameBook(chain, home: options.home))
         }
     }
 }

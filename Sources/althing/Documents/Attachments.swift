@@ -18,12 +18,21 @@ struct Attachments {
         files = try paths.map { path in
             let limit = Int(Document.bytesMax)
             let bytes = try GivenText.bytes(file: path, atMost: limit, missing: "file.read")
-            let name = URL(fileURLWithPath: path).lastPathComponent
+            let name = Self.name(of: path)
             guard let whole = WholeDocument(name: name, bytes: bytes) else {
                 throw CommandError("file.too_long", "\(path) has more than 10 MiB", exit: .usage)
             }
             return (path, whole)
         }
+    }
+
+    /// The file's name, shortened before its extension to the chain's limit.
+    static func name(of path: String) -> String {
+        let url = URL(fileURLWithPath: path)
+        let ending = (1...8).contains(url.pathExtension.utf8.count) ? "." + url.pathExtension : ""
+        var stem = url.lastPathComponent.dropLast(ending.count)
+        while stem.utf8.count + ending.utf8.count > Document.nameBytesMax { stem.removeLast() }
+        return stem + ending
     }
 
     /// Refuses what the chain would, before anything is encoded: a long name has no encoding.

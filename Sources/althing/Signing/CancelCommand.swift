@@ -1,7 +1,7 @@
 import API
 import ArgumentParser
 import Chain
-import Codec
+import Cryptography
 import Terminal
 
 extension TransactionCommand {
@@ -23,7 +23,7 @@ extension TransactionCommand {
 
         func run() async throws {
             let (client, chain) = try await options.client.connect()
-            var target = try await read(client, chain)
+            var target = try await TransactionCommand.saved(in: file, client, chain).transaction
             guard
                 try options.sender.map({ try chain.address($0, home: options.client.home) })
                     ?? target.sender == target.sender
@@ -37,32 +37,19 @@ extension TransactionCommand {
             {
                 target.sequence = max(target.sequence, lane.sequence.value)
             }
-            if let error = CommandError.spent(try await client.simulate(target).code) {
-                throw error
-            }
+            try await client.checkIsUsable(target, dryRun: try await client.simulate(target).code)
+            if let error = await client.orderError(for: target) { throw error }
             builder.planner.cancelled = target
             try await builder.send(
-                [.transfer(to: target.sender, asset: .native, amount: Amount(1))],
+                [.cancellation(by: target.sender)],
                 summary: "cancel \(printable(file)) with a transfer to the account itself")
         }
+    }
+}
 
-        private func read(_ client: Client, _ chain: ChainInfo) async throws -> Transaction {
-            let bytes = try GivenText.bytes(fileOrInput: file, atMost: GivenText.smallBytesMax)
-            if let shared = try SharedTransaction(file: file, bytes) {
-                // Rejects a file of another chain.
-                _ = try await shared.parties(client, chain)
-                return shared.transaction
-            }
-            let all = Submit.transactions(in: bytes)
-            guard all.count == 1, let signed = try? SignedTransaction(decoding: all[0]),
-                signed.transaction.chainID == chain.chainID
-            else {
-                throw CommandError(
-                    "tx.malformed", "\(file) is not a single transaction of \(chain.chainID)",
-                    hint: "name a file that --save or --write-to wrote for one sender", exit: .usage
-                )
-            }
-            return signed.transaction
-        }
+extension Action {
+    /// Uses up a sequence and changes nothing else.
+    static func cancellation(by sender: Address) -> Action {
+        .transfer(to: sender, asset: .native, amount: Amount(1))
     }
 }

@@ -147,25 +147,3 @@ extension SharedTransaction {
             exit: .usage)
     }
 }
-
-extension CommandError {
-    /// Why a file can never be sent, by the code of its refusal; nil for another code.
-    static func spent(_ code: String?) -> CommandError? {
-        if code == "tx.expired" {
-            return CommandError(
-                "tx.expired", "the file has expired",
-                hint: "unless a copy of it was sent in time, write a new file")
-        }
-        if let code, ["account.rights_changed", "account.rights_version_missing"].contains(code) {
-            return CommandError(
-                code, "the file was not signed for the account's current keys and guardians",
-                hint: "review them with `account show`, then write a new file")
-        }
-        guard code == "tx.sequence_too_low" else { return nil }
-        return CommandError(
-            "tx.sequence_too_low",
-            "its place in the lane is used: most likely a copy of it was sent or it was "
-                + "cancelled, seldom another file that drew the same lane",
-            hint: "look at the account before you write a new file, or it may pay twice")
-    }
-}

@@ -73,9 +73,8 @@ struct SignerView {
 
     /// Writes what the transaction does and who has signed, for the person.
     ///
-    /// - Returns: the code of the dry run; nil without a node.
-    @discardableResult
-    func show(_ shared: SharedTransaction) async throws -> String? {
+    /// - Throws: also if the file can never be submitted.
+    func show(_ shared: SharedTransaction) async throws {
         let transaction = shared.transaction
         let actions = transaction.actions.map { ActionJSON($0, chain.description) }
         let interfaces = await client?.interfaces(for: actions) ?? [:]
@@ -99,13 +98,16 @@ struct SignerView {
             try await TransactionBuilder.movements(trial.events, book, names, client)
                 .forEach(Console.note)
             TransactionBuilder.effects(of: trial.events).forEach(Console.note)
+            if let error = await client.orderError(for: transaction) {
+                warnings.append(error.message)
+            }
             warnings += (trial.warnings ?? []).map(printable)
         }
         try await facts(of: shared).forEach(Console.note)
         let outcome = trial.map { names.relabel(printable($0.error ?? $0.code)) }
         Console.note("  dry run      \(outcome ?? "none, since no node was asked")")
         for warning in warnings { Console.note("warning: " + warning) }
-        return trial?.code
+        try await client?.checkIsUsable(transaction, dryRun: trial?.code)
     }
 
     /// What the node calls the proposals and validators that the bytes name by number and address.
@@ -149,9 +151,12 @@ struct SignerView {
             end += isFar ? ", for ever" : ", \(WhenText.time(.now.advanced(by: span))) or later"
         }
         let memo = printable(String(decoding: transaction.memo, as: UTF8.self))
+        let isCancellation = transaction.actions == [.cancellation(by: transaction.sender)]
         let rows: [(String, String?)] = [
             ("from", names.long(chain.text(transaction.sender))),
             ("chain", "\(transaction.chainID.text), genesis \(shared.genesisHash.hex.prefix(16))…"),
+            ("lane", "\(transaction.lane), sequence \(transaction.sequence)"),
+            ("cancels", isCancellation ? "any other file with this lane and sequence" : nil),
             ("fee payer", transaction.otherPayer.map { names.long(chain.text($0)) }),
             ("highest fee", chain.text(transaction.maxFee)), ("valid until", end),
             ("rights", transaction.rightsVersion.map { "version \($0); a key change voids it" }),

@@ -32,7 +32,7 @@ extension TransactionCommand {
                     "tx.wrong_signers", "the key \(key) does not sign for the account",
                     hint: "`\(NextCommand.text(["tx", "show", file]))` says who is missing")
             }
-            if let error = CommandError.spent(try await view.show(shared)) { throw error }
+            try await view.show(shared)
             if !yes { try view.confirm() }
             shared.sign(with: try keystore.signingKey(named: key, password: password))
             try TransactionBuilder.write([shared.text], to: file)

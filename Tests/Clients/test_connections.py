@@ -1,0 +1,155 @@
+import base64
+import contextlib
+import http.client
+import itertools
+import os
+import signal
+import socket
+import ssl
+import subprocess
+import threading
+import time
+import unittest
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from cli import quiet, run
+
+NODE = os.environ["ALTHING_NODE"]
+PORTS = itertools.count(int(os.environ["FIRST_PORT"]) + 150)
+SEND = ("send", "bob", "1alt", "--from", "alice", "--node")
+
+
+def reply(request, status, body=b"", **headers):
+    request.send_response(status)
+    for name, text in headers.items():
+        request.send_header(name.replace("_", "-"), text)
+    request.end_headers()
+    request.wfile.write(body)
+
+
+def relay(request, lose_response=False):
+    with contextlib.closing(http.client.HTTPConnection(NODE.removeprefix("http://"))) as node:
+        node.request(request.command, request.path, request.body)
+        response = node.getresponse()
+        if lose_response:
+            reply(request, 524)
+        else:
+            reply(request, response.status, response.read())
+
+
+def drip(request):
+    """Returns when the client disconnects."""
+    reply(request, 200, Content_Type="text/event-stream")
+    with contextlib.suppress(OSError):
+        while True:
+            request.wfile.write(b":\n")
+            time.sleep(0.1)
+
+
+class ConnectionTests(unittest.TestCase):
+    def serve(self, respond, host="127.0.0.1", tls=None):
+        class Handler(BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.body = self.rfile.read(int(self.headers["Content-Length"] or 0))
+                respond(self)
+
+            def do_POST(self):
+                self.do_GET()
+
+            def log_message(self, *_):
+                pass
+
+        class Server(ThreadingHTTPServer):
+            address_family = socket.AF_INET6 if ":" in host else socket.AF_INET
+
+        server = Server((host.strip("[]"), next(PORTS)), Handler)
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return f"{'https' if tls else 'http'}://{host}:{server.server_port}"
+
+    def test_redirects_keep_the_body_and_end(self):
+        for status in (301, 308):
+            quiet(*SEND, self.serve(lambda r, s=status: reply(r, s, Location=NODE + r.path)))
+        loop = self.serve(lambda r: reply(r, 302, Location=r.path))
+        self.assertIn("too many redirects", run(*SEND, loop, code=5).stderr)
+
+    def test_lost_response_invites_no_second_payment(self):
+        url = self.serve(lambda r: relay(r, r.path.split("?")[0] == "/v1/txs"))
+        quiet(*SEND, url)
+        quiet(*SEND, url, "--save", "lost.json")
+        self.assertIn("tx status", run("tx", "submit", "lost.json", "--node", url, code=1).stderr)
+
+    def test_password(self):
+        def guard(request):
+            if request.headers["Authorization"] == "Basic " + base64.b64encode(b"u:s@lt").decode():
+                relay(request)
+            else:
+                reply(request, 401, WWW_Authenticate='Basic realm="node"')
+
+        url = self.serve(guard)
+        self.assertIn("password", run(*SEND, url, code=1).stderr)
+        quiet(*SEND, url.replace("//", "//u:s%40lt@"))
+        broken = self.serve(lambda _: None).replace("//", "//u:secret@")
+        self.assertNotIn("secret", run(*SEND, broken, code=5).stderr)
+
+    def check_private_ca(self, host):
+        command = (
+            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key "
+            f"-out cert -subj /CN=node -addext subjectAltName=IP:{host.strip('[]')}"
+        )
+        subprocess.run(command.split(), check=True, capture_output=True)
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain("cert", "key")
+        url = self.serve(relay, host, tls)
+        self.assertIn("SSL_CERT_FILE", run(*SEND, url, code=5).stderr)
+        quiet(*SEND, url, SSL_CERT_FILE="cert")
+
+    def test_private_ca(self):
+        self.check_private_ca("127.0.0.1")
+
+    def test_ipv6(self):
+        try:
+            plain = self.serve(relay, "[::1]")
+        except OSError:
+            self.skipTest("this machine has no IPv6 loopback")
+        quiet(*SEND, plain)
+        self.check_private_ca("[::1]")
+
+    def test_local_requests_bypass_the_proxy(self):
+        quiet(*SEND, NODE, http_proxy=self.serve(lambda r: reply(r, 500)), no_proxy="", NO_PROXY="")
+
+    def test_trickling_response_meets_the_deadline(self):
+        self.assertIn("timed out", run("node", "status", "--node", self.serve(drip), code=5).stderr)
+
+    def test_open_releases_streams_and_stops(self):
+        closed = threading.Event()
+
+        def node(request):
+            if request.path == "/v1/stream":
+                drip(request)
+                closed.set()
+            else:
+                relay(request)
+
+        def stream():
+            browser = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+            browser.request("GET", "/v1/stream")
+            self.assertEqual(browser.getresponse().read(2), b":\n")
+            return contextlib.closing(browser)
+
+        port = next(PORTS)
+        words = ["open", "--no-browser", "--port", str(port), "--node", self.serve(node)]
+        with subprocess.Popen([os.environ["ALTHING"], *words], stdout=subprocess.PIPE) as server:
+            try:
+                server.stdout.readline()
+                with stream():
+                    self.assertFalse(closed.is_set())
+                self.assertTrue(closed.wait(30))
+                with stream():
+                    server.send_signal(signal.SIGINT)
+                    self.assertEqual(server.wait(30), 0)
+            finally:
+                server.kill()

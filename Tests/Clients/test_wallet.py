@@ -1,0 +1,63 @@
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from cli import quiet, run, value
+
+
+class WalletTests(unittest.TestCase):
+    def test_more_saved_files_than_lanes_all_pay(self):
+        def save(number):
+            file = f"pay{number}.json"
+            return file, run("send", "bob", "1alt", "--from", "carol", "--save", file).stderr
+
+        with ThreadPoolExecutor(2) as pool:
+            for numbers, queued in [(range(66), 2), (range(66, 70), 0)]:
+                saved = dict(pool.map(save, numbers))
+                last = [file for file, note in saved.items() if "before this file" in note]
+                self.assertEqual(len(last), queued)
+                for file in last:
+                    self.assertIn("tx.queued", run("tx", "submit", file, code=6).stderr)
+                files = [file for file in saved if file not in last] + last
+                for digest in [quiet("tx", "submit", file) for file in files]:
+                    quiet("tx", "wait", digest)
+        self.assertEqual(quiet("tx", "status", "pay69.json"), "succeeded")
+
+    def test_overwritten_drafts_block_nothing(self):
+        for _ in range(65):
+            quiet("send", "bob", "1alt", "--from", "grace", "--save", "draft.json")
+        quiet("tx", "wait", quiet("tx", "submit", "draft.json"))
+
+    def test_recovery_phrase_finds_a_rotated_account(self):
+        words = value("keys", "new", "laptop", "--unencrypted")["mnemonic"]
+        Path("words").write_text(words)
+        quiet("account", "authority", "--keys", "laptop", "--from", "dave")
+        home = ("--home", "restored")
+        quiet("keys", "import", "mine", "--file", "words", "--unencrypted", *home)
+        dave = quiet("keys", "show", "dave")
+        self.assertIn(dave, run("account", "list", *home).stderr)
+        self.assertIn(dave, run("account", "show", "mine", *home).stderr)
+        quiet("contacts", "add", "me", dave, *home)
+        quiet("send", "mine", "1alt", "--from", "me", *home)
+
+    def test_long_attachment_name_is_shortened(self):
+        name = "ж" * 45 + ".csv"
+        Path(name).write_text("1")
+        proposal = quiet("gov", "propose", "text", "Budget", "--attach", name, "--from", "frank")
+        self.assertEqual(value("gov", "show", proposal)["documents"][0]["name"], "ж" * 30 + ".csv")
+
+    def test_contract_events_are_decoded_and_voters_are_warned(self):
+        erin = ("--from", "erin")
+        gold = quiet("token", "create", "gold", "1000", *erin)
+        pool = quiet("contract", "deploy", "pool", gold, "native", *erin)
+        sent = value(
+            "contract", "call", pool, "add", "0", "--pay", f"8{gold}", "--pay", "2alt", *erin
+        )
+        (event,) = (each for each in sent["events"] if each["type"] == "contractEmitted")
+        self.assertEqual((event["name"], len(event["data"])), ("reserves", 48))
+        self.assertEqual(event["fields"][0], {"label": "x", "type": "u64", "value": "8000000"})
+        shown = run("tx", "show", sent["hash"], "-o", "table").stdout
+        self.assertIn("x: 8000000, y: 2000000", shown)
+        self.assertIn("amount=8 GOLD-1", shown)
+        proposal = quiet("gov", "propose", "spend", pool, "5alt", *erin)
+        self.assertIn("is a contract", run("gov", "show", proposal, "-o", "table").stdout)
