@@ -229,7 +229,7 @@ struct ProposalView {
         }
         return lines
             + paidContracts.map {
-                "warning   \(printable($0)) is a contract; tokens sent without a call are usually lost"
+                "warning   \(printable($0)) is a contract; plain payments to it are usually lost"
             }
             + proposal.conditions.map { "only if   \(text.condition($0))" }
     }

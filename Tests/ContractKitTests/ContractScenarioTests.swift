@@ -71,7 +71,7 @@ import Testing
         ("bob vesting claim 1 --pay", "is no amount"), ("bob sends zoe 1alt", "is no account"),
         ("bob sends carol 1gold", "there are alt"), ("bob sends carol 0.0000001alt", "decimal"),
         ("bob deploys vesting", "is taken"), ("bob deploys market as sends", "is taken"),
-        ("bob deploys vault", "neither"), ("later", "one duration"),
+        ("bob deploys vault", "is not this contract"), ("later", "one duration"),
         ("later 99999999d", "one duration"),
         ("bob migrates vesting market --pay 1alt", "no payment"),
     ])

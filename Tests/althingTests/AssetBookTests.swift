@@ -59,6 +59,6 @@ import Testing
     @Test func `the questions have a bound, and what is unknown keeps its number`() async throws {
         let book = try await AssetBook(chain).adding((0...200).map { AssetID($0) }, client)
         #expect(node.requests.count == AssetBook.questionsMax)
-        #expect(book.text(Amount(5), of: AssetID(7)) == "5 of asset 7")
+        #expect(book.text(Amount(5), of: AssetID(7)) == "5 base units of asset 7")
     }
 }
