@@ -103,7 +103,7 @@ class World:
         self.keys.append(name)
         return self.address(name)
 
-    def bring(self, device, name):
+    def bring(self, device, name, result="Your wallet is ready"):
         """Gives a device a key of the network's keystore; returns its public digits."""
         browser = self.browser
         self.on(device, "/wallet?new", "I have 24 words already")
@@ -112,7 +112,7 @@ class World:
         self.put("phrase", self.net.run("keys", "export", name, "-q"))
         self.put("name", name)
         self.press("Open it")
-        browser.wait("Your wallet is ready")
+        browser.wait(result)
         self.press("Open the wallet")
         browser.wait("Keys in this browser")
         return browser.text("[aria-labelledby=own]").split(f"{name} Ed25519")[1].split("\n")[1]
@@ -198,6 +198,7 @@ def found_group(world):
     world.press("Sign, then ask the others")
     browser.wait("Give the file or the link")
     world.follow("friend", "Your signature is missing")
+    browser.wait("Storage fee")
     world.press("Sign")
     world.send()
     world.press("Add the group to the wallet")
@@ -381,6 +382,7 @@ def restore_rotated_key(world):
     world.new_key("after")
     world.run("send", account, "70alt", "--from", "alice")
     world.run("account", "authority", "--keys", "after", "--from", "before")
+    world.bring("laptop", "before", "This key no longer controls its account")
     world.bring("phone", "after")
     assert account not in browser.text()
     world.look("restored")

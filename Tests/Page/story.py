@@ -180,7 +180,8 @@ def warm_up(browser, net):
         net.run("gov", "cancel", proposal, "--from", "alice", "-y")
 
     check_proposal("staking.minDelegation=3alt", "Your vote weighs\n\nNothing", WARM_UP)
-    check_proposal("gov.spendSmallDelay=1d", "stake has warmed up", "The deposit is complete")
+    check_proposal("gov.spendSmallDelay=1d", "cannot open before about", "The deposit is complete",
+                   "Come back when the vote opens")
     browser.check()
     # An open page reloads its data during a warp, which slows the warp down.
     browser.leave()
@@ -196,6 +197,7 @@ def decide(browser, net, name, value, period, timelock):
     browser.fill("Title", f"Use {value}")
     browser.press("Review my proposal")
     browser.wait("You propose")
+    browser.wait("Yes also needs")
     sign(browser, "Your proposal is there")
     browser.press("See all proposals")
     browser.wait("Holders with stake decide")

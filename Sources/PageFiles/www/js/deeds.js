@@ -11,7 +11,8 @@ import { addressBytes, amountOf, answers, asTyped, ballot, becomesFree, bold,
   caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
   holder, html, inFull, inUnits, learnCode, lentFor, maturedStake, me, monikers, pageProblem,
   paragraphs, outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
-  grouped, particulars, userText, who, whoText, written } from './kit.js';
+  depositLoss, earlyVoteText, grouped, particulars, userText, whileUnbonding, who, whoText,
+  written } from './kit.js';
 import { intents, likeness } from './intents.js';
 import { NumberError, parseInteger, parsePositiveAmount } from './numbers.js';
 import { protocolVersion } from './protocol.js';
@@ -130,9 +131,11 @@ async function risks(validator) {
   const staking = await get('staking');
   const cut = chain.parameter('staking.equivocationCut');
   return {
-    free: time(staking.exit.free.atMs), counts: date(staking.nextElection.expected.atMs),
+    free: html`about ${time(staking.exit.free.atMs)}`,
+    counts: date(staking.nextElection.expected.atMs),
     risk: ['You can lose', `If ${whoText(validator)} cheats, or did and it is found out now, at
-      least ${ratioPercent(cut)} of it is taken.`],
+      least ${ratioPercent(cut)} of it is taken. The loss grows with the offenders’ power:
+      at a third, you lose all of it.`],
   };
 }
 
@@ -156,7 +159,7 @@ export async function leave(query) {
   return {
     title: `You leave ${whoText(query.validator)}`,
     lead: `with ${amount === 'all' ? 'everything' : chain.exact(amount)}.`,
-    terms: [['Yours again', html`on <b>${free}</b>`, 'It earns and votes no more until then.']],
+    terms: [['Yours again', html`on <b>${free}</b>`, whileUnbonding]],
     after: [['You can put it back', 'until then, from the wallet'], risk],
     action: { type: 'undelegate', from: place(query), amount },
     command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
@@ -216,7 +219,7 @@ const about = (type, make) => async (query) => {
     action: { type, proposal: query.id, ...fields } };
 };
 
-const costRemark = 'Your stake stays where it is and goes on earning.';
+const costRemark = 'This does not move or lock your stake.';
 const sentences = (proposal) => [paragraphs(effects(proposal)), particulars(proposal)];
 
 const followers = ({ lent }) => lent.length > 0 && html`The part of
@@ -233,6 +236,7 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
       'This node shows another text than the one that is voted on.',
       'Open the page of another node.');
   }
+  const isOpen = proposal.status === 'voting';
   const unread = answer === 'yes' && caveat(await held(proposal));
   return {
     title: html`You vote <span class="${answer}">${answer}</span>`,
@@ -240,12 +244,14 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
     terms: [
       ['If it passes', [sentences(proposal), proposalDetails(proposal)]],
       unread && ['Before you sign', unread],
-      ['Your vote weighs', bold(chain.exact(weight.power)), !weight.ballot && followers(weight)],
+      isOpen && ['Your vote weighs', bold(chain.exact(weight.power)),
+        !weight.ballot && followers(weight)],
     ],
     costRemark,
     after: [
-      ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
-        'The latest answer counts.'],
+      isOpen && ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
+        proposal.rules.endsEarly ? 'The vote ends earlier if it passes.'
+          : 'The latest answer counts.'],
       ['You cannot hide it', `Everybody can see how ${whoText(me.address)} voted, for good.`],
     ],
     reason: 280,
@@ -257,23 +263,25 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
 const settledByTally = `settled by the current tally, as in a failed vote: a fifth goes to the
   treasury if the quorum is not met, and heavy opposition burns them.`;
 
-export const deposit = about('addDeposit', ({ id, deposit: { missing } }) => ({
+export const deposit = about('addDeposit', async ({ id, track, actions, deposit: { missing } }) => ({
   title: `You deposit ${chain.exact(missing)}`, fields: { amount: missing },
-  terms: [['It opens the vote', 'as soon as there is a free place']],
+  terms: [['It opens the vote', 'as soon as there is a free place',
+    await earlyVoteText({ track, actions })]],
   after: [['It comes back', `if enough people vote and do not refuse the proposal by far, or if it
     never comes to a vote`, protocolVersion(chain) >= 3
     && `If the proposer cancels the vote, deposits are ${settledByTally}`]],
   command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Your deposit is there',
 }));
 
-const claimDeposit = about('claimDeposit', ({ id }) => ({
+const claimDeposit = about('claimDeposit', ({ id, deposit }) => ({
   title: 'You take your deposit back', ...becomesFree, command: `gov claim ${id}`,
+  warning: depositLoss(deposit) && caution('care', depositLoss(deposit)),
 }));
 
 export const cancel = about('cancelProposal', ({ id, status }) => ({
   title: 'You withdraw your proposal', terms: [['Nobody can vote', 'on it any more']],
-  after: [['You lose', `your own deposit to the treasury, unless the proposal only waits for a
-    place`], status === 'voting' && protocolVersion(chain) >= 3
+  after: [['You lose', `your own deposit to the treasury, unless the deposit is complete and the
+    vote has not opened`], status === 'voting' && protocolVersion(chain) >= 3
     && ['Other deposits', `are ${settledByTally}`]],
   command: `gov cancel ${id}`, done: 'It is withdrawn',
 }));
@@ -324,6 +332,12 @@ async function tried(draft) {
   return simulation.proposals[0];
 }
 
+/** @param {import('./governance.js').Rules} rules */
+const thresholdText = ({ quorum, approve, minYes }) =>
+  `${ratioPercent(quorum)} of eligible stake must take part, and more than ${ratioPercent(approve)}
+  of the non-abstaining votes must be Yes.${
+    minYes.numerator > 0 ? ` Yes also needs ${ratioPercent(minYes)} of eligible stake.` : ''}`;
+
 function trackReason({ track, actions }, { rule }) {
   if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
     return ': with fewer validator seats, less stake can halt or control the chain';
@@ -338,6 +352,7 @@ export async function propose() {
   const proposal = await tried(draft);
   await Promise.all(proposal.actions.map(learnCode));
   const { rules, deposit, track, dryRun } = proposal;
+  const earlyVote = await earlyVoteText(proposal);
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
     title: 'You propose', lead: html`${userText(title)}.`,
@@ -348,10 +363,10 @@ export async function propose() {
       documents.length > 0 && ['Attachments', paragraphs(documents.map(({ name, length }) =>
         [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
         final. If others must sign too, upload them yourself on the proposal’s page.`],
+      earlyVote && ['Delayed start', earlyVote],
       ['The vote', html`lasts <b>${duration(rules.period)}</b>${rules.delay > 0
         && `, then holders can object for ${duration(rules.delay)}`}.`,
-        `${ratioPercent(rules.quorum)} of all stake must take part, and more
-          than ${ratioPercent(rules.approve)} of the answers must be yes. These are the rules of
+        `${thresholdText(rules)} These are the rules of
           “${track}”${trackReason(proposal, draft)}.`],
       mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
         second call: one more period, with a reduced quorum${
@@ -360,7 +375,7 @@ export async function propose() {
     ],
     after: [['You cannot change it',
       `Everybody votes on exactly this text. You can withdraw it until its first voting period
-      ends, and lose the deposit.`]],
+      ends. If the vote has opened, you then lose the deposit.`]],
     action: submission(draft, deposit.required), documents,
     // Files can say all that a form can.
     command: ['gov propose custom --file proposal.json',

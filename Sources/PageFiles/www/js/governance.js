@@ -38,6 +38,15 @@ export function eligibleVotes(chain, { nextElection }) {
   return `votes that open after a warm-up of about ${duration(warmUpMs)} (from about ${from})`;
 }
 
+/**
+ * Says when bonded stake can vote.
+ * @param {{parameter: (name: string) => unknown}} chain
+ */
+export function stakeVotes(chain) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  return warmUpMs ? `votes after a warm-up of ${duration(warmUpMs)}` : 'votes';
+}
+
 /** @typedef {{numerator: number, denominator: number}} Ratio */
 /** @typedef {{quorum: Ratio, approve: Ratio, minYes: Ratio}} Rules */
 /** @typedef {{yes: bigint, no: bigint, abstain: bigint, veto: bigint}} Votes */

@@ -1,9 +1,11 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
+import { chainNow } from './clock.js';
 import { expectsSecondCall, outflowWaitEnd } from './governance.js';
-import { amountOf, answerText, bar, bdi, caution, chain, date, duration, effects, exact, grouped,
-  html, icon, left, link, listed, me, paragraph, ratioPercent, small, soft, units, verdict, who,
-  whoText } from './kit.js';
+import { amountOf, answerText, bar, bdi, caution, chain, date, duration, effects, exact, get,
+  grouped, html, icon, left, link, listed, me, paragraph, ratioPercent, small, soft, units,
+  verdict, who, whoText } from './kit.js';
+import { protocolVersion } from './protocol.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -24,6 +26,40 @@ export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
 
 export const titled = (proposal, tone = 'quiet') =>
   link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
+
+const TREASURY_ACTIONS =
+  ['spend', 'stream', 'mint', 'createContract', 'callContract', 'migrateContract', 'setKeeper'];
+
+/** @param {{type: string, name?: string}} action */
+const concernsTreasury = ({ type, name }) =>
+  (type === 'setParameter' ? name.startsWith('treasury.') : TREASURY_ACTIONS.includes(type));
+
+/**
+ * Explains the wait for a vote that a new chain delays (“Early votes” in the governance manual).
+ * @param {{track: string, actions: {type: string}[]}} proposal
+ * @returns {Promise<string | null>} null if the rule does not apply, or the node cannot tell
+ */
+export async function earlyVoteText({ track, actions }) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  const version = protocolVersion(chain);
+  const isDelayed = (version >= 2 && actions.some(concernsTreasury))
+    || (version >= 3 && ['people', 'constitution'].includes(track));
+  const epoch = warmUpMs > 0 && isDelayed && await get('epochs/0').catch(() => null);
+  if (!epoch) return null;
+  const opensAtMs = (epoch.endTime ? Date.parse(epoch.endTime) : chainNow()) + 2 * warmUpMs;
+  return opensAtMs > chainNow() ? `This vote cannot open before about ${date(opensAtMs)}, because a
+    new chain waits for its members’ stake to warm up.` : null;
+}
+
+/**
+ * What the depositors lost in the vote, if anything.
+ * @param {{refund: string}} deposit
+ * @returns {string | undefined}
+ */
+export const depositLoss = ({ refund }) => ({
+  fourFifths: 'The quorum was not met, so a fifth of each deposit went to the treasury.',
+  none: 'The deposits were burned because of heavy opposition.',
+})[refund];
 
 /** A warning if the treasury's outflow limit delays the proposal's payment. */
 export function outflowWarning(proposal) {
@@ -79,7 +115,7 @@ const glyph = (lines) => html`<div class="glyph">${lines.map(({ parts, needed, i
 function mine({ mine: weight }) {
   if (!weight || !me) return '';
   if (weight.ballot) return `You voted ${answerText(weight.ballot.weights)}`;
-  if (weight.power === '0') return 'You have no stake in it';
+  if (weight.power === '0') return 'You have no eligible stake';
   const cast = weight.lent.filter(({ votes }) => votes);
   return cast.length ? `${cast.map(({ representative, votes }) =>
     `${whoText(representative)} voted ${answerText(votes)}`).join(', ')} for you`
@@ -91,7 +127,7 @@ function remark({ status, etaMs, failure, deposit, tally }) {
     : `Happens in ${left(etaMs).replace(' left', '')}${
       tally.secondCall?.started ? ', after a second call' : ''}`;
   if (status !== 'deposit') return '';
-  return deposit.missing === '0' ? 'Waits for a free place'
+  return deposit.missing === '0' ? 'Waiting for its vote to open'
     : `${chain.lacks(deposit.missing)} of the deposit missing`;
 }
 

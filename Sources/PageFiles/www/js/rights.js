@@ -1,5 +1,6 @@
 // Who may sign for an account, and what is about to change that.
 
+import { chainNow } from './clock.js';
 import { addressOfKey, addressText, amountOf, bdi, bold, button, caution, chain, date,
   exactDuration, fromHex, handOver, hasCrypto, html, inFull, keyring, link, mono, nameOf, paragraph,
   paragraphs, proven, series, small, who, whoText } from './kit.js';
@@ -69,7 +70,12 @@ export const review = ({ address: sender, rightsVersion }, title, done, command,
 export const authorityActions = (signers, guardians) =>
   [{ type: 'stopChange' }, { type: 'setAuthority', signers, guardians }];
 
-export const safety = ({ exit }) => `Bonded stake is safe until ${date(exit.free.atMs)}.`;
+/**
+ * The node's estimate can be too late: only the unbonding period is guaranteed.
+ * @param {{exit: {free: {atMs: number}}}} staking
+ */
+export const safety = ({ exit }) => `Bonded stake is safe until ${
+  date(Math.min(exit.free.atMs, chainNow() + Number(chain.parameter('staking.unbonding'))))}.`;
 
 /** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
 export function alerts(account, staking) {

@@ -12,6 +12,8 @@ export const topics = {
 };
 
 export const refund = 'It comes back if enough people vote and do not refuse this by far.';
+export const whileUnbonding = `It stops earning. It still counts in votes whose stake snapshot is
+  from before now.`;
 export const becomesFree =
   { terms: [['It becomes', 'free, to send or to stake']], done: 'It is yours' };
 

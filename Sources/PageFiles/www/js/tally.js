@@ -43,8 +43,8 @@ function linesOf({ totalPower, rules }, votes, isReduced) {
     return {
       id, name, isMet, needed: numerator / denominator,
       parts: parts.map((answer) => [answer, part(votes[answer], whole)]),
-      text: `${percent(value, whole)} of ${isApproval ? 'answers' : 'all stake'}, ${
-        ratioPercent(ratio)} needed`,
+      text: `${percent(value, whole)} of ${isApproval ? 'answers' : 'eligible stake'}, ${
+        id === 'approve' ? 'over ' : ''}${ratioPercent(ratio)} needed`,
       state: isMet ? '' : !isApproval ? lacks()
         : voiced ? 'Too few say yes' : 'Nobody has answered',
     };

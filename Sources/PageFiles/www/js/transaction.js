@@ -46,7 +46,9 @@ export const useful = (keys, sets, signed = []) => keys.reduce((added, key) =>
   (!among(signed, key) && sets.some((set) => among(set.keys, key)
     && weightOf(set, [...signed, ...added]) < set.threshold) ? [...added, key] : added), []);
 
-export const blockTime = async () => pace(await list('blocks', {}, 100)) || 500;
+/** The expected time between blocks. A burst of faster blocks does not last. */
+export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)) || 0,
+  Number(chain.parameter('consensus.blockInterval')));
 
 /**
  * Tries what an account asks for, and settles its gas and its highest fee.

@@ -6,6 +6,7 @@ import { accounts, amountOf, answered, bdi, button, callIt, chain, check, column
   paragraphs, proven, quiet, reading, section, series, short, small, soft, sure, table, terminal,
   terms, titled, topics, unused, userText, who } from '../kit.js';
 import { chainNow } from '../clock.js';
+import { stakeVotes } from '../governance.js';
 import { alerts, guardiansShown, keyOf, keyShown, keysOf, review, rightsOf, safety, sessionShown,
   signersShown } from '../rights.js';
 import { among, keyText } from '../signers.js';
@@ -88,12 +89,13 @@ function possessions({ account, stake }, mine) {
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = stake.items.filter((item) => item.free && !item.free.isFree)
     .map((item) => item.free.atMs);
-  const waiting = dates.length ? `From ${date(Math.min(...dates))} on` : 'Nothing is leaving';
-  const claim = mine ? link('do/collect', 'Claim unbonded stake') : 'Ready to claim';
+  const waiting = dates.length ? `From about ${date(Math.min(...dates))}` : 'Nothing is leaving';
+  const claim = [`${chain.staked(maturedStake(stake))} ready. `,
+    mine && link('do/collect', 'Claim unbonded stake')];
   return html`${figures([
     ['Free', sure(account, chain.has(free)), mine
       ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or to stake'],
-    ['Staked', sure(stake, chain.staked(stake.bonded)), 'Earns, and votes'],
+    ['Staked', sure(stake, chain.staked(stake.bonded)), `Earns, and ${stakeVotes(chain)}`],
     ['Coming back', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
     ['Staking rewards', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
@@ -103,9 +105,10 @@ function possessions({ account, stake }, mine) {
   small(others.length > 98 && 'These are the first; there may be more.'))}`;
 }
 
-function deedsOf({ type, validator, moniker, origin, exitEpoch }) {
+function deedsOf({ type, validator, moniker, origin, exitEpoch, free }) {
   const place = new URLSearchParams({ validator,
     ...(origin && { origin: origin.validator, originEpoch: origin.exitEpoch }) });
+  if (type === 'bucket' && free.isFree) return act('Claim', 'do/collect', `from ${moniker}`);
   if (type === 'bucket') return act('Put back', `do/return?${place}&epoch=${exitEpoch}`, moniker);
   return html`<span class="row">${act('Move', `move?${place}`, `from ${moniker}`)}
     ${act('Take back', `leave?${place}`, `from ${moniker}`)}</span>`;
@@ -118,8 +121,9 @@ function stakes({ stake, staking }, mine) {
       mine && paragraph(link('validators', 'Choose a validator', 'button plain')),
       soft('There is none yet. Stake earns, and only stake votes.'));
   }
-  const release = ({ free }) => (free ? free.isFree ? 'Now' : `On ${date(free.atMs)}`
-    : `On ${date(staking.exit.free.atMs)}, if it leaves now`);
+  const release = ({ free }) => (free ? free.isFree ? 'Now'
+    : `${free.isEstimate ? 'About' : 'On'} ${date(free.atMs)}`
+    : `About ${date(staking.exit.free.atMs)}, if it leaves now`);
   const states = { bucket: ', leaving', lot: ', moved' };
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'Nothing any more'
     : mode === 'paying' ? `Waits to be collected: ${chain.has(claimable)}` : 'Joins the stake');

@@ -118,7 +118,7 @@ function card(account) {
   const signers = (each) => signersShown(signersOf(each), foreignMark);
   const rows = terms([
     ['Account', inFull(address)],
-    ['Balance', sure(account, chain.has(nativeOf(account)))],
+    ['Available balance', sure(account, chain.has(nativeOf(account)))],
     ['Control', controlText(account)],
     ['Signers', signers(authority)],
     ['Guardians', guardiansShown(guardians)],

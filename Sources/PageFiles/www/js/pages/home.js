@@ -77,7 +77,7 @@ function common({ staking, treasury, validators }) {
     ['Treasury', quiet('treasury', sure(treasury, chain.has(nativeOf(treasury)))),
       'Only a vote can spend it'],
     ['Staked', sure(staking, chain.has(bonded)),
-      `${percent(bonded, supply)} of all ${chain.symbol}; it votes`],
+      `${percent(bonded, supply)} of all ${chain.symbol}`],
     [`New ${chain.symbol} a year`, sure(staking, percent(inflationRate, 10n ** 12n)),
       'For those who stake, a part for the treasury'],
     ['Validators', validators.filter(({ seat }) => seat).length,
@@ -90,7 +90,7 @@ export function view(page) {
   const open = proposals.filter(({ status }) => ['voting', 'deposit'].includes(status));
   const decided = proposals.filter((proposal) => !open.includes(proposal)).slice(0, 5);
   return html`${alive(page)}
-    ${section('open', open.length ? 'You can decide now' : 'Nothing to decide now', html`
+    ${section('open', open.length ? 'Open proposals' : 'Nothing to decide now', html`
       ${open.length ? proposalList(open) : html`<p>Anybody can propose something. The deposit comes
         back if enough people vote and do not refuse it by far.</p>`}
       <p>${link('propose', 'Propose something', 'button plain slim')}</p>`)}

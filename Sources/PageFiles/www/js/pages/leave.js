@@ -1,7 +1,7 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
 import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, parseField, reading,
-  select, time, times, validatorOption, whoText } from '../kit.js';
+  select, time, times, validatorOption, whileUnbonding, whoText } from '../kit.js';
 import { parsePositiveAmount } from '../numbers.js';
 
 export const load = ({ data }) => data ?? gather(
@@ -9,11 +9,11 @@ export const load = ({ data }) => data ?? gather(
 
 const steps = (isMove, free, name) => times(isMove ? [
   ['now', 'Now', 'It goes on', 'Earning and voting, without a pause.'],
-  ['', time(free), `${name} is behind you`, `Until then a fault of ${name}, too, costs you
-    a part, and the stake can only go back there or leave.`],
+  ['', ['About ', time(free)], `${name} is behind you`, `Until then a fault of ${name}, too,
+    costs you a part, and the stake can only go back there or leave.`],
 ] : [
-  ['now', 'Now', 'It rests', `It earns and votes no more. You can put it back to ${name}.`],
-  ['', time(free), 'It is yours', `Until then a fault of ${name} costs you a part.`],
+  ['now', 'Now', 'It rests', `${whileUnbonding} You can put it back to ${name}.`],
+  ['', ['About ', time(free)], 'It is yours', `Until then a fault of ${name} costs you a part.`],
 ]);
 
 export function view(page) {

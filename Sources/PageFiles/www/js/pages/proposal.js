@@ -5,6 +5,7 @@ import { proposalDetails } from '../details.js';
 import { documentList, held } from '../documents.js';
 import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd } from '../governance.js';
 import { answered, answers, asked, bar, bdi, capital, caution, chain, changes, check,
+  depositLoss, earlyVoteText,
   date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
   list, listed, me, numbered, outflowWarning, paragraph, particulars, petitionSizes, phases, proven,
   ratioPercent, reducedTestText, refund, secondCallNotice, section, small, soft, sure, terminal,
@@ -22,6 +23,7 @@ export function load({ id, recall }) {
     });
     data.canReopen = isReopenable(data.proposal);
     data.warning = await contractWarning(data.proposal.actions);
+    data.earlyVote = data.proposal.status === 'deposit' && await earlyVoteText(data.proposal);
     data.documents = await held(data.proposal);
     data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
     const deposits = me && data.proposal.status !== 'voting'
@@ -66,8 +68,8 @@ function objectionText(proposal, canReopen) {
     return [petitionSizes(proposal, canReopen),
       status === 'voting' && ' More Yes votes can raise these thresholds.'];
   }
-  return canReopen ? 'Meanwhile a tenth of all stake can reopen the vote, a third can stop it.'
-    : 'Meanwhile a third of all stake can cancel the proposal.';
+  return canReopen ? 'Meanwhile a tenth of eligible stake can reopen the vote, a third can stop it.'
+    : 'Meanwhile a third of eligible stake can cancel the proposal.';
 }
 
 function next(proposal, canReopen) {
@@ -89,7 +91,8 @@ function next(proposal, canReopen) {
       ...(isExtended ? [later(endsAtMs, 'Second call begins',
         'If turnout is still too low. Otherwise the vote ends here.')] : []),
       later(closesAtMs, 'Vote ends', rules.endsEarly ? 'Or as soon as it passes.'
-        : 'If the outcome flips at the last moment, it goes on a little.'),
+        : rules.confirm > 0 && `A change of outcome within ${duration(rules.confirm)} of the end
+          extends the vote.`),
       later(executesAtMs, actions.length ? 'It happens, if it passed'
         : 'The opinion stands, if it passed', rules.delay ? objection : '')];
     case 'queued': return failure
@@ -137,27 +140,27 @@ const gauges = (proposal, lines, votes) => html`${lines.length > 0 && html`<ol c
     <dt>${capital(answer)}</dt>
     <dd>${sure(proposal, chain.staked(votes[answer]))}</dd></div>`)}</dl>`;
 
-function waits({ deposit, depositUntilMs }) {
-  if (deposit.missing === '0') return ['It waits for a free place',
+function waits({ deposit, depositUntilMs }, earlyVote) {
+  if (deposit.missing === '0') return ['Its vote has not opened yet', earlyVote ??
     `Each track has a limited number of open votes, and the largest deposit goes first. On a new
     chain, votes on spending and basic rules also wait until members’ stake has warmed up.`];
-  return [`${chain.lacks(deposit.missing)} more open the vote`, `${chain.has(deposit.sum)} of
+  return [`${chain.lacks(deposit.missing)} more complete the deposit`, `${chain.has(deposit.sum)} of
     ${chain.exact(deposit.required)} are there. ${refund}
-    Without it the proposal ends on ${date(depositUntilMs)}.`];
+    Without it the proposal ends on ${date(depositUntilMs)}. ${earlyVote ?? ''}`];
 }
 
-function story(proposal, canReopen) {
+function story(proposal, canReopen, earlyVote) {
   const { status, etaMs, failure, result, deposit } = proposal;
   switch (status) {
-    case 'deposit': return waits(proposal);
+    case 'deposit': return waits(proposal, earlyVote);
     case 'queued': return failure ? [failure.error.message, `Nothing happened, not even a part. It
       is tried again until ${date(failure.untilMs)}; then it is given up.`]
       : [`It happens in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
         object. ${petitionSizes(proposal, canReopen)}`];
     case 'executed': return ['It happened, exactly as it was voted on.'];
-    case 'rejected': return ['Nothing changed.', deposit.refund === 'none'
-      ? 'Refused by so many, its deposit was destroyed.' : ''];
-    default: return [result?.reason.replace(`${result.code}: `, '') || 'Nothing changed.'];
+    case 'rejected': return ['The proposal did not pass.', depositLoss(deposit)];
+    default: return [result?.reason.replace(`${result.code}: `, '') || 'It was not executed.',
+      depositLoss(deposit)];
   }
 }
 
@@ -172,12 +175,12 @@ function requirement(proposal, { failing, isReduced }) {
     failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
 }
 
-function outcome({ data: { proposal, weight, canReopen }, state }) {
+function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
   const { status, totalPower, isReceipt } = proposal;
   const isVoting = status === 'voting';
   const result = verdict(proposal, weight, isVoting && state.answer);
   const [head, text] = isVoting ? [result.fact, requirement(proposal, result)]
-    : story(proposal, canReopen);
+    : story(proposal, canReopen, earlyVote);
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const lines = isReceipt ? [] : result.lines;
   return section('passing', isVoting ? 'Will it pass?' : phases[status].name,
@@ -246,9 +249,10 @@ function deeds({ proposal, ownDeposit, canReopen }) {
     canReopen && petition('reopen', 'Ask to reopen the vote'),
     petition('cancel', 'Ask to stop it'),
     ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Take my deposit back',
-      'claim-deposit', `You deposited ${chain.has(ownDeposit)}.`],
+      'claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(deposit) ?? ''}`],
     status === 'deposit' && proposer === me?.address && ['Withdraw my proposal', 'cancel',
-      'Your own deposit goes to the treasury, unless the proposal only waits for a place.'],
+      deposit.missing === '0' ? 'You can claim your deposit if you withdraw before the vote opens.'
+        : 'Your own deposit goes to the treasury.'],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
     ${link(asked(`do/${path}`, { ...query, id }), text, 'button plain')}
     ${small(remark)}</div>`);
@@ -262,8 +266,10 @@ function stand(page) {
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw my proposal'))];
   }
   const all = deeds(data);
+  const idle = data.proposal.status === 'deposit' ? 'Come back when the vote opens.'
+    : 'Nothing more: this is decided.';
   return html`<h2 class="small soft">What you can do</h2>${all.length ? all
-    : html`<p>Nothing more: this is decided.</p>${link('proposals', 'See what is open',
+    : html`<p>${idle}</p>${link('proposals', 'See what is open',
       'button plain')}`}${terminal(`gov show ${id}`)}`;
 }
 

@@ -97,7 +97,7 @@ const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
 export function receipt(result, deed) {
   const made = result.events?.find(({ type }) => type === 'accountCreated')?.account;
   const place = html`<p>Final in ${numbered('block', result.height)}, after
-    ${result.seconds}. It cost ${chain.exact(result.fee)}.
+    ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
     ${link(`txs/${result.hash}`, 'Details')}</p>`;
   return html`<div id="result" tabindex="-1">${result.status === 'ok'
     ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${made
@@ -172,13 +172,18 @@ const tried = ({ events }, deed) => ['The chain tried it',
   [small('Dry run only:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
   [icon('seal', 'good'), ' It works now.']];
 
-const costs = ({ deed, transaction, simulation }, { deposit, fee }) => [
-  ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
-  simulation.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
-    'This fee outbids the gas price of recent blocks by an eighth.'],
+/** @param {{deposit: bigint, fee: bigint}} storage */
+export const storageRows = ({ deposit, fee }) => [
   deposit > 0n && ['Storage deposit', chain.exact(deposit),
     'In addition to the fee. It is released when the stored record is removed.'],
   fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
+];
+
+const costs = ({ deed, transaction, simulation }, storage) => [
+  ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
+  simulation.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
+    'This fee outbids the gas price of recent blocks by an eighth.'],
+  ...storageRows(storage),
 ];
 
 /** @param {Record<string, any>} plan */

@@ -2,7 +2,7 @@
 // is read from its bytes.
 
 import { allFields } from '../details.js';
-import { atPrice } from '../fees.js';
+import { atPrice, splitStorageCosts } from '../fees.js';
 import { intents, likeness } from '../intents.js';
 import { Problem, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
   field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
@@ -16,7 +16,7 @@ import { among, choose, fileText, isGenuine, readFile, withSignatures } from '..
 import { blockTime, bytesOf, linkTo, messageOf, send, setsOf, signWith, simulate, useful }
   from '../transaction.js';
 import * as wire from '../wire.js';
-import { receipt } from './review.js';
+import { receipt, storageRows } from './review.js';
 
 /** Adds what a file has to what is there. */
 async function take({ state }, text) {
@@ -189,16 +189,18 @@ export function view(page) {
       html`<div id="result" tabindex="-1">${notice}</div>`, terms(summary),
       dropped.length > 0 && ignored, details);
   }
+  const storage = splitStorageCosts(simulation.events ?? [], transaction, chain);
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
   return column(heading('Sign together'), notice, data.warning, terms([
     ...summary, ...data.alike,
     ['It costs', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
+    ...storageRows(storage),
     simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
       && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
     ...preconditions(transaction, data),
     ['The chain tried it', simulation.code === 'ok' ? [small('Dry run only:'),
-      paragraphs(simulation.events.map(eventText)),
+      paragraphs(storage.events.map(eventText)),
       simulation.proposals.map(({ dryRun }) => changes(dryRun))]
       : trouble({ ...simulation, message: simulation.error }),
     simulation.code === 'ok' && !result && [icon('seal', 'good'), ' It works now.']],

@@ -7,7 +7,7 @@ import { answerText, bdi, button, caution, chain, check, duration, field, form, 
   select, small, soft, sure, table, terminal, terms, time, times, lookalikeWarning,
   validatorOption } from '../kit.js';
 import { chainNow } from '../clock.js';
-import { eligibleVotes } from '../governance.js';
+import { eligibleVotes, stakeVotes } from '../governance.js';
 import { parsePositiveAmount } from '../numbers.js';
 import { ballots } from './account.js';
 
@@ -114,7 +114,7 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
     ['', duration(until(exit.free)), 'To get it back',
       'From the day you leave; you can leave any day'],
   ])}${note('care small', 'alert', html`If ${bdi(moniker)} cheats, or
-    did and it is found out now, you lose a part of it.`)}</aside>`;
+    did and it is found out now, you lose part or all of it.`)}</aside>`;
 }
 
 function stakeForm({ data: { staking, free }, state, set }, rows) {
@@ -134,7 +134,7 @@ function stakeForm({ data: { staking, free }, state, set }, rows) {
     required: true,
     hint: me ? `${chain.has(free)} available. Leave a little for fees.`
       : 'You need a wallet first' })}</div>`),
-  soft(`Your ${chain.symbol} stay yours. They earn, and give you a vote.`))}
+  soft(`Your ${chain.symbol} stay yours. Stake earns, and ${stakeVotes(chain)}.`))}
     ${consequences(staking, chosen)}</div>`;
 }
 

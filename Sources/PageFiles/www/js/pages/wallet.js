@@ -7,7 +7,8 @@ import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded
   nativeOf, openAccounts, renameKey, save, sealed, section, shell, short, small, soft,
   unsealed } from '../kit.js';
 import { complaint, newWords, seedOf, wordsIn } from '../mnemonic.js';
-import { keyShown } from '../rights.js';
+import { keyShown, keysOf, rightsOf } from '../rights.js';
+import { among } from '../signers.js';
 import * as account from './account.js';
 import { discoveryNotice, findAccounts } from './discover.js';
 
@@ -87,9 +88,19 @@ function go(page, step, change) {
 /** Three places of the 24, each from another part. */
 const asked = () => [0, 8, 16].map((from) => from + Math.floor(Math.random() * 8));
 
+/**
+ * Whether the account's keys were changed to ones that this browser does not have.
+ * @param {string} address
+ */
+async function isRotatedAway(address) {
+  const { keys } = await keysOf(await rightsOf(address), keyring);
+  return !keys.some((key) => among(keyring, key));
+}
+
 async function keep(page, name, seed) {
   await actAs(await keepKey(name, seed));
-  go(page, 'ready', { seed, words: null, found: await search(page) });
+  const isReplaced = await isRotatedAway(me.address).catch(() => false);
+  go(page, 'ready', { seed, isReplaced, words: null, found: await search(page) });
 }
 
 const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
@@ -168,6 +179,12 @@ function ready(page) {
     location.hash = '#/wallet';
     page.reload();
   };
+  if (page.state.isReplaced) {
+    return html`${head('This key no longer controls its account', `The account’s keys were changed.
+      Restore a current key before you receive tokens at this address.`)}
+      <p class="code">${me.address}</p><p>${button('Open the wallet', open)}</p>
+      ${discoveryNotice(page.state.found)}`;
+  }
   return html`${head('Your wallet is ready', 'Put the paper where you keep your passport.')}
     <div><p class="soft small">Your address: with it people can send you tokens, and nothing
       else</p><p class="code">${me.address}</p></div>
@@ -221,8 +238,7 @@ function newWallet(page) {
   const { step } = page.state;
   const show = { write, compare, ready, open: reopen }[step] ?? trust;
   return html`<div class="two"><div class="main">${heading('Make a wallet',
-      `You need three minutes, paper and a pen. The wallet is empty at first, so
-        nothing can go wrong yet.`, '', html`
+      'For a new wallet, you need three minutes, paper and a pen.', '', html`
       <ol class="steps">${Object.entries(steps).map(([id, name]) =>
         html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol>`)}
     <section>${show(page)}</section></div>
