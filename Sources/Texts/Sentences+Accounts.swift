@@ -2,19 +2,19 @@ extension Sentences {
     /// The part of `ofLedger` about keys, guardians and session keys.
     static let ofAccounts = """
         account.signers
-            The new signers are not well formed, or the transaction changes them twice.
-            - Name 1 to 16 different keys in ascending order, whose weights reach the threshold.
+            The new signer set is invalid, or the transaction changes the signers twice.
+            - List 1 to 16 distinct keys in ascending order, whose weights reach the threshold.
         account.passkeys_alone
-            The account would depend on a passkey, which works on one domain only and ends with it.
-            - Add other keys that reach the threshold by themselves, or name guardians.
+            The account would depend on a passkey, which is lost if its domain goes away.
+            - Add other keys that reach the threshold without it, or add guardians.
         account.guardians
-            Guardians are 2 to 8 other accounts that can sign, of which more than half must agree.
-            - Name them in ascending order, with a delay of 1 to 30 days.
+            Guardians must be 2 to 8 other accounts that can sign, with a majority threshold.
+            - List them in ascending order, with a delay of 1 to 30 days.
         account.not_guardian
-            The sender is no guardian of {account}.
+            The sender is not a guardian of {account}.
             - `althing account show ACCOUNT` lists its guardians.
         account.exists
-            The account {account}, which this would create, is there already.
+            The account {account} already exists.
             - Send it in another lane.
         account.rights_changed
             The transaction was signed for version {signed} of the account's keys and guardians;
@@ -24,22 +24,23 @@ extension Sentences {
             This account accepts a change of rights only with the rights version that was reviewed.
             - Create the transaction again with a current client, or set its `rightsVersion`.
         account.session
-            A session key needs a permission, an end to come and a lane of its own; it is no signer.
-            - An account has at most 8 of them, each with sums for at most 4 assets.
+            A session key needs a permission, a future expiry and its own lane, and cannot also be a
+            signer.
+            - An account can have 8 session keys, each with limits for up to 4 assets.
         account.no_session
             The account has no such session key.
-            - `althing account show ACCOUNT` lists those that it has.
+            - `althing account show ACCOUNT` lists its session keys.
         account.session_ended
-            The session key ended on {until}.
+            The session key expired on {until}.
             - The account's signers can grant it again.
         account.not_allowed
             The session key may not do this: {action}.
             - The account's signers can do it.
         account.not_allowed
-            The session key signs in lane {lane} alone.
+            The session key can sign only in lane {lane}.
             - Send it in that lane.
         account.daily_limit
-            The session key has {left} left for today, and this takes {needed}, fees counted.
+            The session key has {left} left for today, and this needs {needed} including fees.
             - The day ends at midnight UTC. The account's signers can grant the key more.
 
         """

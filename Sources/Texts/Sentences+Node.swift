@@ -5,14 +5,14 @@ extension Sentences {
     public static let ofNode = SentenceTable(
         """
         tx.known
-            The transaction is known.
-            - Ask for its fate by its hash.
+            The node already has this transaction.
+            - Check its status by its hash.
         tx.sequence_too_low
             The sequence was used already; the next one is {expected}.
             - This very transaction may have used it. Check the history, or you may pay twice.
         tx.sequence_too_far
             The sequence is too far ahead; the next one is {expected}.
-            - Send the transactions before it first.
+            - Submit the transactions with earlier sequences first.
         pool.lane_full
             The lane has {limit} transactions waiting.
             - Wait for some to be included, or use another lane.
@@ -23,50 +23,49 @@ extension Sentences {
             The account has {limit} transactions waiting.
             - Wait for some to be included, or use another lane.
         pool.source_full
-            The peer has used its share of the pool.
-            - Offer more, or wait.
+            The peer has used its share of the mempool.
+            - Raise the maximum fee, or wait.
         pool.replacement_underpriced
-            A transaction with this sequence waits; a replacement must offer 12.5 % more.
+            A transaction with this sequence is pending; a replacement must offer 12.5 % more.
             - Raise the maximum fee by an eighth.
         pool.full
-            The pool is full of transactions that offer more.
-            - Offer more, or wait.
+            The mempool is full of transactions with higher fees.
+            - Raise the maximum fee, or wait.
         pool.busy
             Too many transactions are being checked.
             - Send it again in a moment.
         tx.expired
             The transaction was valid until height {validUntil} and is in no block.
-            - Nothing of it happened; sign a new one.
+            - It was not executed; create a new transaction.
         tx.wrong_signers
-            The keys of {changed} have changed while the transaction waited, and it is in no block.
-            - Send it anew in its lane with its sequence: then only one of the two can ever happen.
+            The keys of {changed} changed while the transaction was pending, so it was dropped.
+            - Reuse its lane and sequence when you sign again, so that only one copy can execute.
         tx.replaced
-            The transaction {other}, which has the same sequence, offers more and took its place.
-            - Only one of the two can happen; ask for the fate of the other one.
+            It was replaced by {other}, which has the same sequence and a higher fee.
+            - Only one of the two can execute; check the status of the other one.
         tx.superseded
-            The transaction {other}, which has the same sequence, is final in its place.
-            - Only one of the two can happen; ask for the fate of the other one.
+            The transaction {other}, which has the same sequence, was finalized instead.
+            - Only one of the two can execute; check the status of the other one.
         tx.dropped cause=missingSequence
-            The node has let go of the transaction: sequence {sequence}, which goes before it, is
-            missing.
-            - Send the missing one, then the same transaction again; each happens once.
+            The node dropped the transaction: the earlier sequence {sequence} is missing.
+            - Submit the missing transaction, then resubmit this one; each executes only once.
         tx.dropped cause=outbid
-            The node has let go of the transaction: its pool was full, and others went before it.
-            - Send the same transaction again; it happens once, however often it is sent.
+            The node dropped the transaction: the mempool was full, and others had priority.
+            - Resubmit the same transaction; it cannot execute twice.
         tx.dropped cause=waitedTooLong
-            The node has let go of the transaction: it was in none of {blocks} blocks.
-            - Send the same transaction again; it happens once, however often it is sent.
+            The node dropped the transaction: it was not included within {blocks} blocks.
+            - Resubmit the same transaction; it cannot execute twice.
         tx.dropped cause=notExecutable
-            The node has let go of the transaction: it could not be executed when it was tried.
-            - Send the same transaction again: it happens once, or the answer says what is wrong.
+            The node dropped the transaction: it could not be executed.
+            - Resubmit the same transaction to retry or see the error; it cannot execute twice.
         node.stopping
-            The node stops.
+            The node is shutting down.
             - Send it to another node.
         node.halted
-            The node takes part in nothing since a safety halt in epoch {epoch}.
+            The node has been in a safety halt since epoch {epoch}.
             - Send it to another node.
         node.outdated
-            The chain follows version {number}, which this node does not know.
+            The chain runs protocol version {number}, which this node does not support.
             - Send it to another node.
         """)
 }

@@ -26,7 +26,7 @@ public enum Sentences {
             - Check the node's address and the chain of your wallet.
         tx.expired
             The transaction was valid until height {validUntil}; the next block is {height}.
-            - Sign it again with a later height.
+            - Check that it was not executed earlier, then create and sign a new one.
         tx.expired
             The transaction expired on {expiresAt}.
             - Check that it was not executed earlier, then create and sign a new one.
@@ -38,9 +38,9 @@ public enum Sentences {
             - This very transaction may have used it. Check the history, or you may pay twice.
         tx.sequence_too_high
             The sequence is {found}; the next one is {expected}.
-            - Send the transactions before it first.
+            - Submit the transactions with earlier sequences first.
         tx.too_many_lanes
-            The account has {limit} live lanes, the most that are allowed.
+            The account already has the maximum of {limit} live lanes.
             - Use one of the live lanes, or wait until one expires.
         tx.no_actions
             The transaction has no action.
@@ -52,20 +52,20 @@ public enum Sentences {
             The memo has {bytes} bytes; at most {limit} are allowed.
             - Shorten the memo.
         tx.wrong_signers
-            The signatures are not those of the authority of {account}.
-            - List each key once, none too many: the sender's, the payer's, then new signers'.
+            The signatures do not match the signers of {account}.
+            - Sign with only the required keys, in order: sender, fee payer, new signers.
         tx.bad_signature
             A signature is missing, or does not match the transaction and its key.
-            - Check the genesis hash. P-256 takes a low s, and a passkey a verified person.
+            - Check the genesis hash. P-256 requires a low s, and a passkey user verification.
         tx.module_cannot_sign
-            The account {account} belongs to the ledger; nobody signs for it.
+            The account {account} is a module account and has no keys.
             - Use a proposal.
         tx.action_not_allowed
             The action {action} is for proposals, not for transactions.
             - Put it into a proposal.
         tx.needs_version
-            This needs the rules of {version}, which the chain does not follow yet.
-            - Holders bring them by a proposal for an upgrade.
+            This requires protocol {version}, which the chain has not activated.
+            - Propose a protocol upgrade first.
         fee.gas_limit_zero
             The gas limit is 0.
             - Raise the gas limit.
@@ -73,17 +73,17 @@ public enum Sentences {
             The gas limit is {limit}; the transaction needs at least {needed}.
             - Raise the gas limit.
         fee.gas_limit_too_high
-            The gas limit is {limit}; a whole block has {blockLimit}.
+            The gas limit is {limit}; the block gas limit is {blockLimit}.
             - Lower the gas limit.
         fee.below_floor
             The maximum fee is {maxFee}; for this gas limit at least {needed} is needed.
             - Raise the maximum fee.
         fee.cannot_pay
             The account {account} has {balance}; the fee may be up to {needed}.
-            - Put funds into the account first.
+            - Fund the account first.
         fee.out_of_gas
-            The gas limit of {limit} is used up.
-            - Send it anew, which measures its gas again, or do less; a contract may also loop.
+            The transaction ran out of gas at its limit of {limit}.
+            - Retry with a new gas estimate or fewer actions. A contract may be stuck in a loop.
         block.full
             The block has no room for the transaction.
             - Wait for the next block.
@@ -92,21 +92,21 @@ public enum Sentences {
             - Check the asset's number.
         bank.insufficient_funds
             The account {account} has {balance}; {needed} is needed.
-            - Put funds into the account first.
+            - Fund the account first.
         bank.amount_zero
             The amount is 0.
-            - Name an amount above 0.
+            - Use an amount above 0.
         bank.balance_overflow
             The account {account} cannot hold so much of asset {asset}.
             - Send a smaller amount.
         bank.recipient_is_module
-            The account {account} belongs to the ledger and takes no transfers.
+            The account {account} is a module account and cannot receive transfers.
             - Check the recipient's address.
         bank.balance_too_small
-            The account {account} would have {found}; a balance has at least {minimum} or nothing.
-            - Send more to a new account; leave as much behind, or nothing.
+            The account {account} would have {found}; the minimum nonzero balance is {minimum}.
+            - Send at least the minimum to a new account. Keep as much yourself, or send all.
         staking.unknown_validator
-            The account {validator} is no validator's operator.
+            The account {validator} is not a validator operator.
             - See the list of validators.
         staking.not_an_operator
             The account {validator} has no validator.
@@ -118,20 +118,20 @@ public enum Sentences {
             The key {key} is not a valid Ed25519 key.
             - Use a new key.
         staking.key_taken
-            The key {key} is or was another validator's, or this one's.
+            The key {key} has already been used by a validator.
             - Use a new key.
         staking.bad_proof
             The proof is not a signature of {key} for this chain and operator.
             - Make the proof with this key, for this chain and this operator.
         staking.key_dead
-            The key {key} signed two ways; it can never be used again.
+            The key {key} double-signed and can never be used again.
             - Rotate to a new key first.
         staking.invalid_field field=networkKey
             The network key is not a valid Ed25519 key.
             - Use the key that `init` made.
         staking.invalid_field field=endpoint
             The endpoint is not host:port.
-            - Name where peers reach the node, as in validator.example.org:26656.
+            - Use the node's public address, like validator.example.org:26656.
         staking.invalid_field field=moniker
             The moniker must have 1 to 64 bytes and no control characters.
             - Choose another name.
@@ -142,81 +142,81 @@ public enum Sentences {
             The commission would be {found}; at most {limit} is allowed now.
             - A commission rises by at most one percentage point at a time.
         staking.commission_too_low
-            The commission would be {found}; at least {limit} is asked for.
+            The commission would be {found}; the minimum is {limit}.
             - See the parameter staking.commissionFloor.
         staking.self_bond_too_low
             The self-bond would be {found}; at least {minimum} is needed.
-            - Bond more, or leave.
+            - Keep a larger self-bond, or retire the validator.
         staking.nothing_to_change
             The action changes nothing.
-            - Name what is to change.
+            - Specify at least one change.
         staking.not_jailed
             The validator {validator} is not jailed.
-            - Nothing has to be done.
+            - No action is needed.
         staking.jailed
-            The jail ends at {until}.
+            The validator is jailed until {until}.
             - Wait until then.
         staking.moniker_taken
-            The name {moniker} is that of the validator {validator}.
+            The moniker {moniker} is taken by the validator {validator}.
             - Choose another name.
         staking.validator_leaving
             The validator {validator} is leaving.
-            - It takes no stake and does not come back: choose another.
+            - It is retiring permanently and accepts no stake. Choose another validator.
         staking.validator_barred
-            The validator {validator} is jailed for signing two ways and takes no stake.
+            The validator {validator} is jailed for double-signing and accepts no stake.
             - Choose another validator.
         staking.pool_empty
-            The pool of {validator} is empty, and its operator has to deposit first.
+            The stake pool of {validator} is empty, and its operator must bond first.
             - Wait for the operator, or choose another validator.
         staking.same_validator
             The stake is with {validator} already.
-            - Name another validator.
+            - Choose another validator.
         staking.self_bond_stays
-            The self-bond of {validator} cannot move elsewhere.
+            The self-bond of {validator} cannot be redelegated.
             - Undelegate it.
         staking.lot_bound
-            The stake is still liable for {validator} and can only go back there.
-            - Wait until it is free, move it back, or undelegate it.
+            The stake can still be slashed for {validator} and can only be redelegated back there.
+            - Wait until the redelegation completes, move it back, or undelegate it.
         staking.stake_above_backing
-            {validator} would have {found} behind it, and only {limit} would count: 20 times its
-            operator's own stake.
-            - Name less, or choose another validator; an operator bonds more, or leaves.
+            {validator} would have {found} of stake, above its limit of {limit}: 20 times its
+            self-bond.
+            - Delegate less or elsewhere. As the operator, keep a larger self-bond or retire.
         staking.no_position
             The account has no such stake.
             - See the list of your stake.
         staking.amount_too_small
             The amount is {found}; at least {minimum} is needed.
-            - Name more, or all.
+            - Use a larger amount, or all.
         staking.amount_above_stake
             The amount is {found}; the stake there is worth {stake}.
-            - Name less, or all.
+            - Use a smaller amount, or all.
         staking.no_shares
-            The amount {found} is worth no share there.
-            - Name more.
+            The amount {found} is worth less than one share of this stake pool.
+            - Use a larger amount.
         staking.too_many_positions
-            The account has stake in {limit} records, the most that are allowed.
+            The account already has the maximum of {limit} staking positions.
             - Use a validator that you delegate to already.
         staking.too_many_places
-            The account's stake was in {limit} places lately, the most that are kept.
+            The account's recent stake history already has the maximum of {limit} positions.
             - Wait some days, or use a validator that you delegate to already.
         staking.already_in_mode
             Rewards of this stake are {mode} already.
-            - Nothing has to be done.
+            - No action is needed.
         staking.unknown_escrow
             There is no escrow {escrow}.
             - See the list of escrows.
         staking.not_returned
-            No proposal has returned what escrow {escrow} holds.
-            - Propose to return it as long as it is held, or wait for the vote.
+            No proposal has refunded the stake in escrow {escrow}.
+            - Propose a refund while the escrow is held, or wait for the vote.
         staking.return_over
-            What escrow {escrow} held has gone to the treasury.
+            The stake in escrow {escrow} has gone to the treasury.
             - Nothing can be claimed any more.
         staking.nothing_to_return
-            The account lost nothing that is in escrow {escrow}.
-            - Sign with the account that had the stake before the cut.
+            The account has no slashed stake in escrow {escrow}.
+            - Sign with the account whose stake was slashed.
         staking.return_claimed
             The account has claimed its part of escrow {escrow}.
-            - Nothing has to be done.
+            - No action is needed.
         gov.title_empty
             The proposal has no title.
             - Add a title.
@@ -227,7 +227,7 @@ public enum Sentences {
             The proposal has {count} documents; this action takes 1 to 8.
             - Put several files into one archive, or propose without documents.
         gov.document_name
-            The name of document {number} has not 1 to 64 bytes of plain text.
+            The name of document {number} must be 1 to 64 bytes of plain text.
             - Give the file another name.
         gov.duplicate_document
             Two documents are called {name}.
@@ -262,27 +262,27 @@ public enum Sentences {
             - See the parameter's bounds.
         gov.parameter_invalid rule=above
             The change of {parameter} is not valid: {broken} would be above {other}.
-            - Change both, or name another value.
+            - Change both, or choose another value.
         gov.parameter_invalid rule=aboveHalf
             The change of {parameter} is not valid: {broken} would be above half of {other}.
-            - Change both, or name another value.
+            - Change both, or choose another value.
         gov.parameter_invalid rule=aboveTwice
             The change of {parameter} is not valid: {broken} would be above twice {other}.
-            - Change both, or name another value.
+            - Change both, or choose another value.
         gov.parameter_invalid rule=below
             The change of {parameter} is not valid: {broken} would be below {other}.
-            - Change both, or name another value.
+            - Change both, or choose another value.
         gov.parameter_invalid rule=belowVote
             The change of {parameter} is not valid: {broken} would be less than {other} and the
             delay after it.
-            - Who dislikes a decision must be able to leave before it comes.
+            - Opponents of a proposal must have time to leave before it executes.
         gov.parameter_invalid rule=epochLength
             The change of {parameter} is not valid: an epoch could last longer than 6 hours.
-            - Name another value.
+            - Choose another value.
         gov.parameter_invalid rule=deposit
             The change of {parameter} is not valid: {broken} would ask for {deposit}, above 0.1 % of
             the supply.
-            - Name another value.
+            - Choose another value.
         gov.parameter_invalid
             The change of {parameter} is not valid.
             - See the parameter's bounds.
@@ -299,7 +299,7 @@ public enum Sentences {
             A payment is 0.
             - Correct the payments.
         gov.payment_to_module
-            The account {account} belongs to the ledger and takes no payments.
+            The account {account} is a module account and cannot receive payments.
             - Correct the payments.
         gov.treasury_too_small
             The treasury has {balance}; {needed} is needed.
@@ -308,19 +308,19 @@ public enum Sentences {
             The escrow {escrow} is named twice.
             - Name each escrow once.
         gov.escrow_not_held
-            What escrow {escrow} holds can no longer be returned.
-            - See the list of escrows: each takes proposals for some days.
+            The stake in escrow {escrow} can no longer be refunded.
+            - See the list of escrows for their deadlines.
         gov.deposit_too_low
             The deposit of {deposit} is below the minimum of {minimum}.
             - Deposit at least the minimum.
         gov.deposit_too_high
-            The deposit of {deposit} is above what is missing, {missing}.
-            - Deposit at most what is missing.
+            The deposit of {deposit} exceeds the remaining {missing}.
+            - Deposit no more than the remaining amount.
         gov.deposit_complete
             The deposit of proposal {proposal} is complete.
             - Wait for the vote.
         gov.too_many_depositors
-            The proposal has {limit} depositors, the most that are allowed.
+            The proposal already has the maximum of {limit} depositors.
             - Ask one of the depositors to add to theirs.
         gov.nothing_to_claim
             There is nothing to claim from proposal {proposal}.
@@ -344,7 +344,7 @@ public enum Sentences {
             Proposal {proposal} can no longer be cancelled: {status}.
             - See the proposal's history.
         gov.content_differs
-            The ballot is for another text than proposal {proposal} has.
+            The ballot's content hash does not match proposal {proposal}.
             - Read the proposal again and vote on its content hash.
         gov.weights_incomplete
             The weights sum to {sum} instead of 10000.
@@ -353,15 +353,15 @@ public enum Sentences {
             The reason has {characters} characters; at most 280 are allowed.
             - Shorten the reason.
         gov.no_power
-            The account {account} has no power: at height {snapshot} it had no stake, and nobody
-            lends it any.
+            The account {account} has no voting power: it had no stake at height {snapshot}, and
+            nobody delegates votes to it.
             - Stake bonded after the snapshot votes on later proposals.
         gov.too_many_representatives
             {count} representatives are named; at most 4 are allowed.
             - Name fewer representatives.
         gov.represents_itself
             An account cannot be its own representative.
-            - What you lend to nobody stays with you.
+            - You keep any voting power that you do not delegate.
         gov.duplicate_representative
             The account {account} is named twice.
             - Name each representative once.
@@ -379,7 +379,7 @@ public enum Sentences {
             - Report this: it should not happen.
         gov.too_many_conditions
             The proposal has {count} conditions; at most 8 are allowed.
-            - Name fewer conditions.
+            - Use fewer conditions.
         gov.contradictory
             Two actions are about the module {module}.
             - Leave one of them out.
@@ -396,10 +396,10 @@ public enum Sentences {
             A pause of {duration} is not allowed; it lasts at most 7 days.
             - Pause for at most 7 days.
         gov.not_queued
-            Proposal {proposal} is not waiting for its execution: {status}.
+            Proposal {proposal} is not queued for execution: {status}.
             - See the proposal's history.
         gov.not_executable
-            The execution of proposal {proposal} cannot be tried again: none has failed, or its time
+            Proposal {proposal} cannot be retried: its execution has not failed, or the retry period
             is over.
             - See the proposal's history.
         gov.not_paused
@@ -452,7 +452,7 @@ public enum Sentences {
             - Use a spend, or later times.
         gov.stream_overflow
             The amounts of the stream are too large to be added up.
-            - Name smaller amounts.
+            - Use smaller amounts.
         gov.unknown_stream
             There is no stream {stream}.
             - See the list of streams.
@@ -460,34 +460,34 @@ public enum Sentences {
             The stream {stream} is recalled twice.
             - Recall each stream once.
         gov.not_stream_recipient
-            The stream {stream} is another account's.
+            The stream {stream} pays another account.
             - Only its recipient can claim it.
         gov.nothing_due
-            Nothing of stream {stream} is due; the next is due after {next}.
+            Stream {stream} has nothing to claim; more vests after {next}.
             - Wait until more is due.
         gov.asset_name
             The name must have 1 to 64 bytes and no control characters.
             - Correct the name.
         gov.asset_symbol
             The symbol {symbol} is not valid.
-            - A letter and then letters or digits, lower-case, 2 to 12 of them.
+            - Use 2 to 12 lowercase letters or digits, starting with a letter.
         gov.asset_decimals
             The asset has {decimals} decimals; at most 9 are allowed.
-            - Name fewer decimals.
+            - Use fewer decimals.
         gov.asset_exists
-            The symbol {symbol} is that of another asset.
+            The symbol {symbol} is already taken.
             - Choose another symbol.
         gov.asset_empty
-            Nobody has anything of the asset, and nobody could mint it.
-            - Name a first supply, or let governance mint.
+            The asset has no supply and cannot be minted.
+            - Give it an initial supply, or let governance mint it.
         gov.supply_overflow
             The supply of {symbol} would be above 9223372036854775807.
-            - Name a smaller amount.
+            - Use a smaller amount.
         gov.mint_native
             The native asset is not minted by proposals.
             - Its supply follows from inflation alone.
         gov.mint_forbidden
-            Holders may not mint the asset {asset}.
+            Governance cannot mint the asset {asset}.
             - Its supply is fixed, or it is a token that its minter mints without a vote.
         gov.upgrade_name
             The name must have 1 to 64 bytes and no control characters.
@@ -496,13 +496,12 @@ public enum Sentences {
             The upgrade has no version hash.
             - Name the hash of the version.
         gov.upgrade_window
-            The window of epochs {first} to {last} is not one for epoch {current}: it begins and
-            ends in order, ends in the future, begins at most 10000 epochs ahead and has at most
-            1000.
+            The window from epoch {first} to {last} is invalid in epoch {current}: it must be in
+            order, end in the future, begin at most 10000 epochs ahead and span at most 1000.
             - Correct the window.
         gov.upgrade_active
-            The chain follows this version already.
-            - Nothing is to be decided until a newer release brings the next version.
+            The chain already runs this protocol version.
+            - Wait for a release with a newer protocol version.
         gov.upgrade_scheduled
             The upgrade to {version} is scheduled already.
             - Wait until it is active or dropped, or propose to cancel it.
@@ -510,7 +509,7 @@ public enum Sentences {
             No upgrade to {version} is scheduled.
             - Name the version of the upgrade that is scheduled.
         contract.image
-            The bytes are no image of a contract: {problem}, at byte {offset}.
+            The contract image is invalid: {problem}, at byte {offset}.
             - Build the contract again.
         contract.unknown_code
             The chain has no code {code}.
@@ -522,22 +521,22 @@ public enum Sentences {
             There is a contract {contract} already.
             - Send it again; the next sequence gives another address.
         contract.code_changed
-            The contract {contract} has other code than the call expects.
-            - Its keeper changed it: look at the new code before you call it.
+            The code of the contract {contract} differs from what the call expects.
+            - Its admin upgraded it. Review the new code before you call it.
         contract.paused
-            Holders have paused the contract {contract} until {until}.
+            Governance has paused the contract {contract} until {until}.
             - Wait until the pause ends.
         contract.not_paused
             The contract {contract} is not paused.
-            - Nothing has to be done.
+            - No action is needed.
         contract.not_keeper
-            Only its keeper may change the contract {contract}.
-            - See who keeps it; one without a keeper never changes.
+            Only its admin (keeper) can change the contract {contract}.
+            - Check the contract's admin. A contract without one is immutable.
         contract.at_work
-            The contract {contract} is called while it is at work.
-            - Contracts cannot call each other in a circle.
+            The contract {contract} was called reentrantly.
+            - A contract cannot be called while it is already executing.
         contract.too_deep
-            More than 8 contracts would be at work at once.
+            The call depth would exceed 8 contracts.
             - Call them in several actions.
         contract.payments
             A call has at most 4 payments, each above 0, ascending by asset.
@@ -547,7 +546,7 @@ public enum Sentences {
             - A name has 1 to 32 characters of ASCII; only the chain calls init and migrate.
         contract.refused
             The contract refuses: “{text}”.
-            - These are the contract's own words.
+            - This message comes from the contract.
         contract.stopped
             The contract {contract} stopped at {place}: {cause}.
             - This is often an overflow; `contract inspect FOLDER PLACE` names the line.
@@ -568,7 +567,7 @@ public enum Sentences {
         gov.deposit_missed
             the deposit was not met
         gov.no_place
-            no place became free
+            no voting slot became available
         gov.deposit_rose
             the deposit rose
         gov.by_proposer

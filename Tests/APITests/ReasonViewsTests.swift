@@ -45,7 +45,7 @@ import Testing
             ),
             (
                 .stream(.nothingDue(StreamID(1), next: Timestamp(1_700_000_000_000))),
-                "Nothing of stream 1 is due; the next is due after 2023-11-14T22:13:20.000Z."
+                "Stream 1 has nothing to claim; more vests after 2023-11-14T22:13:20.000Z."
             ),
             (
                 .governance(.notVoting(ProposalID(7), .deposit)),

@@ -201,7 +201,7 @@ struct TransactionRoutesTests {
             }
             chain.object(refusal)
             let answer = try await client.post("/v1/txs/simulate", signed.encoded())
-            #expect(answer.string("hint") == "Offer more, or wait.")
+            #expect(answer.string("hint") == "Raise the maximum fee, or wait.")
         }
     }
 
@@ -421,7 +421,7 @@ struct TransactionRoutesTests {
             #expect(answer.code == "tx.dropped")
             #expect(
                 answer.string("detail")
-                    == "The node has let go of the transaction: it was in none of 20000 blocks.")
+                    == "The node dropped the transaction: it was not included within 20000 blocks.")
             #expect((answer["facts"] as? [String: Any])?.keys.sorted() == ["blocks", "cause"])
             let details = answer["details"] as? [String: Any]
             #expect(details?["mayStillHappen"] as? String == "true")

@@ -52,8 +52,8 @@ extension Handlers {
         throw Problem(
             .transactionNotFound, "This node knows no transaction of this hash.",
             hint: (isPruned ? older : "It")
-                + " may not have arrived here. Its sender can send the same one again: it "
-                + "happens once, while a new one would happen besides.",
+                + " may not have reached this node. Resubmitting the same transaction is safe, "
+                + "but a new one could pay twice.",
             details: isPruned ? ["oldestHeight": oldest.description] : [:])
     }
 
