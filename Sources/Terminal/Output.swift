@@ -11,7 +11,8 @@ public enum OutputFormat: String, CaseIterable, ExpressibleByArgument, Sendable 
 
 /// The flags that say how a result is printed.
 public struct OutputOptions: ParsableArguments {
-    @Option(name: .shortAndLong, help: "table or json; json when the output is no terminal.")
+    @Option(
+        name: .shortAndLong, help: "Output format (default: table on a terminal, otherwise json).")
     public var output: OutputFormat?
 
     @Flag(name: .shortAndLong, help: "Print only the id.")

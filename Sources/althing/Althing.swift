@@ -10,17 +10,30 @@ import Terminal
 @main struct Althing: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "althing",
-        abstract: "A chain that its holders govern.",
+        abstract: "A delegated proof-of-stake (DPoS) blockchain with on-chain DAO governance.",
         version: Node.version,
-        subcommands: [
-            InitCommand.self, GenesisCommands.self, KeysCommand.self, NodeCommand.self,
-            SnapshotCommand.self, DatabaseCommand.self, BackupCommand.self,
-            ValidatorCommand.self, SendCommand.self, AccountCommand.self, StakeCommand.self,
-            GovernanceCommand.self, StreamCommand.self, AssetCommand.self, TokenCommand.self,
-            ContractCommand.self,
-            TransactionCommand.self, BlockCommand.self, EventsCommand.self, QueryCommand.self,
-            ProfileCommand.self, DoctorCommand.self, MonitorCommand.self, DevnetCommand.self,
-            OpenCommand.self, DocumentsCommand.self, ContactsCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Token holder",
+                subcommands: [
+                    OpenCommand.self, KeysCommand.self, AccountCommand.self, SendCommand.self,
+                    StakeCommand.self, GovernanceCommand.self, StreamCommand.self,
+                    TransactionCommand.self, ContactsCommand.self, ProfileCommand.self,
+                ]),
+            CommandGroup(name: "Founder", subcommands: [GenesisCommands.self, AssetCommand.self]),
+            CommandGroup(
+                name: "Operator",
+                subcommands: [
+                    InitCommand.self, NodeCommand.self, ValidatorCommand.self, DoctorCommand.self,
+                    MonitorCommand.self, BackupCommand.self, SnapshotCommand.self,
+                    DatabaseCommand.self, DocumentsCommand.self,
+                ]),
+            CommandGroup(
+                name: "Developer",
+                subcommands: [
+                    DevnetCommand.self, ContractCommand.self, TokenCommand.self, QueryCommand.self,
+                    BlockCommand.self, EventsCommand.self,
+                ]),
         ])
 
     /// Runs the command of the arguments; the exit code is its result

@@ -81,6 +81,16 @@ import Testing
         }
     }
 
+    @Test(arguments: [
+        "DPoS", "DAO", "multisig", "smart contract", "mainnet", "timelock", "double-sign",
+        "recovery phrase", "unbond", "state sync", "explorer", "gentx",
+    ])
+    func `the help can be searched by a feature's usual name`(term: String) {
+        #expect(
+            CommandTree.all.contains { Althing.helpMessage(for: $0, columns: 1_000).contains(term) }
+        )
+    }
+
     @Test func `a word of another encoding is refused before its letters are lost`() throws {
         let latin = String(decoding: [0x5A, 0x6F, 0xEB], as: UTF8.self)
         #expect(throws: CommandError.self) {

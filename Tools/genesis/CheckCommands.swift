@@ -11,7 +11,7 @@ extension GenesisCommand {
     struct Check: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "check",
-            abstract: "Say every rule that a genesis breaks, or what chain it makes.",
+            abstract: "Validate a genesis file and summarise the chain.",
             discussion: "Example:\n  althing genesis check --genesis genesis.json")
 
         @OptionGroup var options: GenesisOptions
@@ -96,7 +96,7 @@ extension GenesisCommand {
     struct Hash: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "hash",
-            abstract: "Print the hash that everybody compares.",
+            abstract: "Print the genesis hash, for operators to compare.",
             discussion: "Example:\n  althing genesis hash --genesis genesis.json")
 
         @OptionGroup var options: GenesisOptions
@@ -109,13 +109,15 @@ extension GenesisCommand {
     struct Diff: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "diff",
-            abstract: "Compare two genesis files by meaning; exit code 1 if they differ.",
+            abstract: """
+                Compare the contents of two genesis files; the exit code is 1 if they differ.
+                """,
             discussion: "Example:\n  althing genesis diff mine.json theirs.json")
 
         @Argument(help: "A genesis file.")
         var first: String
 
-        @Argument(help: "Another one.")
+        @Argument(help: "The genesis file to compare with.")
         var second: String
 
         func run() throws {
@@ -133,20 +135,19 @@ extension GenesisCommand {
     struct Collect: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "collect",
-            abstract: "Take all entries of a folder into the draft.",
+            abstract: "Add all validator entries (gentxs) from a directory to the draft.",
             discussion: """
-                The order of the files does not matter: everybody gets the same bytes. One file \
-                that is damaged, for another chain, badly signed or there twice, and nothing is \
-                taken.
+                The result does not depend on the order of the files. Nothing is added if any \
+                entry is malformed, duplicated, incorrectly signed or for another chain.
 
                 Example:
                   althing genesis collect entries/ --genesis genesis.json
                 """)
 
-        @Argument(help: "A folder of operators' files that end in .json.")
+        @Argument(help: "A directory of .json entries.")
         var folder: String
 
-        @Flag(help: "Instead of the entries that the same operators have in the draft.")
+        @Flag(help: "Replace existing entries from the same operators.")
         var replace = false
 
         @OptionGroup var options: GenesisOptions

@@ -10,28 +10,28 @@ extension GenesisCommand {
     struct NewGenesis: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "new",
-            abstract: "Write a draft with every parameter at its default.",
+            abstract: "Create a genesis draft with default parameters.",
             discussion: """
                 Example:
                   althing genesis new --chain-id my-chain --kind dev --output genesis.json
                 """)
 
-        @Option(help: "The chain's name: 3 to 32 characters of a-z, 0-9 and the hyphen.")
+        @Option(help: "The chain ID: 3 to 32 characters from a-z, 0-9 and the hyphen.")
         var chainID: String
 
-        @Option(help: "main, test or dev; only dev may shorten times to seconds.")
+        @Option(help: "main (mainnet), test or dev; only dev allows periods as short as seconds.")
         var kind: String
 
         @Option(help: "For a dev chain: mainnet selects mainnet defaults, bounds and periods.")
         var rules: RulesOption?
 
-        @Option(help: "The file to write; an existing one is not replaced.")
+        @Option(help: "The file to create; an existing file is not overwritten.")
         var output = "genesis.json"
 
-        @Option(help: "The rules that the chain begins with; the newest if not given.")
+        @Option(help: "The initial protocol version (default: the newest).")
         var protocolVersion = Revision.newest.name
 
-        @Option(help: "When the chain starts, as 2026-11-21T10:00:00Z; now if not given.")
+        @Option(help: "The genesis time, like 2026-11-21T10:00:00Z (default: now).")
         var time: String?
 
         @Option(help: "The native asset's symbol.")
@@ -40,10 +40,11 @@ extension GenesisCommand {
         @Option(help: "The native asset's decimal places, at most 9.")
         var decimals: UInt8 = 6
 
-        @Option(help: "What addresses begin with.")
+        @Option(help: "The address prefix.")
         var prefix = "alth"
 
-        @Option(help: "What the treasury has; 1000000 tokens on a dev chain, else nothing.")
+        @Option(
+            help: "The treasury's balance (default: 1000000 tokens on a dev chain, otherwise 0).")
         var treasury: String?
 
         @Flag(name: .shortAndLong, help: "Print nothing.")
@@ -133,7 +134,7 @@ extension GenesisCommand {
     struct AddAccount: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "add-account",
-            abstract: "Give an account its first balance, and with --keys other keys.",
+            abstract: "Add an account with its initial balance; use --keys for a multisig.",
             discussion: """
                 Examples:
                   althing genesis add-account alice 1000alt
@@ -146,7 +147,7 @@ extension GenesisCommand {
         @Argument(help: "An amount like 1000alt.")
         var amount: String
 
-        @Flag(help: "Instead of the balance that it has in the draft.")
+        @Flag(help: "Replace the account's existing balance.")
         var replace = false
 
         @OptionGroup var signers: SignerOptions
@@ -205,10 +206,10 @@ extension GenesisCommand {
     struct RemoveAccount: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove-account",
-            abstract: "Take an account out of a draft.",
+            abstract: "Remove an account from the draft.",
             discussion: "Example:\n  althing genesis remove-account alice")
 
-        @Argument(help: "Its address, its public key, or its name.")
+        @Argument(help: "The account's address, public key or name.")
         var account: String
 
         @OptionGroup var options: GenesisOptions
@@ -242,13 +243,13 @@ extension GenesisCommand {
     struct AddValidator: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "add-validator",
-            abstract: "Take an operator's entry into the draft.",
+            abstract: "Add a validator entry to the draft.",
             discussion: "Example:\n  althing genesis add-validator entry.json")
 
-        @Argument(help: "The operator's file, made by `genesis entry`.")
+        @Argument(help: "A file from `genesis entry`.")
         var file: String
 
-        @Flag(help: "Instead of the entry that the same operator has in the draft.")
+        @Flag(help: "Replace an existing entry from the same operator.")
         var replace = false
 
         @OptionGroup var options: GenesisOptions
@@ -269,10 +270,10 @@ extension GenesisCommand {
     struct RemoveValidator: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove-validator",
-            abstract: "Take a validator out of a draft.",
+            abstract: "Remove a validator from the draft.",
             discussion: "Example:\n  althing genesis remove-validator olga")
 
-        @Argument(help: "Its moniker, its operator's address, or one of its public keys.")
+        @Argument(help: "The validator's moniker, operator address or public key.")
         var validator: String
 
         @OptionGroup var options: GenesisOptions
@@ -319,7 +320,7 @@ extension GenesisCommand {
                   althing genesis set treasury=5000alt time=2026-12-01T12:00:00Z
                 """)
 
-        @Argument(help: "NAME=VALUE; names of parameters, time, treasury.")
+        @Argument(help: "NAME=VALUE, where NAME is a parameter, time or treasury.")
         var changes: [String]
 
         @OptionGroup var options: GenesisOptions

@@ -9,51 +9,49 @@ extension GenesisCommand {
     struct Entry: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "entry",
-            abstract: "Sign the file with which a validator joins a genesis.",
+            abstract: "Create and sign a validator's genesis entry (gentx).",
             discussion: """
-                The operator's key signs the entry, and the home's consensus key proves that it is \
-                there. Send the file to the founder who collects entries; it holds no secret.
+                The operator key and the node's consensus key both sign the entry. Send the file \
+                to the genesis coordinator; it contains no secrets.
 
                 Example:
                   althing genesis entry --home node --operator olga --self-bond 1000alt \\
                     --moniker olga --endpoint node.example.org:26656
                 """)
 
-        @Option(help: "The validator's home, made by `init`.")
+        @Option(help: "The validator's home directory, created by `init`.")
         var home: String
 
         @Option(help: "The name of the operator's key.")
         var `operator`: String
 
-        @Option(help: "The home whose keystore has the operator's key; the default profile's.")
+        @Option(
+            help: "The keystore directory with the operator key (default: the default profile).")
         var keys: String?
 
         @Option(
-            help: """
-                What the operator bonds, like 1000alt: new tokens, besides what its account has.
-                """)
+            help: "The self-bond, like 1000alt; minted in addition to the account's balance.")
         var selfBond: String
 
-        @Option(help: "The name that people see.")
+        @Option(help: "The display name.")
         var moniker: String
 
-        @Option(help: "Where people read about the validator, at most 128 bytes.")
+        @Option(help: "The validator's website, at most 128 bytes.")
         var website = ""
 
-        @Option(help: "How people reach the operator, at most 128 bytes.")
+        @Option(help: "The operator's contact details, at most 128 bytes.")
         var contact = ""
 
-        @Option(help: "Where peers reach the node, host:port; empty to tell nobody.")
+        @Option(help: "The public peer address, host:port; an empty value hides it.")
         var endpoint = ""
 
         @Option(
             help: """
-                The operator's part of the rewards, like 5%; a number without % is in basis \
-                points, hundredths of a percent.
+                The commission rate on rewards, like 5%; without %, the value is in basis points.
                 """)
         var commission = "5%"
 
-        @Option(help: "The file to write; standard output if not given.")
+        @Option(help: "The output file (default: standard output).")
         var output: String?
 
         @OptionGroup var options: GenesisOptions

@@ -8,7 +8,7 @@ import Texts
 public struct GenesisCommand: ParsableCommand {
     public static let configuration = CommandConfiguration(
         commandName: "genesis",
-        abstract: "Make, check and compare the file that a chain starts from.",
+        abstract: "Create, validate and compare genesis files.",
         subcommands: [
             NewGenesis.self, AddAccount.self, RemoveAccount.self, Entry.self, AddValidator.self,
             RemoveValidator.self, SetValue.self, PublishKeys.self,
@@ -23,7 +23,7 @@ struct GenesisOptions: ParsableArguments {
     @Option(help: "The genesis file.")
     var genesis = "genesis.json"
 
-    @Flag(name: .shortAndLong, help: "Print nothing but what is asked for.")
+    @Flag(name: .shortAndLong, help: "Print only the requested value.")
     var quiet = false
 
     func read() throws -> Genesis {

@@ -131,10 +131,10 @@ extension GenesisCommand {
                   althing genesis publish-keys --home keys --node node1 --node node2
                 """)
 
-        @Option(help: "The home with the keys of the named accounts.")
+        @Option(help: "The keystore directory with the named accounts' keys.")
         var home: String?
 
-        @Option(help: "The home of a validator; once for each.")
+        @Option(help: "A validator's home directory; repeat for each validator.")
         var node: [String] = []
 
         @OptionGroup var options: GenesisOptions

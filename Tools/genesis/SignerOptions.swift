@@ -8,12 +8,11 @@ import Terminal
 public struct SignerOptions: ParsableArguments {
     @Option(
         help: """
-            Names of keys, public keys, p256:HEX or passkey:HEX, with commas; KEY=2 gives one a \
-            weight.
+            Comma-separated key names, public keys, p256:HEX or passkey:HEX; KEY=2 sets a weight.
             """)
     public var keys: String?
 
-    @Option(help: "The weight that must sign; needed for more than one key.")
+    @Option(help: "The total weight that must sign; required for more than one key.")
     public var threshold: UInt32?
 
     public init() {}

@@ -6,19 +6,19 @@ import Terminal
 public struct ContactsCommand: ParsableCommand {
     public static let configuration = CommandConfiguration(
         commandName: "contacts",
-        abstract: "Give addresses names, which every command takes and shows.",
+        abstract: "Manage your address book.",
         subcommands: [Add.self, List.self, Remove.self])
 
     public init() {}
 
     struct Add: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "add", abstract: "Give an address a name in this home.",
+            commandName: "add", abstract: "Add a named address.",
             discussion: "Example:\n  althing contacts add landlord alth1…")
 
-        @Argument(help: "1 to 32 of a-z, 0-9, - and _.") var name: String
+        @Argument(help: "1 to 32 characters from a-z, 0-9, - and _.") var name: String
         @Argument(
-            help: "The address, whole; or a public key, which --keys then takes by this name.")
+            help: "A full address, or a public key for use with --keys.")
         var address: String
         @OptionGroup var options: KeystoreOptions
         @OptionGroup var output: OutputOptions
@@ -76,7 +76,7 @@ public struct ContactsCommand: ParsableCommand {
 
     struct Remove: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "remove", abstract: "Forget a name.",
+            commandName: "remove", abstract: "Remove a contact.",
             discussion: "Example:\n  althing contacts remove landlord")
 
         @Argument(help: "The name.") var name: String

@@ -64,13 +64,13 @@ struct ExportKey: ParsableCommand {
 
 struct DeleteKey: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Delete a key for ever.",
+        commandName: "delete", abstract: "Delete a key permanently.",
         discussion: "Example: althing keys delete bob --yes")
 
     @Argument(help: "The name of the key.")
     var name: String
 
-    @Flag(name: .shortAndLong, help: "Do not ask.")
+    @Flag(name: .shortAndLong, help: "Skip the confirmation.")
     var yes = false
 
     @OptionGroup var keystore: KeystoreOptions

@@ -6,7 +6,7 @@ import Terminal
 public struct KeysCommand: ParsableCommand {
     public static let configuration = CommandConfiguration(
         commandName: "keys",
-        abstract: "Make, keep and use keys.",
+        abstract: "Create, import and manage keys.",
         subcommands: [
             NewKey.self, ImportKey.self, ListKeys.self, ShowKey.self, ExportKey.self,
             DeleteKey.self, SignMessage.self, VerifyMessage.self,

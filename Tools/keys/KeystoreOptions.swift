@@ -3,7 +3,7 @@ import Cryptography
 
 /// Which keystore a command uses.
 public struct KeystoreOptions: ParsableArguments {
-    @Option(help: "The home with the keystore; $ALTHING_HOME or ~/.althing/default.")
+    @Option(help: "The keystore directory (default: $ALTHING_HOME or ~/.althing/default).")
     public var home: String?
 
     public init() {}

@@ -14,13 +14,13 @@ public enum SignedMessage {
 struct SignMessage: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sign",
-        abstract: "Sign a text.",
+        abstract: "Sign a message.",
         discussion: "Example: althing keys sign bob 'I am bob'")
 
     @Argument(help: "The name of the key.")
     var name: String
 
-    @Argument(help: "The text; - reads standard input.")
+    @Argument(help: "The message; - reads standard input.")
     var message: String
 
     @OptionGroup var password: PasswordOptions
@@ -47,10 +47,10 @@ struct SignMessage: ParsableCommand {
 struct VerifyMessage: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Check who signed a text; the exit code is 1 if it was somebody else.",
+        abstract: "Verify a message's signature; the exit code is 1 if it does not match.",
         discussion: """
-            An address is the hash of a public key: with an address, the key is looked for in the \
-            keystore unless --public-key gives it.
+            Verification needs the public key. For an address, the key must be in the keystore or \
+            given with --public-key.
 
             Example: althing keys verify bob SIGNATURE 'I am bob'
             """)
@@ -61,7 +61,7 @@ struct VerifyMessage: ParsableCommand {
     @Argument(help: "The signature, 128 hexadecimal digits.")
     var signature: String
 
-    @Argument(help: "The text; - reads standard input.")
+    @Argument(help: "The message; - reads standard input.")
     var message: String
 
     @Option(help: "The public key of the address.")

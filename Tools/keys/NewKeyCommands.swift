@@ -5,7 +5,7 @@ import Terminal
 
 /// Whether a new key gets a password.
 struct ProtectionOptions: ParsableArguments {
-    @Flag(help: "Keep the key in clear: for development only.")
+    @Flag(help: "Store the key without encryption; for development only.")
     var unencrypted = false
 
     @OptionGroup var password: PasswordOptions
@@ -25,15 +25,15 @@ struct ProtectionOptions: ParsableArguments {
 struct NewKey: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "new",
-        abstract: "Make a key and show its 24 words once.",
+        abstract: "Create a key and show its 24-word recovery phrase once.",
         discussion: """
-            The words alone bring the key back (`keys import`); they are not kept anywhere. With \
-            -q only the address is printed.
+            The recovery phrase is not stored. Write it down: it is all you need to restore the \
+            key with `keys import`. With -q, only the address is printed.
 
             Example: althing keys new bob
             """)
 
-    @Argument(help: "1 to 32 of a-z, 0-9, - and _.")
+    @Argument(help: "1 to 32 characters from a-z, 0-9, - and _.")
     var name: String
 
     @OptionGroup var protection: ProtectionOptions
@@ -82,24 +82,24 @@ struct NewKey: ParsableCommand {
 struct ImportKey: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Bring a key back from its words or its seed.",
+        abstract: "Restore a key from its recovery phrase (mnemonic) or seed.",
         discussion: """
-            The words, or the seed's 64 hexadecimal digits, are read from --file or from standard \
-            input, where no list of processes shows them.
+            The recovery phrase or 64-digit hexadecimal seed is read from --file or standard \
+            input, which keeps it out of the process list.
 
             Example: althing keys import bob --file words.txt
             """)
 
-    @Argument(help: "1 to 32 of a-z, 0-9, - and _.")
+    @Argument(help: "1 to 32 characters from a-z, 0-9, - and _.")
     var name: String
 
-    @Option(help: "The file with the words or the seed; standard input if not given.")
+    @Option(help: "A file with the recovery phrase or seed (default: standard input).")
     var file: String?
 
     @Option(help: "The seed, 64 hexadecimal digits.")
     var seed: String?
 
-    @Option(help: "The number of the account, n in the path m/44'/1095521352'/n'/0'/0'.")
+    @Option(help: "The account index n in the derivation path m/44'/1095521352'/n'/0'/0'.")
     var account: UInt32 = 0
 
     @OptionGroup var protection: ProtectionOptions

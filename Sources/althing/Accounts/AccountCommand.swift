@@ -10,7 +10,7 @@ import Texts
 struct AccountCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "account",
-        abstract: "Show accounts; change their keys, guardians and session keys.",
+        abstract: "Inspect accounts; manage multisig, key rotation, guardians and session keys.",
         subcommands: [
             Show.self, List.self, SetAuthority.self, SetGuardians.self, Create.self, Recover.self,
             Stop.self, Grant.self, Revoke.self,
@@ -18,7 +18,7 @@ struct AccountCommand: ParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "show", abstract: "Show one account.",
+            commandName: "show", abstract: "Show an account's balances, keys and guardians.",
             discussion: "Example:\n  althing account show alice")
 
         @Argument(help: "An address, or the name of a key or a contact.")
@@ -56,7 +56,7 @@ struct AccountCommand: ParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "Show the accounts of the keys here, and find others that they sign for.",
+            abstract: "List your accounts, and find others that your keys sign for.",
             discussion: "Example:\n  althing account list")
 
         @OptionGroup var options: ClientOptions

@@ -9,12 +9,13 @@ import Terminal
 extension AccountCommand {
     struct SetAuthority: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "authority", abstract: "Give an account other keys; its address stays.",
+            commandName: "authority",
+            abstract: "Rotate an account's keys or make it a multisig, keeping its address.",
             discussion: """
-                The present keys sign, and so many of the new ones as reach the threshold. Where \
-                they are in other homes, --save makes a file for `tx sign`. Session keys end, and \
-                guardians stay. With guardians the change waits for their delay, unless they have \
-                voted for these keys.
+                The current keys must sign, and so must enough new keys to reach the threshold. If \
+                some keys are elsewhere, use --save and `tx sign`. Session keys are revoked; \
+                guardians remain. With guardians, the change waits for their delay unless they \
+                have voted for the same keys.
 
                 Example:
                   althing account authority --keys bob,carol,dave --threshold 2 --from judy
@@ -33,21 +34,22 @@ extension AccountCommand {
     struct SetGuardians: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "guardians",
-            abstract: "Name accounts that together can give yours new keys.",
+            abstract: "Set up social recovery: name guardians who can jointly replace your keys.",
             discussion: """
-                They can never sign, pay or vote for it, and its keys can stop them during the \
-                delay. From then on every change of keys or guardians waits as long. Session keys \
-                end.
+                Guardians cannot sign, pay or vote for the account, and you can stop a recovery \
+                during the delay. Every later change of keys or guardians waits for the same \
+                delay. Session keys are revoked.
 
                 Examples:
                   althing account guardians bob,carol,dave --delay 7d --from ivan
                   althing account guardians --none --from ivan
                 """)
 
-        @Argument(help: "2 to 8 accounts, with commas.") var accounts: String?
-        @Flag(help: "Have none.") var none = false
-        @Option(help: "How many must agree, more than half; else just that.") var needed: UInt8?
-        @Option(help: "For how long the keys can stop a recovery, 1d to 30d.") var delay = "7d"
+        @Argument(help: "2 to 8 comma-separated accounts.") var accounts: String?
+        @Flag(help: "Remove all guardians.") var none = false
+        @Option(help: "How many guardians must agree; more than half (default: a simple majority).")
+        var needed: UInt8?
+        @Option(help: "How long you have to stop a recovery, from 1d to 30d.") var delay = "7d"
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
@@ -92,10 +94,10 @@ extension AccountCommand {
 
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "create", abstract: "Create an account that belongs to a group of keys.",
+            commandName: "create", abstract: "Create a multisig account.",
             discussion: """
-                So many of the keys sign along as reach the threshold. Where they are in other \
-                homes, --save makes a file for `tx sign`.
+                Enough of the new keys to reach the threshold must also sign. If some keys are \
+                elsewhere, use --save and `tx sign`.
 
                 Example:
                   althing account create --keys alice,bob,carol --threshold 2 \\
@@ -103,7 +105,7 @@ extension AccountCommand {
                 """)
 
         @OptionGroup var signers: SignerOptions
-        @Option(help: "What this home calls it; --from takes that name.") var name: String?
+        @Option(help: "A local name for the account, for use with --from.") var name: String?
         @OptionGroup var options: WriteOptions
 
         func run() async throws {
@@ -133,12 +135,13 @@ extension AccountCommand {
 
     struct Recover: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "recover", abstract: "Vote as a guardian that an account gets new keys.",
+            commandName: "recover",
+            abstract: "As a guardian, vote to recover an account with new keys.",
             discussion: """
-                Hear the keys from the owner in person or by voice: who holds them gets the \
-                account. Enough guardians must name the same keys within one delay. They count \
-                after another delay; an owner who still has the old key takes them at once with \
-                `account authority`.
+                Confirm the keys with the owner in person or by voice: whoever holds them gets the \
+                account. Enough guardians must vote for the same keys within one delay period. The \
+                keys take effect after a second delay; an owner who still has the old key can \
+                adopt them immediately with `account authority`.
 
                 Example:
                   althing account recover ivan --keys heidi --from bob
@@ -166,7 +169,7 @@ extension AccountCommand {
     struct Stop: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "stop",
-            abstract: "Stop a planned change of keys, and a recovery by the guardians.",
+            abstract: "Stop a pending key change or guardian recovery.",
             discussion: "Example:\n  althing account stop --from ivan")
 
         @OptionGroup var options: WriteOptions

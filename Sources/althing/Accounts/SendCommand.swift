@@ -19,8 +19,8 @@ struct SendCommand: AsyncParsableCommand {
 
     @Argument(
         help: """
-            An amount like 12.5alt, whose unit names the asset; or all: everything that the \
-            account has of the native asset, less the fee.
+            An amount with its asset, like 12.5alt, or all for your whole native balance minus the \
+            fee.
             """)
     var amount: String
 

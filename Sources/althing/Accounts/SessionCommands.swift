@@ -11,10 +11,12 @@ extension AccountCommand {
     struct Grant: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "grant",
-            abstract: "Let a key do a few things for an account, within sums a day.",
+            abstract: """
+                Authorize a session key with limited permissions and a daily spending limit.
+                """,
             discussion: """
-                In the home that has the key, commands take the account with --from as always. \
-                All that leaves the account counts for the day (UTC): payments, new stake, fees.
+                To use the session key, pass the account to --from as usual. Payments, new stake \
+                and fees all count toward the daily limit (UTC).
 
                 Example:
                   althing account grant bot --may vote,claim,pay --until 30d \\
@@ -26,9 +28,12 @@ extension AccountCommand {
         private static let voteGas: UInt64 = 200_000
 
         @Argument(help: "The name of a key, a public key, p256:HEX or passkey:HEX.") var key: String
-        @Option(help: "Of vote, claim, pay and stake, with commas.") var may: String
-        @Option(help: "When it ends: in 30d, or on 2027-01-31.") var until: String
-        @Option(help: "What may leave in a day, like 5alt; once for each asset. Else fees alone.")
+        @Option(help: "Comma-separated permissions: vote, claim, pay, stake.") var may: String
+        @Option(help: "The expiry, like 30d or 2027-01-31.") var until: String
+        @Option(
+            help: """
+                The daily spending limit, like 5alt; repeat for each asset (default: fees only).
+                """)
         var daily: [String] = []
         @OptionGroup var options: WriteOptions
 
@@ -102,7 +107,7 @@ extension AccountCommand {
 
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "revoke", abstract: "End session keys at once.",
+            commandName: "revoke", abstract: "Revoke session keys immediately.",
             discussion: """
                 Examples:
                   althing account revoke bot --from alice
@@ -111,7 +116,7 @@ extension AccountCommand {
 
         @Argument(help: "Names of keys, or keys as `account show` prints them.")
         var keys: [String] = []
-        @Flag(help: "All that the account has.") var all = false
+        @Flag(help: "Revoke all session keys.") var all = false
         @OptionGroup var options: WriteOptions
 
         func validate() throws {

@@ -10,13 +10,13 @@ extension ContractCommand {
     struct New: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "new",
-            abstract: "Make the folder of a contract, with an example and its scenario.",
+            abstract: "Create a contract project with an example and a test scenario.",
             discussion: """
                 Example:
                   althing contract new vault
                 """)
 
-        @Argument(help: "The new folder.") var folder: String
+        @Argument(help: "The directory to create.") var folder: String
         @OptionGroup var output: OutputOptions
 
         func run() throws {
@@ -38,7 +38,7 @@ extension ContractCommand {
                   althing contract build vault
                 """)
 
-        @Argument(help: "The contract's folder.") var folder = "."
+        @Argument(help: "The contract's directory.") var folder = "."
         @OptionGroup var build: BuildOptions
         @OptionGroup var output: OutputOptions
 
@@ -50,14 +50,16 @@ extension ContractCommand {
     struct Test: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "test",
-            abstract: "Run a contract's scenarios on a ledger in memory; build it if it changed.",
+            abstract: """
+                Run a contract's scenarios on an in-memory ledger, rebuilding it if needed.
+                """,
             discussion: """
                 Example:
                   althing contract test vault
                 """)
 
-        @Argument(help: "The contract's folder.") var folder = "."
-        @Flag(help: "Write what came of each call into the scenarios.") var update = false
+        @Argument(help: "The contract's directory.") var folder = "."
+        @Flag(help: "Write the actual results into the scenarios.") var update = false
         @Flag(help: "Show the gas and events of each successful call.") var trace = false
         @OptionGroup var build: BuildOptions
         @OptionGroup var output: OutputOptions
@@ -121,7 +123,7 @@ extension ContractCommand {
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "verify",
-            abstract: "Check that a contract on the chain is what a folder compiles to.",
+            abstract: "Verify that a deployed contract matches its source.",
             discussion: """
                 Example:
                   althing contract verify $vault vault

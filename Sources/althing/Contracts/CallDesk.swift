@@ -11,13 +11,13 @@ import Texts
 struct CallOptions: ParsableArguments {
     @Argument(
         help: """
-            In the order of the method's description. A number is digits (base units), an amount \
-            like 5alt, a span like 2h, or a time like +30d or 2027-01-31; an asset is its symbol, \
-            or native.
+            The method's arguments, in order. A number can be digits (base units), an amount \
+            (5alt), a duration (2h) or a time (+30d, 2027-01-31). An asset is its symbol, or \
+            native.
             """)
     var arguments: [String] = []
 
-    @Option(help: "Tokens that travel with the call, like 5alt; once for each asset.")
+    @Option(help: "Tokens to send with the call, like 5alt; repeat for each asset.")
     var pay: [String] = []
 }
 

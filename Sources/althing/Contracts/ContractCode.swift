@@ -11,7 +11,7 @@ import Texts
 
 /// The flags of every command that may compile a contract.
 struct BuildOptions: ParsableArguments {
-    @Flag(help: "Build with another toolchain than the folder names; the digest may differ.")
+    @Flag(help: "Allow a different toolchain than the contract specifies; the digest may differ.")
     var anyToolchain = false
 
     func build(_ folder: ContractFolder) throws -> Image {
@@ -28,7 +28,7 @@ struct BuildOptions: ParsableArguments {
 /// An image with what it says of itself.
 struct ContractCode {
     static let help: ArgumentHelp = """
-        A standard contract's name, a contract's folder, the file of an image, or the digest of \
+        A standard contract's name, a contract directory, an image file, or the digest of \
         stored code.
         """
 

@@ -7,7 +7,7 @@ import Terminal
 /// `althing contract`: programs on the chain (<doc:UseContracts>).
 struct ContractCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "contract", abstract: "Write, deploy and call contracts.",
+        commandName: "contract", abstract: "Write, deploy and call smart contracts.",
         discussion: "Standard contracts:\n"
             + StandardContract.allCases.map { "  \($0.rawValue): \($0.summary)" }
             .joined(separator: "\n"),
@@ -18,9 +18,9 @@ struct ContractCommand: ParsableCommand {
 
     struct Deploy: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "deploy", abstract: "Create a contract; -q prints its address.",
+            commandName: "deploy", abstract: "Deploy a contract; -q prints its address.",
             discussion: """
-                The code is stored in the same transaction, unless the chain has it.
+                The same transaction uploads the code if the chain does not have it yet.
 
                 Examples:
                   althing contract deploy vault --keeper me --from alice
@@ -39,7 +39,7 @@ struct ContractCommand: ParsableCommand {
 
     struct Call: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "call", abstract: "Call a method of a contract.",
+            commandName: "call", abstract: "Call a contract method in a transaction.",
             discussion: """
                 Example:
                   althing contract call $pool swap 9gold-1 --pay 10alt --from bob
@@ -57,7 +57,7 @@ struct ContractCommand: ParsableCommand {
 
     struct Migrate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "migrate", abstract: "Give other code to a contract that you keep.",
+            commandName: "migrate", abstract: "Upgrade a contract's code, as its admin (keeper).",
             discussion: """
                 Example:
                   althing contract migrate $vault vault --from alice
@@ -76,7 +76,7 @@ struct ContractCommand: ParsableCommand {
     struct Store: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "store",
-            abstract: "Store code, so that a proposal can name it; -q prints its digest.",
+            abstract: "Upload code for use in a proposal; -q prints its digest.",
             discussion: """
                 Example:
                   althing contract store vesting --from alice
@@ -97,7 +97,7 @@ struct ContractCommand: ParsableCommand {
     struct SetKeeper: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set-keeper",
-            abstract: "Hand a contract that you keep to another account, or to none.",
+            abstract: "Transfer or renounce a contract's admin (keeper) role.",
             discussion: """
                 Example:
                   althing contract set-keeper $vault treasury --from alice
@@ -115,7 +115,7 @@ struct ContractCommand: ParsableCommand {
 
 struct KeeperChange: ParsableArguments {
     @Argument(help: "The contract's address.") var contract: String
-    @Argument(help: "An account or treasury; with none the code never changes again.")
+    @Argument(help: "An account, treasury, or none to make the code immutable.")
     var keeper: String
 
     func action(_ builder: TransactionBuilder) async throws -> ContractAction {

@@ -8,7 +8,7 @@ import Terminal
 
 struct DepositOptions: ParsableArguments {
     @Option(
-        help: "The most to deposit for storage; a little above what a trial needs if not given.")
+        help: "The maximum storage deposit (default: slightly more than the dry run needs).")
     var depositMax: String?
 }
 
@@ -23,7 +23,7 @@ struct ContractRequest {
     struct Deploy: ParsableArguments {
         @Argument(help: ContractCode.help) var code: String
         @OptionGroup var call: CallOptions
-        @Option(help: "The account that may change the code, like treasury; else none ever can.")
+        @Option(help: "The admin who may upgrade the code, like treasury (default: immutable).")
         var keeper = "none"
         @OptionGroup var build: BuildOptions
 

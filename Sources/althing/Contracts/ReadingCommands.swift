@@ -11,14 +11,14 @@ extension ContractCommand {
     struct Query: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "query",
-            abstract: "Run a method on a node and keep nothing; it costs no fee.",
+            abstract: "Run a contract method as a free, read-only query.",
             discussion: """
                 Example:
                   althing contract query $pool quote native 10alt
                 """)
 
         @OptionGroup var words: ContractRequest.Call
-        @Option(help: "The account that calls; nothing is signed.") var from: String?
+        @Option(help: "The caller's account; nothing is signed.") var from: String?
         @OptionGroup var options: ClientOptions
 
         func validate() throws {
@@ -58,9 +58,9 @@ extension ContractCommand {
                   althing contract list
                 """)
 
-        @Option(help: "Only those with this code: a standard contract's name, or a digest.")
+        @Option(help: "Filter by code: a standard contract's name or a digest.")
         var code: String?
-        @Option(help: "How many.") var limit = 50
+        @Option(help: "The maximum number of results.") var limit = 50
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
@@ -93,7 +93,7 @@ extension ContractCommand {
     struct Inspect: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "inspect",
-            abstract: "Show a contract or its code, or the line of the source where it stopped.",
+            abstract: "Show a contract or its code, or find the source line of a trap.",
             discussion: """
                 Examples:
                   althing contract inspect $pool
@@ -102,7 +102,7 @@ extension ContractCommand {
                 """)
 
         @Argument(help: "A contract's address, or code as `deploy` takes it.") var name: String
-        @Argument(help: "Where it stopped, like 0x10524.") var place: String?
+        @Argument(help: "The address of the trap, like 0x10524.") var place: String?
         @OptionGroup var build: BuildOptions
         @OptionGroup var options: ClientOptions
 
@@ -154,7 +154,7 @@ extension ContractCommand {
 
         @Argument(help: "The contract's address.") var contract: String
         @Argument(help: "The table's number, 0 to 255.") var table: UInt8
-        @Option(help: "How many.") var limit = 50
+        @Option(help: "The maximum number of results.") var limit = 50
         @OptionGroup var options: ClientOptions
 
         func run() async throws {

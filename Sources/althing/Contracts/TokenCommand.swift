@@ -6,8 +6,8 @@ import Terminal
 /// `althing token`: assets that need no vote.
 struct TokenCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "token", abstract: "Create, mint and burn tokens of your own.",
-        discussion: "A token is shown and typed with its number, like gold-17.",
+        commandName: "token", abstract: "Create, mint and burn your own tokens.",
+        discussion: "A token's symbol always includes its number, like gold-17.",
         subcommands: [
             Create.self, Mint.self, Burn.self, SetMinter.self, AssetCommand.List.self,
             AssetCommand.Show.self,
@@ -22,9 +22,9 @@ struct TokenCommand: ParsableCommand {
                   althing token create gold 1000 --minter me --from alice
                 """)
 
-        @Argument(help: "A letter, then letters or digits, 2 to 12 of them.") var symbol: String
-        @Argument(help: "The first supply in whole tokens, which you get.") var supply: String
-        @Option(help: "Its name for people; the symbol if not given.") var name: String?
+        @Argument(help: "2 to 12 letters or digits, starting with a letter.") var symbol: String
+        @Argument(help: "The initial supply in whole tokens, which you receive.") var supply: String
+        @Option(help: "The display name (default: the symbol).") var name: String?
         @Option(help: "Decimal places of a whole token, at most 9.") var decimals: UInt8 = 6
         @Option(help: "The account that may mint more, or me.") var minter = "none"
         @OptionGroup var options: WriteOptions
@@ -55,14 +55,14 @@ struct TokenCommand: ParsableCommand {
 
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "mint", abstract: "Make more of a token whose minter you are.",
+            commandName: "mint", abstract: "Mint tokens, as their minter.",
             discussion: """
                 Example:
                   althing token mint 50gold-1 --to bob --from alice
                 """)
 
         @Argument(help: "An amount like 50gold-1.") var amount: String
-        @Option(help: "The account that gets it.") var to = "me"
+        @Option(help: "The recipient.") var to = "me"
         @OptionGroup var options: WriteOptions
 
         func run() async throws {
@@ -77,7 +77,7 @@ struct TokenCommand: ParsableCommand {
 
     struct Burn: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "burn", abstract: "Destroy tokens that you hold.",
+            commandName: "burn", abstract: "Burn tokens that you hold.",
             discussion: """
                 Example:
                   althing token burn 5gold-1 --from bob
@@ -96,14 +96,14 @@ struct TokenCommand: ParsableCommand {
     struct SetMinter: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set-minter",
-            abstract: "Hand the right to mint to another account, or to none.",
+            abstract: "Transfer or renounce the right to mint.",
             discussion: """
                 Example:
                   althing token set-minter gold-1 none --from alice
                 """)
 
         @Argument(help: "The token, like gold-1.") var token: String
-        @Argument(help: "An account; with none the supply never grows again.") var minter: String
+        @Argument(help: "An account, or none to disable minting permanently.") var minter: String
         @OptionGroup var options: WriteOptions
 
         func run() async throws {

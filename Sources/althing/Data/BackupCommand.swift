@@ -15,7 +15,7 @@ import Terminal
 /// without it cannot be started by mistake.
 struct BackupCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "backup", abstract: "Save a node's home while it runs, and bring it back.",
+        commandName: "backup", abstract: "Back up and restore a node.",
         subcommands: [Create.self, Restore.self])
 
     private static let database = "data/db"
@@ -65,16 +65,17 @@ struct BackupCommand: ParsableCommand {
     struct Create: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
-            abstract: "Copy settings, keys and database into a new folder; the node runs on.",
+            abstract: "Back up settings, keys and the database. Safe while the node is running.",
             discussion: """
-                On the same disk the database's files are hard links, which take no time and no \
-                room: copy the folder to another machine then. It has the node's secret keys.
+                On the same file system, database files are hard-linked, which is instant and uses \
+                no extra space. Copy the backup to another machine afterwards. It contains the \
+                node's secret keys.
 
                 Example:
                   althing backup create saved --home node
                 """)
 
-        @Argument(help: "The folder to make.")
+        @Argument(help: "The directory to create.")
         var folder: String
 
         @OptionGroup var options: HomeOptions
@@ -140,10 +141,10 @@ struct BackupCommand: ParsableCommand {
     struct Restore: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "restore",
-            abstract: "Bring back from a backup what a home lacks; nothing in it is replaced.",
+            abstract: "Restore missing data from a backup, without overwriting anything.",
             discussion: "Example:\n  althing backup restore saved --home node")
 
-        @Argument(help: "What `backup create` has made.")
+        @Argument(help: "A directory from `backup create`.")
         var folder: String
 
         @OptionGroup var options: HomeOptions

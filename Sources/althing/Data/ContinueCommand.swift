@@ -22,22 +22,23 @@ struct GenesisCommands: ParsableCommand {
 struct ContinueCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "continue",
-        abstract: "Found a chain anew from its last final state, without validators that are gone.",
+        abstract: "Restart a halted chain from its last finalized state, without lost validators.",
         discussion: """
-            For a chain that has lost a third of its power or more for ever. All who give the same \
-            block and names get the same genesis, and compare its hash.
+            Use this hard fork if the chain has permanently lost a third or more of its voting \
+            power. The same block and validator list always produce the same genesis; compare its \
+            hash with the other operators.
 
             Example:
               althing genesis continue last.snapshot --without v3,v4 --write-to new.json
             """)
 
-    @Argument(help: "The last final state, as `snapshot create` has written it.")
+    @Argument(help: "The last finalized state, from `snapshot create`.")
     var snapshot: String
 
-    @Option(help: "The genesis of the chain that stands still.")
+    @Option(help: "The halted chain's genesis file.")
     var genesis = "genesis.json"
 
-    @Option(help: "The validators that are gone, by moniker or operator, with commas between.")
+    @Option(help: "The validators to remove: comma-separated monikers or operator addresses.")
     var without: [String]
 
     @Option(help: "The new genesis file.")

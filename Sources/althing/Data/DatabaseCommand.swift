@@ -17,7 +17,7 @@ struct DatabaseCommand: ParsableCommand {
     struct Stats: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "stats",
-            abstract: "Show what a home keeps, and what room it takes; its node may run.",
+            abstract: "Show stored data and disk usage. Safe while the node is running.",
             discussion: "Example:\n  althing db stats --home node")
 
         @OptionGroup var options: HomeOptions
@@ -62,7 +62,7 @@ struct DatabaseCommand: ParsableCommand {
     struct Check: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "check",
-            abstract: "Hold the state and all blocks against their hashes; the node may run.",
+            abstract: "Verify state and block hashes. Safe while the node is running.",
             discussion: "Example:\n  althing db check --home node")
 
         @OptionGroup var options: HomeOptions
@@ -98,18 +98,20 @@ struct DatabaseCommand: ParsableCommand {
     struct Prune: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "prune",
-            abstract: "Delete old blocks of a stopped node, and free their room at once.",
+            abstract: "Delete a stopped node's old blocks and free the disk space immediately.",
             discussion: """
-                A node that runs does the same in small steps.
+                A running node prunes gradually in the background.
 
                 Example:
                   althing db prune --keep small --yes --home node
                 """)
 
-        @Option(help: "default or small, for this once; else what disk.keep says.")
+        @Option(help: "Retention for this run: default or small (default: the disk.keep setting).")
         var keep: String?
 
-        @Flag(name: .shortAndLong, help: "Do not ask before more is deleted than the home says.")
+        @Flag(
+            name: .shortAndLong,
+            help: "Skip the confirmation for pruning more than the settings specify.")
         var yes = false
 
         @OptionGroup var options: HomeOptions
@@ -161,16 +163,16 @@ struct DatabaseCommand: ParsableCommand {
     struct Rollback: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "rollback",
-            abstract: "Put the state of a stopped node back by some blocks.",
+            abstract: "Roll back a stopped node's state by a number of blocks.",
             discussion: """
-                The blocks stay, since they are final. The next start executes them again and \
-                compares each root, so that no validator can vote twice by this.
+                Finalized blocks are kept. On the next start, the node replays them and verifies \
+                each state root, so a rollback cannot cause double-signing.
 
                 Example:
                   althing db rollback --blocks 2 --home node
                 """)
 
-        @Option(help: "By how many, at most 1,000.")
+        @Option(help: "The number of blocks, at most 1,000.")
         var blocks: UInt64 = 1
 
         @OptionGroup var options: HomeOptions

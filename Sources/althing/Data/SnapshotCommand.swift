@@ -13,19 +13,19 @@ import Texts
 /// `althing snapshot`: states as files, for machines that have no peers and for a new genesis.
 struct SnapshotCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "snapshot", abstract: "Carry a node's state to another machine as a file.",
+        commandName: "snapshot", abstract: "Export and import state snapshots.",
         subcommands: [Create.self, List.self, Verify.self, Restore.self, Rehearse.self])
 
     struct Create: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
-            abstract: "Write a home's newest state to a file; its node may run meanwhile.",
+            abstract: "Export the latest state to a file. Safe while the node is running.",
             discussion: "Example:\n  althing snapshot create state.snapshot --home node")
 
-        @Argument(help: "The file to make.")
+        @Argument(help: "The file to create.")
         var file: String
 
-        @Option(help: "The state after this one of the last 1,000 blocks instead.")
+        @Option(help: "Export the state at this height, within the last 1,000 blocks.")
         var height: UInt64?
 
         @OptionGroup var options: HomeOptions
@@ -131,13 +131,13 @@ struct SnapshotCommand: ParsableCommand {
     struct Verify: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "verify",
-            abstract: "Check that a file has a final state of a chain, whole.",
+            abstract: "Verify that a snapshot is complete and finalized.",
             discussion: "Example:\n  althing snapshot verify state.snapshot --home node")
 
-        @Argument(help: "What `snapshot create` has written.")
+        @Argument(help: "A file from `snapshot create`.")
         var file: String
 
-        @Option(help: "The chain's genesis, where there is no home.")
+        @Option(help: "The chain's genesis file, if you have no node home.")
         var genesis: String?
 
         @OptionGroup var options: HomeOptions
@@ -160,21 +160,21 @@ struct SnapshotCommand: ParsableCommand {
     struct Restore: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "restore",
-            abstract: "Check a file, and make it the state of a home whose node is stopped.",
+            abstract: "Verify a snapshot and install it on a stopped node.",
             discussion: """
-                Keys, settings and the signer's record stay as they are.
+                Keys, settings and the double-sign record are kept.
 
                 Example:
                   althing snapshot restore state.snapshot --home other
                 """)
 
-        @Argument(help: "What `snapshot create` has written.")
+        @Argument(help: "A file from `snapshot create`.")
         var file: String
 
-        @Option(help: "What `genesis continue` has written: the home goes over to that chain.")
+        @Option(help: "A genesis from `genesis continue`; the node switches to that chain.")
         var genesis: String?
 
-        @Flag(name: .shortAndLong, help: "Do not ask before the home's blocks are deleted.")
+        @Flag(name: .shortAndLong, help: "Skip the confirmation for deleting the node's blocks.")
         var yes = false
 
         @OptionGroup var options: HomeOptions

@@ -17,7 +17,7 @@ extension SnapshotCommand {
     struct Rehearse: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "rehearse",
-            abstract: "Found a chain in a folder that is thrown away, and say what is wrong.",
+            abstract: "Start a chain in a temporary directory and report any errors.",
             shouldDisplay: false)
 
         @Option var file: String

@@ -11,7 +11,7 @@ import Terminal
 
 /// The flags of the commands that work on the data of a node's home.
 struct HomeOptions: ParsableArguments {
-    @Option(help: "The node's home; $ALTHING_HOME or ~/.althing/default.")
+    @Option(help: "The node's home directory (default: $ALTHING_HOME or ~/.althing/default).")
     var home: String?
 
     @OptionGroup var output: OutputOptions

@@ -6,10 +6,10 @@ import Terminal
 /// `althing devnet`: a whole network on this machine, to try things on.
 struct DevnetCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "devnet", abstract: "Run a whole network on this machine, and break it.",
+        commandName: "devnet", abstract: "Run a local test network and inject faults.",
         discussion: """
-            The validators are processes of this program with disks and sockets of their own. As \
-            long as they run, commands that name no home and no node use them.
+            Each validator is a separate process. While the devnet is running, commands use it \
+            unless you specify a home or a node.
 
             Example:
               althing devnet up
@@ -25,8 +25,8 @@ struct DevnetCommand: ParsableCommand {
 struct DevnetOptions: ParsableArguments {
     @Option(
         help: """
-            The devnet's folder; $ALTHING_HOME if it is one, else the one that was started last, \
-            else ~/.althing/devnet.
+            The devnet's directory (default: $ALTHING_HOME if it is a devnet, then the last devnet \
+            started, then ~/.althing/devnet).
             """)
     var home: String?
 

@@ -7,7 +7,7 @@ import Terminal
 extension DevnetCommand {
     struct Faucet: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "faucet", abstract: "Give an account tokens that belong to nobody.",
+            commandName: "faucet", abstract: "Send test tokens to an account.",
             discussion: "Example:\n  althing devnet faucet alice 500alt")
 
         @Argument(help: "An address, or the name of a key.")

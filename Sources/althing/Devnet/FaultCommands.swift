@@ -7,47 +7,47 @@ import Texts
 extension DevnetCommand {
     struct Kill: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            commandName: "kill", abstract: "End validators as a power cut does.",
+            commandName: "kill", abstract: "Kill validators without a clean shutdown.",
             discussion: "Example:\n  althing devnet kill 2")
 
-        @Argument(help: "Their numbers, or all.") var words: [String]
+        @Argument(help: "Validator numbers, or all.") var words: [String]
         @OptionGroup var options: DevnetOptions
     }
 
     struct Start: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            commandName: "start", abstract: "Start validators again that were killed.",
+            commandName: "start", abstract: "Restart killed validators.",
             discussion: "Example:\n  althing devnet start 2")
 
-        @Argument(help: "Their numbers, or all.") var words: [String]
+        @Argument(help: "Validator numbers, or all.") var words: [String]
         @OptionGroup var options: DevnetOptions
     }
 
     struct Pause: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
             commandName: "pause",
-            abstract: "Stop validators in the middle of what they do, as a machine that sleeps.",
+            abstract: "Suspend validator processes.",
             discussion: "Example:\n  althing devnet pause 3")
 
-        @Argument(help: "Their numbers, or all.") var words: [String]
+        @Argument(help: "Validator numbers, or all.") var words: [String]
         @OptionGroup var options: DevnetOptions
     }
 
     struct Resume: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            commandName: "resume", abstract: "Let paused validators go on.",
+            commandName: "resume", abstract: "Resume suspended validators.",
             discussion: "Example:\n  althing devnet resume 3")
 
-        @Argument(help: "Their numbers, or all.") var words: [String]
+        @Argument(help: "Validator numbers, or all.") var words: [String]
         @OptionGroup var options: DevnetOptions
     }
 
     struct Partition: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
             commandName: "partition",
-            abstract: "Cut the network: validators of different groups do not hear each other.",
+            abstract: "Partition the network into isolated groups of validators.",
             discussion: """
-                Validators that are named in no group are in one more.
+                Unlisted validators form one more group.
 
                 Examples:
                   althing devnet partition 1,2
@@ -60,7 +60,7 @@ extension DevnetCommand {
 
     struct Heal: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
-            commandName: "heal", abstract: "End partitions and delays.",
+            commandName: "heal", abstract: "Remove all partitions and delays.",
             discussion: "Example:\n  althing devnet heal")
 
         var words: [String] { [] }
@@ -70,14 +70,14 @@ extension DevnetCommand {
     struct Delay: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
             commandName: "delay",
-            abstract: "Make all messages take longer, or those from and to some validators.",
+            abstract: "Add network latency for all or some validators.",
             discussion: """
                 Examples:
                   althing devnet delay 200ms
                   althing devnet delay 1s 4
                 """)
 
-        @Argument(help: "How much longer, and the validators; all if none is named.")
+        @Argument(help: "The added latency, followed by validator numbers (default: all).")
         var words: [String]
         @OptionGroup var options: DevnetOptions
     }
@@ -85,10 +85,10 @@ extension DevnetCommand {
     struct Warp: DevnetFaultCommand {
         static let configuration = CommandConfiguration(
             commandName: "warp",
-            abstract: "Move the time of the chain and of all validators forward.",
+            abstract: "Advance the clocks of the chain and all validators.",
             discussion: "Example:\n  althing devnet warp 7d")
 
-        @Argument(help: "By how much, like 7d.") var words: [String]
+        @Argument(help: "The duration, like 7d.") var words: [String]
         @OptionGroup var options: DevnetOptions
     }
 }

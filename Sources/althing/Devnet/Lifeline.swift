@@ -34,7 +34,7 @@ extension DevnetCommand {
     /// What `Lifeline` starts.
     struct Guard: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "guard", abstract: "End a devnet when the input ends.",
+            commandName: "guard", abstract: "Stop a devnet when standard input closes.",
             shouldDisplay: false)
 
         @Option var home: String

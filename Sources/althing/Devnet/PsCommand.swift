@@ -10,9 +10,11 @@ extension DevnetCommand {
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "ps",
-            abstract: "Show the validators, what theory expects of them, and whether it holds.",
+            abstract: """
+                Show the validators and compare their progress with the expected behaviour.
+                """,
             discussion: """
-                The exit code is 70 if something is as it must not be.
+                The exit code is 70 if a check fails.
 
                 Example:
                   althing devnet ps
@@ -104,7 +106,7 @@ extension DevnetCommand {
     struct Environment: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "env",
-            abstract: "Print what makes a devnet the one of this shell, whichever others run.",
+            abstract: "Print shell commands that select this devnet.",
             discussion: "Example:\n  eval \"$(althing devnet env)\"")
 
         @OptionGroup var options: DevnetOptions
@@ -119,20 +121,20 @@ extension DevnetCommand {
     struct Logs: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "logs",
-            abstract: "Show what the validators said last, in the order of time.",
+            abstract: "Show the validators' recent logs in chronological order.",
             discussion: """
                 Examples:
                   althing devnet logs
                   althing devnet logs 2 -f
                 """)
 
-        @Argument(help: "Validators; all if none is named.")
+        @Argument(help: "Validator numbers (default: all).")
         var nodes: [String] = []
 
-        @Flag(name: .shortAndLong, help: "Go on until interrupted.")
+        @Flag(name: .shortAndLong, help: "Follow the logs until interrupted.")
         var follow = false
 
-        @Option(help: "How many lines of each.")
+        @Option(help: "The number of lines per validator.")
         var lines = 20
 
         @OptionGroup var options: DevnetOptions

@@ -8,10 +8,10 @@ extension DevnetCommand {
     struct Save: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "save",
-            abstract: "Keep the whole network as it is now, to come back to it.",
+            abstract: "Save the current state of the whole network.",
             discussion: "Example:\n  althing devnet save before-vote")
 
-        @Argument(help: "A name for it; one that was used before is replaced.")
+        @Argument(help: "A name for the saved state; an existing one is overwritten.")
         var name: String
 
         @OptionGroup var options: DevnetOptions
@@ -27,10 +27,10 @@ extension DevnetCommand {
     struct Restore: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "restore",
-            abstract: "Bring back a network that was saved, with the time that it had.",
+            abstract: "Restore a saved network, including its clock.",
             discussion: "Example:\n  althing devnet restore before-vote")
 
-        @Argument(help: "The name that it was saved by.")
+        @Argument(help: "The name of the saved state.")
         var name: String
 
         @OptionGroup var options: DevnetOptions

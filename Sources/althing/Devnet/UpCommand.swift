@@ -11,9 +11,9 @@ extension DevnetCommand {
     struct Up: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "up",
-            abstract: "Start a network: four validators and ten accounts with funds.",
+            abstract: "Start a network with four validators and ten funded accounts.",
             discussion: """
-                One that was stopped goes on where it was, at the time that it was.
+                A stopped devnet resumes with its previous state and clock.
 
                 Examples:
                   althing devnet up
@@ -21,7 +21,7 @@ extension DevnetCommand {
                   althing devnet up --new --rules mainnet
                 """)
 
-        @Option(help: "How many validators, 1 to 32; four if not given.")
+        @Option(help: "The number of validators, from 1 to 32 (default: 4).")
         var validators: Int?
 
         @Option(help: "dev: votes take seconds (default). mainnet: real periods and limits.")
@@ -36,13 +36,17 @@ extension DevnetCommand {
         @Option(help: "NAME=VALUE for a parameter of a new chain.")
         var set: [String] = []
 
-        @Option(help: "The first port to try for peers; those of the APIs begin a hundred above.")
+        @Option(help: "The first peer port to try; API ports start 100 higher.")
         var ports: Int?
 
-        @Flag(help: "Delete the devnet that is there, and make another one.")
+        @Flag(help: "Delete the existing devnet and create a new one.")
         var new = false
 
-        @Option(help: "The devnet's folder; $ALTHING_HOME if it is one, else ~/.althing/devnet.")
+        @Option(
+            help: """
+                The devnet's directory (default: $ALTHING_HOME if it is a devnet, otherwise \
+                ~/.althing/devnet).
+                """)
         var home: String?
 
         @OptionGroup var output: OutputOptions
@@ -171,10 +175,10 @@ extension DevnetCommand {
 
     struct Down: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "down", abstract: "Stop the network; `up` goes on with it.",
+            commandName: "down", abstract: "Stop the network; `up` resumes it.",
             discussion: "Example:\n  althing devnet down")
 
-        @Flag(help: "Delete it, with its keys.")
+        @Flag(help: "Also delete its data and keys.")
         var erase = false
 
         @OptionGroup var options: DevnetOptions

@@ -8,18 +8,18 @@ import Terminal
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor",
-        abstract: "Say what is wrong with a node's home and machine, and what mends it.",
+        abstract: "Diagnose a node and its machine, and suggest fixes.",
         discussion: """
-            It changes nothing, and works with the node running and stopped. With --node it also \
-            compares the home with the node of somebody else: the chain, the clock, and whether \
-            the key votes elsewhere. The exit code is 0 only if nothing is wrong.
+            The checks are read-only and work whether or not the node is running. With --node, \
+            they also compare the chain and clock with another node, and detect whether your key \
+            is voting elsewhere. The exit code is 0 only if no problem is found.
 
             Examples:
               althing doctor --home /var/lib/althing
               althing doctor --node http://10.0.0.2:7070
             """)
 
-    @Option(help: "The node's home; $ALTHING_HOME or ~/.althing/default.")
+    @Option(help: "The node's home directory (default: $ALTHING_HOME or ~/.althing/default).")
     var home: String?
 
     @Option(help: "The API of another node of the chain, to compare with.")

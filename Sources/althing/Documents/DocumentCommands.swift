@@ -11,10 +11,10 @@ extension GovernanceCommand {
     struct Attach: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "attach",
-            abstract: "Send a proposal's documents to a node that lacks them.",
+            abstract: "Upload a proposal's documents to a node.",
             discussion: """
-                `gov propose --attach` does this by itself. Anybody who has the files can do it \
-                again; it needs no key.
+                `gov propose --attach` uploads them automatically. Anybody who has the files can \
+                upload them again, without a key.
 
                 Example:
                   althing gov attach 1 budget.csv
@@ -23,7 +23,7 @@ extension GovernanceCommand {
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Argument(help: "The files as they were proposed, one or several.")
+        @Argument(help: "One or more of the original files.")
         var files: [String]
 
         // Peers that have long found nothing ask once a minute.
@@ -46,9 +46,9 @@ extension GovernanceCommand {
     struct Fetch: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "fetch",
-            abstract: "Save a document of a proposal, checked against the chain's root.",
+            abstract: "Download a proposal's document and verify its hash.",
             discussion: """
-                A stranger may have written it: open it as you would the attachment of a mail.
+                Anybody can attach a document. Treat it like an untrusted email attachment.
 
                 Example:
                   althing gov fetch 1 budget.csv --to copy.csv
@@ -60,7 +60,7 @@ extension GovernanceCommand {
         @Argument(help: "The document's number from 1, or its name.")
         var document: String
 
-        @Option(help: "The file to write, which must be new; else proposal-ID-NAME.")
+        @Option(help: "The file to create (default: proposal-ID-NAME).")
         var to: String?
 
         @OptionGroup var options: ClientOptions
@@ -118,16 +118,17 @@ extension GovernanceCommand {
 /// `althing documents`: what the operator of a node decides about the documents that it keeps.
 struct DocumentsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "documents", abstract: "Decide which documents of proposals a node keeps.",
+        commandName: "documents", abstract: "Remove proposal documents from your node.",
         subcommands: [Drop.self])
 
     struct Drop: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "drop",
-            abstract: "Delete a document; the node never fetches, takes or serves it again.",
+            abstract: "Delete a document and block the node from storing or serving it again.",
             discussion: """
-                The root comes into the home's file of refused documents, which a running node \
-                follows; without its line the document comes back. The node stays in consensus.
+                The root is added to the list of refused documents in the node's home, and takes \
+                effect without a restart. Remove its line to allow the document again. Consensus \
+                is not affected.
 
                 Example:
                   althing documents drop ROOT --home node
@@ -136,7 +137,7 @@ struct DocumentsCommand: ParsableCommand {
         @Argument(help: "The document's root, as `gov show` prints it.")
         var root: String
 
-        @Option(help: "The node's home.")
+        @Option(help: "The node's home directory.")
         var home: String?
 
         func run() throws {

@@ -9,7 +9,7 @@ import Texts
 /// `althing gov`: what holders decide, and how it stands.
 struct GovernanceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "gov", abstract: "Propose, vote, and follow decisions.",
+        commandName: "gov", abstract: "DAO governance: propose, vote and follow proposals.",
         subcommands: [
             ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
             Simulate.self, Kinds.self,
@@ -29,7 +29,7 @@ struct GovernanceCommand: ParsableCommand {
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Argument(help: "An amount like 50alt; all that is missing if not given.")
+        @Argument(help: "An amount like 50alt (default: the remaining deposit).")
         var amount: String?
 
         @OptionGroup var options: WriteOptions
@@ -59,7 +59,7 @@ struct GovernanceCommand: ParsableCommand {
     struct Vote: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "vote",
-            abstract: "Vote on a proposal; the latest vote of an account counts.",
+            abstract: "Vote on a proposal, or change your vote.",
             discussion: """
                 Examples:
                   althing gov vote 1 yes --from alice
@@ -70,13 +70,13 @@ struct GovernanceCommand: ParsableCommand {
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Argument(help: "yes, no, abstain, veto, or parts like yes=60%,no=40%.")
+        @Argument(help: "yes, no, abstain, veto, or a weighted vote like yes=60%,no=40%.")
         var choice: String
 
-        @Option(help: "A sentence that everybody sees, at most 280 characters.")
+        @Option(help: "A public reason, at most 280 characters.")
         var reason = ""
 
-        @Flag(help: "Vote yes although the node has not all documents of the proposal.")
+        @Flag(help: "Vote yes even if the node is missing some of the proposal's documents.")
         var unread = false
 
         @OptionGroup var options: WriteOptions
@@ -144,7 +144,7 @@ struct GovernanceCommand: ParsableCommand {
 
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "cancel", abstract: "Withdraw a proposal of one's own.",
+            commandName: "cancel", abstract: "Withdraw your proposal.",
             discussion: "Example:\n  althing gov cancel 1 --from alice")
 
         @Argument(help: "The proposal's number.")
@@ -175,7 +175,7 @@ struct GovernanceCommand: ParsableCommand {
 
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "claim", abstract: "Take one's deposit back after a decision.",
+            commandName: "claim", abstract: "Reclaim your deposit after a proposal has ended.",
             discussion: "Example:\n  althing gov claim 1 --from alice")
 
         @Argument(help: "The proposal's number.")

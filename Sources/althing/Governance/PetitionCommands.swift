@@ -7,10 +7,10 @@ extension GovernanceCommand {
     struct Petition: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "petition",
-            abstract: "Ask for a decision to be reopened or dropped while it is queued.",
+            abstract: "Petition to reopen or cancel a passed proposal during its timelock.",
             discussion: """
-                A tenth of all stake reopens the vote, once; a third drops the decision. After \
-                a second call less may be enough: `gov show` lists what each petition needs.
+                A tenth of all stake reopens the vote, once; a third cancels the proposal. After a \
+                second call less may be enough: `gov show` lists what each petition needs.
 
                 Examples:
                   althing gov petition reopen 1 --from alice
@@ -20,7 +20,7 @@ extension GovernanceCommand {
 
         struct Reopen: AsyncParsableCommand {
             static let configuration = CommandConfiguration(
-                commandName: "reopen", abstract: "Ask for the vote to go on.",
+                commandName: "reopen", abstract: "Sign the petition to reopen the vote.",
                 discussion: "Example:\n  althing gov petition reopen 1 --from alice")
 
             @Argument(help: "The proposal's number.")
@@ -35,7 +35,7 @@ extension GovernanceCommand {
 
         struct Drop: AsyncParsableCommand {
             static let configuration = CommandConfiguration(
-                commandName: "cancel", abstract: "Ask for the decision to be dropped.",
+                commandName: "cancel", abstract: "Sign the petition to cancel the proposal.",
                 discussion: "Example:\n  althing gov petition cancel 1 --from alice")
 
             @Argument(help: "The proposal's number.")
@@ -104,7 +104,7 @@ extension GovernanceCommand {
     struct Execute: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "execute",
-            abstract: "Try a failed execution again; the sender pays for it.",
+            abstract: "Retry a proposal's failed execution, at your own expense.",
             discussion: "Example:\n  althing gov execute 1 --from alice")
 
         @Argument(help: "The proposal's number.")

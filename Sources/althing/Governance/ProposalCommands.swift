@@ -8,13 +8,13 @@ import Texts
 extension GovernanceCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "list", abstract: "List proposals, the newest first.",
+            commandName: "list", abstract: "List proposals, newest first.",
             discussion: "Example:\n  althing gov list --status voting")
 
         @Option(help: "deposit, voting, queued, executed, expired, rejected, vetoed, failed …")
         var status: String?
 
-        @Option(help: "How many.")
+        @Option(help: "The maximum number of results.")
         var limit = 50
 
         @OptionGroup var options: ClientOptions
@@ -37,7 +37,7 @@ extension GovernanceCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "show", abstract: "Show a proposal, its tally and what is still needed.",
+            commandName: "show", abstract: "Show a proposal, its tally and what it needs to pass.",
             discussion: "Example:\n  althing gov show 1 --account alice")
 
         @Argument(help: "The proposal's number.")
@@ -45,7 +45,7 @@ extension GovernanceCommand {
 
         @Option(
             name: [.long, .customLong("from")],
-            help: "Whose weight to show; that of all keys of the keystore if it is left out.")
+            help: "Show this account's voting power (default: all keys in the keystore).")
         var account: String?
 
         @OptionGroup var options: ClientOptions
@@ -82,13 +82,13 @@ extension GovernanceCommand {
     struct Watch: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "watch",
-            abstract: "Follow a proposal to its end; exit code 0 if it was executed.",
+            abstract: "Follow a proposal until it ends; the exit code is 0 if it was executed.",
             discussion: "Example:\n  althing gov watch 1")
 
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Option(help: "Stop at this state already, such as voting or queued.")
+        @Option(help: "Stop at this status, such as voting or queued.")
         var until: String?
 
         @Option(help: "Stop after this time with exit code 4, like 5m.")

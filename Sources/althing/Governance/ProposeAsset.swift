@@ -8,7 +8,7 @@ import Texts
 extension ProposeCommand {
     struct CreateAsset: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "create-asset", abstract: "Create an asset with a first supply.",
+            commandName: "create-asset", abstract: "Create an asset with an initial supply.",
             discussion: """
                 Examples:
                   althing gov propose create-asset gold --mintable --from alice
@@ -16,10 +16,10 @@ extension ProposeCommand {
                     --from alice
                 """)
 
-        @Argument(help: "Its symbol: a letter, then letters or digits, 2 to 12 of them.")
+        @Argument(help: "2 to 12 letters or digits, starting with a letter.")
         var symbol: String
 
-        @Option(help: "Its name for people; the symbol if not given.")
+        @Option(help: "The display name (default: the symbol).")
         var name: String?
 
         @Option(help: "Decimal places of a whole token, at most 9.")
@@ -75,7 +75,7 @@ extension ProposeCommand {
         @Argument(help: "An amount with the asset's symbol, like 500gold.")
         var amount: String
 
-        @Option(help: "Who gets it.")
+        @Option(help: "The recipient.")
         var to = "treasury"
 
         @OptionGroup var options: Options

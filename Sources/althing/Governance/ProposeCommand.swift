@@ -9,7 +9,7 @@ import Texts
 /// `althing gov propose`: puts a question to the holders.
 struct ProposeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "propose", abstract: "Propose something; it is tried first.",
+        commandName: "propose", abstract: "Submit a proposal after a dry run.",
         subcommands: [
             Parameter.self, Spend.self, Stream.self, RecallStream.self, CreateAsset.self,
             Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Pause.self,
@@ -19,28 +19,28 @@ struct ProposeCommand: ParsableCommand {
 
     /// The flags of every kind.
     final class Options: ParsableArguments {
-        @Option(help: "At most 140 characters; if not given, made from the actions or the file's.")
+        @Option(help: "At most 140 characters (default: from the actions or the file).")
         var title: String?
 
-        @Option(help: "Why, in Markdown.")
+        @Option(help: "The description, in Markdown.")
         var body: String?
 
         @Option(help: "A file with the body; - is standard input.")
         var bodyFile: String?
 
-        @Option(help: "The same; of `custom`, the file with the actions.")
+        @Option(help: "The same as --body-file; for `custom`, the file with the actions.")
         var file: String?
 
-        @Option(help: "A file that voters get with it; up to 8 times, 10 MiB together.")
+        @Option(help: "Attach a document; up to 8 files and 10 MiB in total.")
         var attach: [String] = []
 
-        @Option(help: "The deposit, like 50alt; what opens the vote at once if not given.")
+        @Option(help: "The deposit, like 50alt (default: the full deposit that opens voting).")
         var deposit: String?
 
         @Option(
             help: """
-                What must hold when it is executed, or it expires: treasury=100alt (at least), \
-                height=9000 (at most), executed=3; several times.
+                A condition that must hold at execution, or the proposal expires: treasury=100alt \
+                (at least), height=9000 (at most) or executed=3. Repeatable.
                 """)
         var onlyIf: [String] = []
 
@@ -68,13 +68,13 @@ struct ProposeCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "param", abstract: "Change parameters.",
             discussion: """
-                `althing gov params` lists the names and their present values.
+                `althing gov params` lists the names and their current values.
 
                 Example:
                   althing gov propose param gov.spendSmallDelay=2h --from alice
                 """)
 
-        @Argument(help: "NAME=VALUE, one or several.")
+        @Argument(help: "One or more NAME=VALUE pairs.")
         var changes: [String]
 
         @OptionGroup var options: Options
@@ -94,7 +94,7 @@ struct ProposeCommand: ParsableCommand {
 
     struct Spend: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "spend", abstract: "Pay out of the treasury.",
+            commandName: "spend", abstract: "Spend from the treasury (community pool).",
             discussion: """
                 Examples:
                   althing gov propose spend bob 100alt --from alice
@@ -102,7 +102,7 @@ struct ProposeCommand: ParsableCommand {
                   althing gov propose spend bob 100alt --only-if treasury=5000alt --from alice
                 """)
 
-        @Argument(help: "TO AMOUNT, one or several pairs.")
+        @Argument(help: "One or more TO AMOUNT pairs.")
         var payments: [String]
 
         @OptionGroup var options: Options
@@ -137,16 +137,17 @@ struct ProposeCommand: ParsableCommand {
     struct ReturnStake: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "return-stake",
-            abstract: "Give slashed stake back to the holders who held it.",
+            abstract: "Refund slashed stake to its owners.",
             discussion: """
-                What a slash cut is held for some days; `althing stake losses NAME` shows the \
-                numbers. If it passes, each account claims its own part.
+                Slashed stake is held in escrow for a limited time; `althing stake losses NAME` \
+                shows the escrow numbers. If the proposal passes, each account claims its own \
+                share.
 
                 Example:
                   althing gov propose return-stake 3 --from alice
                 """)
 
-        @Argument(help: "The number of an escrow, one or several.")
+        @Argument(help: "One or more escrow numbers.")
         var escrows: [UInt64]
 
         @OptionGroup var options: Options
@@ -170,7 +171,8 @@ struct ProposeCommand: ParsableCommand {
 
     struct Text: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "text", abstract: "Ask for an opinion; nothing is executed.",
+            commandName: "text",
+            abstract: "Hold a poll (signalling proposal); nothing is executed.",
             discussion: """
                 Examples:
                   althing gov propose text "A logo?" --from alice
@@ -178,7 +180,7 @@ struct ProposeCommand: ParsableCommand {
                   althing gov propose text "This budget?" --attach budget.csv --from alice
                 """)
 
-        @Argument(help: "The question; --title says the same.")
+        @Argument(help: "The question; the same as --title.")
         var question: String?
 
         @OptionGroup var options: Options

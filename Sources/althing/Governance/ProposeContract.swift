@@ -8,7 +8,7 @@ import Texts
 extension ProposeCommand {
     struct Deploy: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "deploy", abstract: "Let the treasury create a contract of stored code.",
+            commandName: "deploy", abstract: "Deploy a contract from stored code, as the treasury.",
             discussion: """
                 Example:
                   althing gov propose deploy vesting --keeper treasury --from alice
@@ -28,7 +28,8 @@ extension ProposeCommand {
 
     struct Call: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "call", abstract: "Let the treasury call a contract, and pay it.",
+            commandName: "call",
+            abstract: "Call a contract as the treasury, optionally with a payment.",
             discussion: """
                 Example:
                   althing gov propose call $pool swap 1gold-1 --pay 5alt --from alice
@@ -49,7 +50,7 @@ extension ProposeCommand {
     struct Migrate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "migrate",
-            abstract: "Give stored code to a contract that the treasury keeps.",
+            abstract: "Upgrade a contract whose admin is the treasury.",
             discussion: """
                 Example:
                   althing gov propose migrate $vault vault --from alice
@@ -69,7 +70,8 @@ extension ProposeCommand {
 
     struct SetKeeper: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "set-keeper", abstract: "Give up a contract that the treasury keeps.",
+            commandName: "set-keeper",
+            abstract: "Transfer or renounce the treasury's admin role for a contract.",
             discussion: """
                 Example:
                   althing gov propose set-keeper $vault none --from alice
@@ -90,14 +92,14 @@ extension ProposeCommand {
 
     struct PauseContract: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "pause-contract", abstract: "Stop a contract for at most 7 days.",
+            commandName: "pause-contract", abstract: "Pause a contract for up to 7 days.",
             discussion: """
                 Example:
                   althing gov propose pause-contract $pool 7d --from alice
                 """)
 
         @Argument(help: "The contract's address.") var contract: String
-        @Argument(help: "For how long, like 2d.") var duration: String
+        @Argument(help: "The duration, like 2d.") var duration: String
         @OptionGroup var options: Options
 
         func run() async throws {
@@ -112,7 +114,7 @@ extension ProposeCommand {
 
     struct ResumeContract: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "resume-contract", abstract: "End a contract's pause before its time.",
+            commandName: "resume-contract", abstract: "Resume a paused contract early.",
             discussion: """
                 Example:
                   althing gov propose resume-contract $pool --from alice

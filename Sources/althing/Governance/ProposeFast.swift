@@ -9,7 +9,7 @@ import Texts
 extension ProposeCommand {
     struct Pause: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "pause", abstract: "Stop a module for at most 7 days.",
+            commandName: "pause", abstract: "Pause a module for up to 7 days.",
             discussion: """
                 Modules are transfers, staking, assets, streams and contracts.
 
@@ -20,7 +20,7 @@ extension ProposeCommand {
         @Argument(help: "The module.")
         var module: String
 
-        @Argument(help: "For how long, like 2d.")
+        @Argument(help: "The duration, like 2d.")
         var duration: String
 
         @OptionGroup var options: Options
@@ -42,7 +42,7 @@ extension ProposeCommand {
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "resume", abstract: "End a module's pause before its time.",
+            commandName: "resume", abstract: "Resume a paused module early.",
             discussion: "Example:\n  althing gov propose resume transfers --from alice")
 
         @Argument(help: "The module.")
@@ -58,10 +58,10 @@ extension ProposeCommand {
 
     struct CancelQueued: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "cancel", abstract: "Drop another proposal that is queued.",
+            commandName: "cancel", abstract: "Cancel a passed proposal during its timelock.",
             discussion: "Example:\n  althing gov propose cancel 1 --from alice")
 
-        @Argument(help: "The number of the proposal to drop.")
+        @Argument(help: "The number of the proposal to cancel.")
         var id: UInt64
 
         @OptionGroup var options: Options
@@ -76,9 +76,9 @@ extension ProposeCommand {
         static let configuration = CommandConfiguration(
             commandName: "custom", abstract: "Propose any actions, from a file.",
             discussion: """
-                The file is what `--dry-run -o json` printed of a proposal, here or elsewhere, or \
-                is written by hand. `althing gov kinds` shows the types and their fields; amounts \
-                have their unit, and an account may be a name, or a @group that is paid.
+                Write the file by hand, or start from the output of `--dry-run -o json`. `althing \
+                gov kinds` lists the action types and their fields. Amounts include their unit. An \
+                account can be a name, and a recipient can be a @group.
 
                 Examples:
                   althing gov propose spend bob 5alt --from alice --dry-run -o json > p.json

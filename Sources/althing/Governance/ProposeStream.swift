@@ -7,10 +7,11 @@ import Terminal
 extension ProposeCommand {
     struct Stream: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "stream", abstract: "Pay out of the treasury over time.",
+            commandName: "stream",
+            abstract: "Pay from the treasury over time, as a vesting stream.",
             discussion: """
-                The whole sum leaves the treasury at once; the recipient claims what is due, \
-                and a later proposal may recall the rest. `now` and `+30d` count from the \
+                The full amount is set aside at execution. The recipient claims it as it vests, \
+                and a later proposal can recall the unvested part. `now` and `+30d` count from the \
                 proposal's execution, unless you also give a date or the chain runs protocol \
                 version 1 or 2: then they count from today.
 
@@ -20,22 +21,22 @@ extension ProposeCommand {
                     --tranche 2027-12-24=20alt --from alice
                 """)
 
-        @Argument(help: "Who may claim it.")
+        @Argument(help: "The recipient.")
         var to: String
 
-        @Argument(help: "An amount like 100alt, in proportion to time; not with --tranche.")
+        @Argument(help: "The amount that vests linearly, like 100alt; not with --tranche.")
         var amount: String?
 
-        @Option(help: "When it begins: now, +2h, or a date in UTC.")
+        @Option(help: "The start: now, +2h, or a date in UTC.")
         var start = "now"
 
-        @Option(help: "How long it runs, like 365d.")
+        @Option(help: "The vesting duration, like 365d.")
         var over: String?
 
-        @Option(help: "Nothing before so long after the start, like 90d.")
+        @Option(help: "The cliff: nothing can be claimed for this long after the start, like 90d.")
         var cliff: String?
 
-        @Option(help: "TIME=AMOUNT, due at once at its time; up to 16 times.")
+        @Option(help: "An instalment as TIME=AMOUNT; repeat up to 16 times.")
         var tranche: [String] = []
 
         @OptionGroup var options: Options
@@ -108,7 +109,7 @@ extension ProposeCommand {
     struct RecallStream: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "recall-stream",
-            abstract: "End a stream: what is due is paid, the rest goes back to the treasury.",
+            abstract: "End a stream: pay the vested part and return the rest to the treasury.",
             discussion: "Example:\n  althing gov propose recall-stream 1 --from alice")
 
         @Argument(help: "The stream's number.")

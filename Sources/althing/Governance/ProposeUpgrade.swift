@@ -8,7 +8,10 @@ import Texts
 extension ProposeCommand {
     struct Upgrade: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "upgrade", abstract: "Switch to new rules when the validators are ready.",
+            commandName: "upgrade",
+            abstract: """
+                Schedule a protocol upgrade, which activates when the validators are ready.
+                """,
             discussion: """
                 Examples:
                   althing gov propose upgrade --from alice
@@ -17,24 +20,23 @@ extension ProposeCommand {
                 """)
 
         @Argument(
-            help: "What the version is called; if not given, the newest that this program knows.")
+            help: "The version's name (default: the newest that this binary supports).")
         var name = Revision.newest.name
 
         @Argument(
             help: """
-                The hash of the version, 64 hexadecimal digits; not needed for one that this \
-                program knows.
+                The version's hash, 64 hexadecimal digits; optional if this binary supports it.
                 """)
         var hash: String?
 
         @Option(
             help: """
-                The first epoch that may begin with the new rules. Without either epoch, the \
-                window opens at execution; before protocol version 3 that epoch is estimated.
+                The first epoch of the activation window. If you omit both epochs, the window \
+                opens at execution; before protocol version 3, that epoch is estimated.
                 """)
         var fromEpoch: UInt64?
 
-        @Option(help: "The last one; if not given, as late as a window may end.")
+        @Option(help: "The last epoch of the window (default: the latest allowed).")
         var untilEpoch: UInt64?
 
         @OptionGroup var options: Options
@@ -110,13 +112,13 @@ extension ProposeCommand {
 
     struct CancelUpgrade: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "cancel-upgrade", abstract: "Drop the scheduled upgrade.",
+            commandName: "cancel-upgrade", abstract: "Cancel the scheduled protocol upgrade.",
             discussion: """
                 Example:
                   althing gov propose cancel-upgrade \(Revision.newest.name) --from alice
                 """)
 
-        @Argument(help: "What the upgrade is called, or the hash of its version.")
+        @Argument(help: "The upgrade's name or version hash.")
         var name: String
 
         @OptionGroup var options: Options

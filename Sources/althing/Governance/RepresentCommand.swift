@@ -9,25 +9,24 @@ import Terminal
 struct RepresentCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "represent",
-        abstract: "Lend one's votes to others, by topic, and take them back.",
+        abstract: "Delegate your voting power to representatives, by topic.",
         discussion: """
-            A representative votes with the part that it is lent as long as its owner does not \
-            vote itself. What it is lent it cannot pass on. Topics are default, treasury, protocol \
-            and people.
+            Your own vote overrides your representative's. Representatives cannot delegate your \
+            power further. The topics are default, treasury, protocol and people.
             """,
         subcommands: [Add.self, Remove.self, List.self])
 
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "add",
-            abstract: "Name representatives, besides those that are named already.",
+            abstract: "Add representatives, keeping the existing ones.",
             discussion: """
                 Examples:
                   althing gov represent add bob=60% carol=40% --topic treasury --from alice
                   althing gov represent add bob=100% --from alice
                 """)
 
-        @Argument(help: "Parts like bob=60%, of an address or the name of a key.")
+        @Argument(help: "Shares like bob=60%, by address or key name.")
         var parts: [String]
 
         @OptionGroup var topics: TopicOptions
@@ -52,7 +51,7 @@ struct RepresentCommand: ParsableCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "remove", abstract: "Take back what representatives were lent.",
+            commandName: "remove", abstract: "Revoke vote delegations.",
             discussion: """
                 Examples:
                   althing gov represent remove bob --topic treasury --from alice
@@ -84,7 +83,8 @@ struct RepresentCommand: ParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "list", abstract: "Show what an account lends and what it was lent.",
+            commandName: "list",
+            abstract: "Show the voting power that an account has delegated and received.",
             discussion: "Example:\n  althing gov represent list alice")
 
         @Argument(help: "An address, or the name of a key.")
@@ -105,7 +105,7 @@ struct RepresentCommand: ParsableCommand {
 }
 
 struct TopicOptions: ParsableArguments {
-    @Option(help: "default, treasury, protocol or people; all of them if it is left out.")
+    @Option(help: "default, treasury, protocol or people (default: all topics).")
     var topic: [String] = []
 
     var groups: [TopicGroup] {

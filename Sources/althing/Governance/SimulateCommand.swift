@@ -10,10 +10,10 @@ extension GovernanceCommand {
     struct Simulate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "simulate",
-            abstract: "Show what would happen if it passed today; nothing is sent.",
+            abstract: "Dry-run a proposal against the current state; nothing is sent.",
             discussion: """
-                Of a proposal that is there, what its execution would do now, or why it would \
-                fail. Of one that is not, the track, the deposit and the changes.
+                For an existing proposal, shows its effects or why it would fail. For a new \
+                proposal, also shows its track and deposit.
 
                 Examples:
                   althing gov simulate 1
@@ -115,16 +115,16 @@ extension GovernanceCommand {
     struct Kinds: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "kinds",
-            abstract: "Show what proposals may do: fields, topics and tracks.",
+            abstract: "List the proposal types with their fields, topics and tracks.",
             discussion: """
-                What it shows is also what a file for `gov propose custom --file` has.
+                Files for `gov propose custom --file` use these types and fields.
 
                 Examples:
                   althing gov kinds
                   althing gov kinds stream
                 """)
 
-        @Argument(help: "One kind; all if not given.")
+        @Argument(help: "A single proposal type (default: all).")
         var kind: String?
 
         @OptionGroup var options: ClientOptions

@@ -9,20 +9,20 @@ import UnixSignals
 struct MonitorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monitor",
-        abstract: "Watch a node on the whole screen, with what needs attention on top.",
+        abstract: "Show a live terminal dashboard for a node.",
         discussion: """
-            q ends it. It goes on while the node is down. Where the output is no terminal it \
-            prints a line each time.
+            Press q to quit. The dashboard keeps running while the node is down. If the output is \
+            not a terminal, it prints one line per update.
 
             Examples:
               althing monitor
               althing monitor --node http://10.0.0.2:7070 --from alice
             """)
 
-    @Option(name: .customLong("from"), help: "Whose votes on proposals to look for.")
+    @Option(name: .customLong("from"), help: "The account whose governance votes to track.")
     var voter: String?
 
-    @Option(help: "How often to ask the node, like 1s.")
+    @Option(help: "The refresh interval, like 1s.")
     var every = "1s"
 
     @OptionGroup var options: ClientOptions

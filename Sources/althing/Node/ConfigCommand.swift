@@ -16,7 +16,7 @@ extension NodeCommand {
 
 extension NodeCommand.Config {
     struct HomeOptions: ParsableArguments {
-        @Option(help: "The node's home.")
+        @Option(help: "The node's home directory.")
         var home: String?
 
         var file: String { NodeHome(Home.nodePath(home)).configuration }
@@ -27,7 +27,7 @@ extension NodeCommand.Config {
             commandName: "show", abstract: "Show all settings.",
             discussion: "Example:\n  althing node config show --home node --origin")
 
-        @Flag(help: "Say where each value is from.")
+        @Flag(help: "Show the source of each value.")
         var origin = false
 
         @OptionGroup var options: HomeOptions
@@ -75,7 +75,7 @@ extension NodeCommand.Config {
         @Argument(help: "The setting's key.")
         var key: String
 
-        @Argument(help: "The value; lists with commas.")
+        @Argument(help: "The new value; separate list items with commas.")
         var value: String
 
         @OptionGroup var options: HomeOptions
@@ -96,7 +96,7 @@ extension NodeCommand.Config {
 
     struct Validate: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "validate", abstract: "Say every mistake in the settings.",
+            commandName: "validate", abstract: "Report all errors in the settings.",
             discussion: "Example:\n  althing node config validate --home node")
 
         @OptionGroup var options: HomeOptions

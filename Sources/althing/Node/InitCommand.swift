@@ -11,17 +11,17 @@ import Terminal
 struct InitCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Make a node's home: configuration, keys, and the genesis when there is one.",
+        abstract: "Create a node's home directory with settings, keys and optionally a genesis.",
         discussion: """
-            An operator makes a home first, signs an entry with its keys, and gives the home the \
-            genesis when everybody has agreed on it. Nothing that exists is ever replaced.
+            To launch a new chain, create the home, sign a genesis entry with its keys, and add \
+            the genesis once everybody has agreed on it. Existing files are never overwritten.
 
             Examples:
               althing init --home node --moniker olga
               althing init --home node --genesis genesis.json
             """)
 
-    @Option(help: "The folder to make.")
+    @Option(help: "The directory to create.")
     var home: String
 
     @Option(help: "The genesis of the chain that the node joins.")
@@ -29,7 +29,8 @@ struct InitCommand: ParsableCommand {
 
     @OptionGroup var options: NewHomeOptions
 
-    @Option(help: "Of a genesis with published keys: whose, by moniker; the first if not given.")
+    @Option(
+        help: "For a genesis with published keys, the validator's moniker (default: the first).")
     var validator: String?
 
     @Flag(name: .shortAndLong, help: "Print nothing.")

@@ -3,16 +3,16 @@ import Node
 
 /// The flags of the commands that make a node's home.
 struct NewHomeOptions: ParsableArguments {
-    @Option(help: "The name that logs show.")
+    @Option(help: "The node's name in logs.")
     var moniker = "node"
 
-    @Option(help: "Where the node listens for peers, host:port; 0.0.0.0:26656 if not given.")
+    @Option(help: "The listen address for peers, host:port (default: 0.0.0.0:26656).")
     var peerAddress: String?
 
-    @Option(help: "Where the node serves its API, host:port; 127.0.0.1:7070 if not given.")
+    @Option(help: "The listen address for the API, host:port (default: 127.0.0.1:7070).")
     var apiAddress: String?
 
-    @Option(help: "Which blocks it keeps: archive, which executes all, default or small.")
+    @Option(help: "Block retention: archive (executes and keeps all blocks), default or small.")
     var keep: String?
 
     /// The settings that flags name, which also change a home that is there.

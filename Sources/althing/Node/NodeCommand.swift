@@ -7,7 +7,7 @@ import Terminal
 /// `althing node`: runs a node, and asks one how it is.
 struct NodeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "node", abstract: "Run a node, or ask one how it is.",
+        commandName: "node", abstract: "Run, configure and inspect a node.",
         subcommands: [
             Start.self, Join.self, Status.self, Peers.self, Config.self, Alerts.self,
             Dashboard.self,
@@ -15,7 +15,7 @@ struct NodeCommand: ParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "status", abstract: "Show where a node stands; with -q only its height.",
+            commandName: "status", abstract: "Show a node's sync status; -q prints its height.",
             discussion: "Example:\n  althing node status --watch")
 
         @Flag(help: "Print a line each second until interrupted.")

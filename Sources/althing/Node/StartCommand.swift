@@ -13,14 +13,13 @@ extension NodeCommand {
         static let configuration = CommandConfiguration(
             commandName: "start", abstract: "Run a node until it is stopped by SIGTERM or SIGINT.",
             discussion: """
-                The settings come from the flags, from ALTHING_* variables and from althing.toml, \
-                in this order.
+                Flags override ALTHING_* environment variables, which override althing.toml.
 
                 Example:
                   althing node start --home node --set api.listen=127.0.0.1:8080
                 """)
 
-        @Option(help: "The node's home, made by `init`.")
+        @Option(help: "The node's home directory, created by `init`.")
         var home: String?
 
         @Option(help: "trace, debug, info, notice, warning, error or critical.")
@@ -29,14 +28,15 @@ extension NodeCommand {
         @Option(help: "text or json.")
         var logFormat: String?
 
-        @Option(help: "KEY=VALUE for a setting of althing.toml.")
+        @Option(help: "Override a setting from althing.toml, as KEY=VALUE.")
         var set: [String] = []
 
         @Flag(
             name: .customLong("i-lost-state"),
             help: """
-                The signer's record is lost, and nothing else uses the key: vote from the next \
-                epoch on, or at once if it is the chain's only validator.
+                Start without the lost double-sign record, and vote from the next epoch \
+                (immediately for a sole validator). If another node uses the same key, you risk \
+                double-signing and slashing.
                 """)
         var lostState = false
 

@@ -7,22 +7,22 @@ import Terminal
 /// `althing open`: the page, from this program, in front of any node.
 struct OpenCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "open", abstract: "Open the page for holders in a browser on this machine.",
+        commandName: "open", abstract: "Open the web wallet and block explorer in your browser.",
         discussion: """
-            The page comes from this program, so that nobody else can change it, and asks the \
-            node. Browsers let a page sign only on localhost or behind a certificate.
+            This binary serves the web app and forwards its requests, so the node cannot alter the \
+            app. Browsers allow signing only on localhost or over HTTPS.
 
-            It is there until interrupted. The browser keeps the page's keys for its address: they \
-            are back where --port is the same.
+            The server runs until interrupted. Browsers store wallet keys per origin, so use the \
+            same --port every time.
 
             Example:
               althing open --node https://node.example.org
             """)
 
-    @Option(help: "The port on this machine.")
+    @Option(help: "The local port.")
     var port = 7071
 
-    @Flag(help: "Only serve it; start no browser.")
+    @Flag(help: "Do not start a browser.")
     var noBrowser = false
 
     @OptionGroup var options: ClientOptions

@@ -6,21 +6,21 @@ import Terminal
 /// `althing profile`: what commands take from a home when their flags do not say it.
 struct ProfileCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "profile", abstract: "Show and set the node and the key that commands use.",
+        commandName: "profile", abstract: "Show and set your default node and signing key.",
         discussion: """
-            The profile is the file client.toml of a home:
+            The profile is client.toml in your Althing home directory:
 
               node = "http://127.0.0.1:7070"
               from = "alice"
 
-            --node and --from go before it, and so does ALTHING_NODE. Where the chain's addresses \
-            begin with something else than alth, it also has their prefix.
+            --node, --from and ALTHING_NODE override it. It also stores the chain's address prefix \
+            if that is not alth.
             """,
         subcommands: [Show.self, SetValues.self])
 
     struct Show: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "show", abstract: "Show which node is asked and which key signs.",
+            commandName: "show", abstract: "Show the current defaults.",
             discussion: "Example:\n  althing profile show")
 
         @OptionGroup var options: ClientOptions
@@ -44,27 +44,24 @@ struct ProfileCommand: ParsableCommand {
 
     struct SetValues: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "set", abstract: "Write them into the home.",
+            commandName: "set", abstract: "Change the defaults.",
             discussion: """
                 Examples:
                   althing profile set --from alice
                   althing profile set --node http://127.0.0.1:7070
                 """)
 
-        @Option(help: "The node's API, like http://127.0.0.1:7070; empty to forget it.")
+        @Option(help: "The node's API, like http://127.0.0.1:7070; an empty value clears it.")
         var node: String?
 
-        @Option(help: "The name of the key that signs; empty to forget it.")
+        @Option(help: "The signing key's name; an empty value clears it.")
         var from: String?
 
         @Option(
-            help: """
-                What the chain's addresses begin with; empty to forget it. A node that answers \
-                says it itself.
-                """)
+            help: "The address prefix (default: from the node); an empty value clears it.")
         var prefix: String?
 
-        @Option(help: "The home with the keystore; $ALTHING_HOME or ~/.althing/default.")
+        @Option(help: "The keystore directory (default: $ALTHING_HOME or ~/.althing/default).")
         var home: String?
 
         func validate() throws {

@@ -45,7 +45,7 @@ struct BlockCommand: ParsableCommand {
             commandName: "list", abstract: "List the newest blocks.",
             discussion: "Example:\n  althing block list")
 
-        @Option(help: "How many.")
+        @Option(help: "The maximum number of results.")
         var limit = 20
 
         @OptionGroup var options: ClientOptions

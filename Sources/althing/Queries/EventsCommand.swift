@@ -6,23 +6,23 @@ import Terminal
 /// `althing events`: what happened in finalized blocks.
 struct EventsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "events", abstract: "Follow what happens.", subcommands: [Tail.self])
+        commandName: "events", abstract: "Follow chain events.", subcommands: [Tail.self])
 
     struct Tail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "tail",
-            abstract: "Print the events of finalized blocks as they come, until interrupted.",
+            abstract: "Stream the events of finalized blocks until interrupted.",
             discussion: """
-                Each line has its cursor; --since continues behind one without a gap.
+                Each line has a cursor. Pass it to --since to resume without a gap.
 
                 Example:
                   althing events tail --since 120.0
                 """)
 
-        @Option(help: "The cursor to continue behind; the present if not given.")
+        @Option(help: "Start after this cursor (default: now).")
         var since: String?
 
-        @Option(help: "Stop after so many events.")
+        @Option(help: "Stop after this many events.")
         var limit: Int?
 
         @OptionGroup var options: ClientOptions

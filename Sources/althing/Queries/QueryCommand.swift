@@ -32,7 +32,7 @@ struct QueryCommand: ParsableCommand {
 
     struct Treasury: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "treasury", abstract: "Show what the treasury has.",
+            commandName: "treasury", abstract: "Show the treasury's balances.",
             discussion: "Example:\n  althing query treasury")
 
         @OptionGroup var options: ClientOptions
@@ -49,10 +49,11 @@ struct QueryCommand: ParsableCommand {
 
     struct Parameters: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "params", abstract: "Show what holders may change, and its bounds.",
+            commandName: "params",
+            abstract: "Show the governance-controlled parameters and their bounds.",
             discussion: "Example:\n  althing query params gov.spendSmallDelay")
 
-        @Argument(help: "The name of one parameter; all if not given.")
+        @Argument(help: "A single parameter (default: all).")
         var name: String?
 
         @OptionGroup var options: ClientOptions
@@ -99,7 +100,7 @@ struct QueryCommand: ParsableCommand {
     struct Upgrade: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "upgrade",
-            abstract: "Show the version of the rules, and who is ready for the next.",
+            abstract: "Show the protocol version and the validators' readiness for an upgrade.",
             discussion: "Example:\n  althing query upgrade")
 
         @OptionGroup var options: ClientOptions

@@ -7,10 +7,10 @@ import Terminal
 /// `althing stake`: what holders do with their stake.
 struct StakeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "stake", abstract: "Delegate stake, move it, take it back.",
+        commandName: "stake", abstract: "Delegate, redelegate and unbond stake; claim rewards.",
         discussion: """
-            A validator is named by its moniker, by its operator's address or by the name of that \
-            key. Amounts are like 12.5alt; what leaves can be `all`.
+            Identify a validator by its moniker, operator address or operator key name. Write \
+            amounts like 12.5alt, or `all` when you unbond or redelegate.
             """,
         subcommands: [
             Delegate.self, Undelegate.self, Cancel.self, Redelegate.self, Mode.self, Claim.self,
@@ -19,7 +19,7 @@ struct StakeCommand: ParsableCommand {
 
     struct Delegate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "delegate", abstract: "Put tokens behind a validator.",
+            commandName: "delegate", abstract: "Delegate tokens to a validator.",
             discussion: """
                 Examples:
                   althing stake delegate validator2 100alt --from alice
@@ -32,7 +32,7 @@ struct StakeCommand: ParsableCommand {
         @Argument(help: "An amount like 100alt.")
         var amount: String
 
-        @Flag(help: "Also let it vote with all of the account's stake, on every topic.")
+        @Flag(help: "Also delegate all of your governance voting power to it, on every topic.")
         var withVote = false
 
         @OptionGroup var options: WriteOptions
@@ -74,7 +74,7 @@ struct StakeCommand: ParsableCommand {
     struct Undelegate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "undelegate",
-            abstract: "Take stake back; it is paid when nothing can be proven against it any more.",
+            abstract: "Unbond stake. You receive the tokens after the unbonding period.",
             discussion: """
                 Examples:
                   althing stake undelegate validator2 40alt --from alice
@@ -105,14 +105,14 @@ struct StakeCommand: ParsableCommand {
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
-            abstract: "Put back what is leaving a validator and is not paid yet.",
+            abstract: "Cancel an unbonding and restake the tokens.",
             discussion: """
                 Examples:
                   althing stake cancel validator2 all --from alice
                   althing stake cancel validator2 10alt --exit 7 --from alice
                 """)
 
-        @Argument(help: "The validator that it is leaving.")
+        @Argument(help: "The validator that you are unbonding from.")
         var validator: String
 
         @Argument(help: "An amount like 10alt, or all.")
@@ -137,16 +137,16 @@ struct StakeCommand: ParsableCommand {
     struct Redelegate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "redelegate",
-            abstract: "Move stake from one validator to another without a pause.",
+            abstract: "Move stake to another validator without unbonding.",
             discussion: """
                 Example:
                   althing stake redelegate validator2 validator3 40alt --from alice
                 """)
 
-        @Argument(help: "The validator that it leaves.")
+        @Argument(help: "The source validator.")
         var source: String
 
-        @Argument(help: "The validator that it goes to.")
+        @Argument(help: "The destination validator.")
         var target: String
 
         @Argument(help: "An amount like 40alt, or all.")
@@ -172,7 +172,8 @@ struct StakeCommand: ParsableCommand {
 
     struct Mode: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "mode", abstract: "Say whether rewards stay and earn, or can be claimed.",
+            commandName: "mode",
+            abstract: "Choose whether rewards compound automatically or can be claimed.",
             discussion: "Example:\n  althing stake mode validator2 paying --from alice")
 
         @Argument(help: "The validator.")
@@ -209,7 +210,7 @@ struct StakeCommand: ParsableCommand {
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "claim",
-            abstract: "Fetch the rewards of paying positions, and all that has become free.",
+            abstract: "Withdraw claimable rewards and unbonded stake.",
             discussion: "Example:\n  althing stake claim --from alice")
 
         @OptionGroup var options: WriteOptions
@@ -225,7 +226,7 @@ struct StakeCommand: ParsableCommand {
 
 /// Which of several records is meant that are with the same validator.
 struct OriginOptions: ParsableArguments {
-    @Option(help: "Of stake that was moved there: the validator that it came from.")
+    @Option(help: "For redelegated stake, the source validator.")
     var movedFrom: String?
 
     @Option(help: "The exit epoch, as `althing stake list` shows it.")

@@ -8,7 +8,7 @@ extension StakeCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "Show stake, what of it is leaving, and what can be claimed.",
+            abstract: "Show delegations, unbonding stake and claimable rewards.",
             discussion: """
                 Examples:
                   althing stake list alice

@@ -7,9 +7,9 @@ extension StakeCommand {
     struct Losses: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "losses",
-            abstract: "Show what slashes cut of an account's stake and holders may return.",
+            abstract: "Show an account's slashed stake that governance can still refund.",
             discussion: """
-                What is held can be returned by a proposal: `gov propose return-stake`.
+                To request a refund, use `gov propose return-stake`.
 
                 Example:
                   althing stake losses alice
@@ -53,7 +53,7 @@ extension StakeCommand {
     struct ClaimReturn: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "claim-return",
-            abstract: "Fetch stake that was slashed and that holders decided to return.",
+            abstract: "Claim slashed stake that governance has refunded.",
             discussion: """
                 Examples:
                   althing stake claim-return --from alice       # from every escrow

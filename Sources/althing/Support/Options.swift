@@ -8,24 +8,24 @@ import Terminal
 
 /// The flags of every command that asks a node.
 final class ClientOptions: ParsableArguments {
-    @Option(help: "The node's API, like http://127.0.0.1:7070; $ALTHING_NODE or the profile's.")
+    @Option(
+        help: """
+            The node's API, like http://127.0.0.1:7070 (default: $ALTHING_NODE or the profile).
+            """)
     var node: String?
 
     @Option(
-        help: "The home with the keystore and the profile; $ALTHING_HOME or ~/.althing/default.")
+        help: "The keystore and profile directory (default: $ALTHING_HOME or ~/.althing/default).")
     var home: String?
 
     @Flag(
         inversion: .prefixedNo,
-        help: """
-            Check answers against what the chain's validators signed; without a flag, those of \
-            nodes on other machines.
-            """)
+        help: "Verify responses with the light client (default: for remote nodes only).")
     var verify: Bool?
 
     @Option(
         help: """
-            Begin the check with this EPOCH:HASH, which `althing node status` prints of a node \
+            Start verifying from this EPOCH:HASH, which `althing node status` prints for a node \
             that you trust.
             """)
     var checkpoint: String?
@@ -88,18 +88,18 @@ final class WriteOptions: ParsableArguments {
 
     @Option(
         name: .customLong("from"),
-        help: "The account, by a key's or a contact's name or its address; else the profile's.")
+        help: "The sender: a key name, contact or address (default: from the profile).")
     var sender: String?
 
     @Option(
         name: .customLong("key"),
-        help: "The keys that sign for it, with commas; else those that the keystore has.")
+        help: "Comma-separated signing keys (default: the account's keys in the keystore).")
     var signingKeys: String?
 
-    @Option(help: "Another account that pays the fee; it signs too.")
+    @Option(help: "Another account that pays the fee; it must also sign.")
     var feePayer: String?
 
-    @Flag(name: .shortAndLong, help: "Do not ask.")
+    @Flag(name: .shortAndLong, help: "Skip the confirmation.")
     var yes = false
 
     @Flag(help: "Show what would happen, and send nothing.")
@@ -107,42 +107,40 @@ final class WriteOptions: ParsableArguments {
 
     @Option(
         help: """
-            Sign and send nothing, but write the transaction to this file for `tx submit`; - is \
+            Write the signed transaction to this file for `tx submit` instead of sending it; - is \
             standard output.
             """)
     var writeTo: String?
 
     @Option(
         help: """
-            Send nothing, but write a file that others can read and sign, with `tx sign` or on the \
-            page. It has a lane of its own, so that nothing else that the account sends ends it.
+            Write a file for multisig or offline signing, with `tx sign` or in the web app, \
+            instead of sending. The file gets its own lane, so the account's other transactions do \
+            not invalidate it.
             """)
     var save: String?
 
     @Option(
         help: """
-            How long such a file is valid, like 2h (default: 7d). Before protocol version 3 this \
-            is counted in blocks, and lasts much longer on a quiet chain.
+            How long a saved transaction is valid, like 2h (default: 7d). Before protocol version \
+            3 this is counted in blocks, and lasts much longer on a quiet chain.
             """)
     var valid: String?
 
-    @Option(help: "What to wait for: none, pool or final.")
+    @Option(help: "What to wait for: none, pool (the mempool) or final.")
     var wait: WaitFor = .final
 
     @Option(help: "How long to wait, like 30s.")
     var timeout = "60s"
 
     @Option(
-        help: """
-            The highest fee to offer, like 0.001alt; who offers more goes first. Without it, what \
-            gets in now.
-            """)
+        help: "The maximum fee, like 0.001alt; higher fees get priority (default: an estimate).")
     var fee: String?
 
-    @Option(help: "Refuse a higher fee than this, like 0.01alt.")
+    @Option(help: "Refuse to pay more than this fee, like 0.01alt.")
     var feeLimit: String?
 
-    @Option(help: "A note that everybody sees, at most 256 bytes.")
+    @Option(help: "A public note, at most 256 bytes.")
     var memo = ""
 
     @OptionGroup var password: PasswordOptions

@@ -9,7 +9,7 @@ import Terminal
 /// `althing tx`: transactions that were sent, or made elsewhere.
 struct TransactionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "tx", abstract: "Show, wait for, make and submit transactions.",
+        commandName: "tx", abstract: "Inspect, build, sign, submit and cancel transactions.",
         subcommands: [
             Show.self, Status.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self,
             Cancel.self,
@@ -18,10 +18,10 @@ struct TransactionCommand: ParsableCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "show",
-            abstract: "Show a transaction and what became of it, or a file that waits for keys.",
+            abstract: "Show a transaction and its result, or review a saved file.",
             discussion: "Example:\n  althing tx show 5f0c…")
 
-        @Argument(help: "The transaction's hash, or what --save wrote.")
+        @Argument(help: "A transaction hash, or a file from --save.")
         var hash: String
 
         @OptionGroup var reading: ReadingOptions
@@ -79,12 +79,12 @@ struct TransactionCommand: ParsableCommand {
     struct Build: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "build",
-            abstract: "Sign what another command would send, and print it for `tx submit`.",
+            abstract: "Build and sign another command's transaction for `tx submit`.",
             discussion: """
-                Behind it stands any command that sends something, with its flags. Each sender's \
-                transaction is a line. It can be submitted from any machine, until the height that \
-                it is valid to, some thousand blocks from now. With --save it makes a file that \
-                goes from signer to signer instead.
+                Append any command that sends a transaction, with its flags. The output has one \
+                line per sender. You can submit it from any machine until it expires, a few \
+                thousand blocks later. Add --save to collect signatures from several people \
+                instead.
 
                 Examples:
                   althing tx build send bob 12.5alt --from alice > signed.hex
@@ -143,7 +143,7 @@ struct TransactionCommand: ParsableCommand {
 
         @Argument(
             help: """
-                A file with the bytes of one, or with hexadecimal digits, a line for each; - is \
+                A file with one binary transaction, or one hexadecimal transaction per line; - is \
                 standard input.
                 """)
         var file: String

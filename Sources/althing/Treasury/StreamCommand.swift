@@ -6,18 +6,18 @@ import Terminal
 /// `althing stream`: what the treasury pays over time.
 struct StreamCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "stream", abstract: "Show streams, and claim what is due.",
+        commandName: "stream", abstract: "Show and claim vesting streams from the treasury.",
         subcommands: [List.self, Show.self, Claim.self])
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "list", abstract: "List the streams that are not empty.",
+            commandName: "list", abstract: "List the streams that still hold funds.",
             discussion: "Example:\n  althing stream list --recipient bob")
 
-        @Option(help: "Only those of an account.")
+        @Option(help: "Filter by recipient.")
         var recipient: String?
 
-        @Option(help: "How many.")
+        @Option(help: "The maximum number of results.")
         var limit = 50
 
         @OptionGroup var options: ClientOptions
@@ -76,7 +76,7 @@ struct StreamCommand: ParsableCommand {
 
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "claim", abstract: "Take what is due of a stream of one's own.",
+            commandName: "claim", abstract: "Claim the vested part of your stream.",
             discussion: "Example:\n  althing stream claim 1 --from bob")
 
         @Argument(help: "The stream's number.")
@@ -121,7 +121,7 @@ struct AssetCommand: ParsableCommand {
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
-            abstract: "Propose an asset with a first supply: holders decide.",
+            abstract: "Propose a new asset with an initial supply.",
             discussion: """
                 The same as `gov propose create-asset`.
 
@@ -137,7 +137,7 @@ struct AssetCommand: ParsableCommand {
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "mint",
-            abstract: "Propose more of an asset that may be minted: holders decide.",
+            abstract: "Propose minting more of an asset.",
             discussion: """
                 The same as `gov propose mint`.
 
@@ -155,7 +155,7 @@ struct AssetCommand: ParsableCommand {
             commandName: "list", abstract: "List all assets.",
             discussion: "Example:\n  althing asset list")
 
-        @Option(help: "How many.")
+        @Option(help: "The maximum number of results.")
         var limit = 50
 
         @OptionGroup var options: ClientOptions
@@ -182,7 +182,7 @@ struct AssetCommand: ParsableCommand {
             commandName: "show", abstract: "Show one asset.",
             discussion: "Example:\n  althing asset show gold")
 
-        @Argument(help: "Its symbol or its number.")
+        @Argument(help: "The asset's symbol or number.")
         var asset: String
 
         @OptionGroup var options: ClientOptions

@@ -11,11 +11,11 @@ extension ValidatorCommand {
     struct Export: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "export",
-            abstract: "Take a validator's key out of a home, to move it to another machine.",
+            abstract: "Export a validator's keys to migrate it to another machine.",
             discussion: """
-                The file has the consensus key with the record of what it signed, and the network \
-                key by which peers know the validator, sealed with a password. Stop the node \
-                before; the home starts no more after it.
+                The password-encrypted file contains the consensus key, its double-sign record and \
+                the network key. Stop the node first. After the export, the old node refuses to \
+                start.
 
                 Example:
                   althing validator export moving.key --node-home ~/v5
@@ -24,7 +24,7 @@ extension ValidatorCommand {
         @Argument(help: "The file to write.")
         var file: String
 
-        @Option(help: "The node's home.")
+        @Option(help: "The node's home directory.")
         var nodeHome: String
 
         @OptionGroup var password: PasswordOptions
@@ -55,19 +55,19 @@ extension ValidatorCommand {
     struct Import: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "import",
-            abstract: "Put a validator's key, which was exported elsewhere, into a home.",
+            abstract: "Import a validator's keys from another machine.",
             discussion: """
-                Make the home first (`althing init`), and let its node follow the chain, so that \
-                nothing is missed; stop it for the import.
+                To minimise downtime, first create the home (`althing init`) and let the node \
+                sync. Stop the node for the import.
 
                 Example:
                   althing validator import moving.key --node-home ~/v5-new
                 """)
 
-        @Argument(help: "The file of `validator export`.")
+        @Argument(help: "A file from `validator export`.")
         var file: String
 
-        @Option(help: "The node's home.")
+        @Option(help: "The node's home directory.")
         var nodeHome: String
 
         @OptionGroup var password: PasswordOptions

@@ -13,17 +13,16 @@ extension ValidatorCommand {
         static let configuration = CommandConfiguration(
             commandName: "resume",
             abstract:
-                "Let a validator vote again whose home comes from a backup, or lost its record.",
+                "Resume voting after restoring a backup or losing the double-sign record.",
             discussion: """
-                Its record of signed votes ends before the last ones, so that the key could vote \
-                twice, and loses stake for that. This asks another validator's node in which view \
-                the chain is. From there on the key votes at once, also where the chain stands \
-                still for want of it: it leaves out what could differ from an earlier vote for a \
-                few views.
+                With an outdated record, the validator could double-sign and be slashed. This \
+                command gets the current view from another validator's node. Your validator then \
+                votes immediately, even if the chain is stalled without it, but for a few views it \
+                skips votes that could conflict with earlier ones.
 
-                Before: no other host may run with the key, now or later. Where the chain stands \
-                still, all the other validators have to run, since what the key signed last may be \
-                known to one of them alone; the command waits for them and names who is missing.
+                Make sure that no other host runs with this key, now or later. If the chain is \
+                stalled, all other validators must be running, because only one of them may have \
+                seen your last vote. The command waits for them and lists any that are missing.
 
                 Example:
                   althing validator resume --node-home ~/v5 --node http://10.0.0.2:7070
@@ -32,10 +31,10 @@ extension ValidatorCommand {
         /// Others may be a little further than the node that is asked, and the key one view more.
         private static let marginViews: UInt64 = 8
 
-        @Option(help: "The home of the validator; its node is stopped.")
+        @Option(help: "The validator's home directory; stop the node first.")
         var nodeHome: String
 
-        @Flag(name: .shortAndLong, help: "Do not ask.")
+        @Flag(name: .shortAndLong, help: "Skip the confirmation.")
         var yes = false
 
         @OptionGroup var options: ClientOptions

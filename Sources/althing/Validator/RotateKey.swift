@@ -10,11 +10,10 @@ extension ValidatorCommand {
     struct RotateKey: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "rotate-key",
-            abstract: "Give a validator a new consensus key.",
+            abstract: "Rotate a validator's consensus key.",
             discussion: """
-                The new key waits in the home beside the old one, which votes until the sets that \
-                know it are over. The node has both and changes over by itself: it neither stops \
-                nor misses a vote.
+                The old key keeps voting until the validator set switches to the new key. The node \
+                holds both and switches automatically, without a restart or a missed vote.
 
                 Example:
                   althing validator rotate-key --node-home ~/v5 --from olga
@@ -65,18 +64,17 @@ extension ValidatorCommand {
     struct SwitchKey: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "switch-key",
-            abstract: "Put away the old consensus key after a rotation.",
+            abstract: "Archive the old consensus key after a rotation.",
             discussion: """
-                The node votes with the new key from the first epoch that knows it, with or \
-                without this. It makes room for the next rotation, and the old key is kept under a \
-                name of its own. It is refused while the old key has a seat, now or in the next \
-                epoch. The node may run.
+                The node switches keys without this command, but you need it before the next \
+                rotation. It is refused while the old key is in the current or next validator set. \
+                Safe while the node is running.
 
                 Example:
                   althing validator switch-key --node-home ~/v5
                 """)
 
-        @Option(help: "The node's home.")
+        @Option(help: "The node's home directory.")
         var nodeHome: String
 
         @OptionGroup var options: ClientOptions

@@ -6,7 +6,7 @@ import Terminal
 /// `althing validator`: who makes blocks.
 struct ValidatorCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "validator", abstract: "Show validators, and run one.",
+        commandName: "validator", abstract: "List, create and manage validators.",
         subcommands: [
             List.self, Status.self, Create.self, Edit.self, Unjail.self, Leave.self,
             Prove.self, RotateKey.self, SwitchKey.self, Export.self, Import.self, Resume.self,
@@ -15,10 +15,10 @@ struct ValidatorCommand: ParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List all validators: this epoch's power, the next one's, and a forecast.",
+            abstract: "List validators with their current, next and forecast voting power.",
             discussion: """
-                Sets are known two epochs ahead: `next` is certain, `then` is what an election now \
-                would give.
+                The `next` column is already fixed; `then` shows the result of an election held \
+                now.
 
                 Example:
                   althing validator list
@@ -109,7 +109,7 @@ struct ValidatorCommand: ParsableCommand {
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "status",
-            abstract: "Show a validator: its seats, its stake, and what is proven against it.",
+            abstract: "Show a validator's set membership, stake and offences.",
             discussion: """
                 Examples:
                   althing validator status              # of the node that is asked
@@ -117,7 +117,7 @@ struct ValidatorCommand: ParsableCommand {
                 """,
             aliases: ["show"])
 
-        @Argument(help: "A moniker, an operator's address, a consensus key or a seat's index.")
+        @Argument(help: "A moniker, operator address, consensus key or validator set index.")
         var validator: String?
 
         @OptionGroup var options: ClientOptions

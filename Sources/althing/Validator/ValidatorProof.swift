@@ -94,10 +94,10 @@ extension ValidatorCommand {
     struct Prove: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "prove",
-            abstract: "Write what an operator needs whose key is on another machine.",
+            abstract: "Create a consensus key proof for an operator key on another machine.",
             discussion: """
-                Run it where the node is; take the file to where the account's key is, and give it \
-                to `validator create` or `validator rotate-key` there with --proof.
+                Run this on the node's machine. Copy the file to the machine with the operator \
+                key, and pass it to `validator create` or `validator rotate-key` with --proof.
 
                 Examples:
                   althing validator prove --node-home ~/v5 --operator alth1… \\
@@ -105,16 +105,16 @@ extension ValidatorCommand {
                   althing validator prove --node-home ~/v5 --operator alth1… --next
                 """)
 
-        @Option(help: "The node's home, made by `init`.")
+        @Option(help: "The node's home directory, created by `init`.")
         var nodeHome: String
 
         @Option(help: "The address of the operator's account.")
         var `operator`: String
 
-        @Flag(help: "Prove a new key, which is made if none waits, for `rotate-key`.")
+        @Flag(help: "Prove the next key for `rotate-key`, generating it if needed.")
         var next = false
 
-        @Option(help: "The file to write; standard output if not given.")
+        @Option(help: "The output file (default: standard output).")
         var writeTo: String?
 
         @OptionGroup var profile: ProfileOptions
@@ -135,10 +135,10 @@ extension ValidatorCommand {
 
 /// Where a validator's keys are: in a home of this machine, or in a file from the node's.
 struct NodeHomeOptions: ParsableArguments {
-    @Option(help: "The node's home, made by `init`; --home if not given.")
+    @Option(help: "The node's home directory, created by `init` (default: --home).")
     var nodeHome: String?
 
-    @Option(help: "Instead of a home: a file that `validator prove` wrote on the node's machine.")
+    @Option(help: "A file from `validator prove`, instead of the node's home.")
     var proof: String?
 
     func validate() throws {

@@ -13,13 +13,12 @@ extension ValidatorCommand {
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
-            abstract: "Make the account a validator, with the keys of a node's home.",
+            abstract: "Register a validator with a node's keys.",
             discussion: """
-                The home is that of a node that follows the chain already (`althing init`, \
-                `althing node start`). Its consensus key proves that it is there; a home without \
-                one gets one. Two homes with one consensus key lose stake: never copy a running \
-                home. \
-                Where the account's key is on another machine, `validator prove` makes a file there.
+                Sync the node first (`althing init`, `althing node start`). A consensus key is \
+                generated if the node has none. Never copy a running validator's home: two nodes \
+                with the same consensus key double-sign and are slashed. If the operator key is on \
+                another machine, use `validator prove` on the node's machine.
 
                 Examples:
                   althing validator create --node-home ~/v5 --self-bond 1000alt --from olga
@@ -28,10 +27,10 @@ extension ValidatorCommand {
 
         @OptionGroup var node: NodeHomeOptions
 
-        @Option(help: "What the operator bonds, like 1000alt.")
+        @Option(help: "The operator's self-bond, like 1000alt.")
         var selfBond: String
 
-        @Option(help: "The operator's part of the rewards.")
+        @Option(help: "The commission rate on rewards.")
         var commission = "5%"
 
         @OptionGroup var profile: ProfileOptions
@@ -103,32 +102,32 @@ extension ValidatorCommand {
     struct Edit: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "edit",
-            abstract: "Change what a validator says of itself, or its commission.",
+            abstract: "Change a validator's description, endpoint or commission.",
             discussion: """
-                A lower commission holds at once; a higher one is announced a week ahead, and by \
-                one percentage point at a time.
+                A commission decrease applies immediately. An increase takes a week, and is \
+                limited to one percentage point at a time.
 
                 Example:
                   althing validator edit --website https://olga.example --commission 4% \\
                     --from olga
                 """)
 
-        @Option(help: "The name that people see.")
+        @Option(help: "The display name.")
         var moniker: String?
 
-        @Option(help: "Where peers reach the node, host:port; empty to tell nobody.")
+        @Option(help: "The public peer address, host:port; an empty value hides it.")
         var endpoint: String?
 
-        @Option(help: "A page about the validator.")
+        @Option(help: "The validator's website.")
         var website: String?
 
-        @Option(help: "How to reach its people.")
+        @Option(help: "The operator's contact details.")
         var contact: String?
 
-        @Option(help: "The operator's part of the rewards, like 4%.")
+        @Option(help: "The commission rate on rewards, like 4%.")
         var commission: String?
 
-        @Option(help: "A home whose network key becomes the validator's.")
+        @Option(help: "Use the network key from this node home.")
         var networkHome: String?
 
         @OptionGroup var options: WriteOptions
@@ -173,7 +172,7 @@ extension ValidatorCommand {
 
     struct Unjail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "unjail", abstract: "End a validator's jail when its time is over.",
+            commandName: "unjail", abstract: "Unjail a validator after its jail period.",
             discussion: "Example:\n  althing validator unjail --from olga")
 
         @OptionGroup var options: WriteOptions
@@ -191,7 +190,8 @@ extension ValidatorCommand {
 
     struct Leave: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "leave", abstract: "Give a validator up for good; its self-bond unbonds.",
+            commandName: "leave",
+            abstract: "Retire a validator permanently and unbond its self-bond.",
             discussion: "Example:\n  althing validator leave --from olga")
 
         @OptionGroup var options: WriteOptions
@@ -231,16 +231,16 @@ extension ValidatorCommand {
 
 /// What a new validator says of itself; what is not given comes from the node's settings.
 struct ProfileOptions: ParsableArguments {
-    @Option(help: "The name that people see; the node's if not given.")
+    @Option(help: "The display name (default: the node's moniker).")
     var moniker: String?
 
-    @Option(help: "Where peers reach the node, host:port; where it listens if not given.")
+    @Option(help: "The public peer address, host:port (default: the listen address).")
     var endpoint: String?
 
-    @Option(help: "A page about the validator.")
+    @Option(help: "The validator's website.")
     var website: String?
 
-    @Option(help: "How to reach its people.")
+    @Option(help: "The operator's contact details.")
     var contact: String?
 
     /// A profile with what the flags say instead.

@@ -7,9 +7,9 @@ import Texts
 extension DevnetCommand {
     struct Run: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "run", abstract: "Take a network of its own through a scenario.",
+            commandName: "run", abstract: "Run a fault scenario on a temporary network.",
             discussion: """
-                A scenario is a text like this one, where each fault is a command of `devnet`:
+                A scenario is a text file in which each fault is a `devnet` command:
 
                   validators 4
                   partition 1,2 | 3,4
@@ -17,8 +17,7 @@ extension DevnetCommand {
                   heal
                   expect 5 blocks within 30s
 
-                The program has some with it: \
-                \(ScenarioLibrary.all.map(\.name).joined(separator: ", ")).
+                Built-in scenarios: \(ScenarioLibrary.all.map(\.name).joined(separator: ", ")).
 
                 Examples:
                   althing devnet run halves
@@ -26,19 +25,19 @@ extension DevnetCommand {
                   althing devnet run halves --show
                 """)
 
-        @Argument(help: "A file, or the name of a scenario that the program has.")
+        @Argument(help: "A file, or the name of a built-in scenario.")
         var scenario: String
 
-        @Flag(help: "In a simulation instead of processes: seconds take moments.")
+        @Flag(help: "Use the simulator, which is much faster than real processes.")
         var simulated = false
 
-        @Option(help: "What all chance of a simulation comes from.")
+        @Option(help: "The simulation's random seed.")
         var seed: UInt64 = 1
 
-        @Flag(help: "Print the scenario and run nothing.")
+        @Flag(help: "Print the scenario without running it.")
         var show = false
 
-        @Option(help: "The first port to try for peers; those of the APIs begin a hundred above.")
+        @Option(help: "The first peer port to try; API ports start 100 higher.")
         var ports: Int?
 
         func validate() throws { try DevnetFounder.check(firstPort: ports) }

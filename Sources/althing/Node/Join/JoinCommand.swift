@@ -14,10 +14,11 @@ import Texts
 extension NodeCommand {
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "join", abstract: "Make a home for the chain of another node, and run it.",
+            commandName: "join",
+            abstract: "Join an existing network by state sync, and run a node.",
             discussion: """
-                The node fetches a snapshot and the blocks behind it, shows how far it is, and \
-                runs on as with `node start`. After a stop the same command goes on.
+                The node downloads a snapshot and the blocks after it, then keeps running as with \
+                `node start`. If it is interrupted, run the same command to resume.
 
                 Example:
                   althing node join https://node.example.org --home node --genesis-hash HASH
@@ -26,23 +27,26 @@ extension NodeCommand {
         @Argument(help: "The API of any node of the chain.")
         var url: String
 
-        @Option(help: "The folder to make; $ALTHING_HOME or ~/.althing/default.")
+        @Option(
+            help: "The home directory to create (default: $ALTHING_HOME or ~/.althing/default).")
         var home: String?
 
-        @Option(help: "The hash of the chain's genesis, as somebody whom you trust has told it.")
+        @Option(help: "The genesis hash, from a source that you trust.")
         var genesisHash: String?
 
-        @Option(help: "EPOCH:HASH of a node that you trust; an old chain asks for it.")
+        @Option(help: "EPOCH:HASH from a node that you trust; required for older chains.")
         var checkpoint: String?
 
         @OptionGroup var options: NewHomeOptions
 
         @Flag(
             name: .shortAndLong,
-            help: "Take the genesis and the checkpoint that the node at the URL names.")
+            help: "Trust the genesis and checkpoint that the node at the URL reports.")
         var yes = false
 
-        @Flag(name: .customLong("exit"), help: "Stop once the node is ready, as for a service.")
+        @Flag(
+            name: .customLong("exit"),
+            help: "Exit once the node has synced, so that a service can take over.")
         var exits = false
 
         func validate() throws {

@@ -4,7 +4,7 @@ import Terminal
 
 /// What the metrics of a node are called.
 struct MetricNames: ParsableArguments {
-    @Option(help: "What the metrics begin with: `metrics.namespace` of the node's settings.")
+    @Option(help: "The metric prefix, as in the node's `metrics.namespace` setting.")
     var namespace = "althing"
 
     func validate() throws {
@@ -18,7 +18,7 @@ extension NodeCommand {
     struct Alerts: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "alerts",
-            abstract: "Print rules for Prometheus that say when a node needs a person.",
+            abstract: "Print Prometheus alert rules.",
             discussion: "Example:\n  althing node alerts > /etc/prometheus/althing.rules.yml")
 
         @OptionGroup var names: MetricNames
@@ -40,7 +40,7 @@ extension NodeCommand {
     struct Dashboard: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "dashboard",
-            abstract: "Print a dashboard for Grafana, which shows nodes by their metrics.",
+            abstract: "Print a Grafana dashboard.",
             discussion: "Example:\n  althing node dashboard > althing.json")
 
         @OptionGroup var names: MetricNames

@@ -95,8 +95,8 @@ extension SharedTransaction {
         let bytes = try GivenText.bytes(file: file, atMost: Self.fileBytesMax)
         guard let shared = try SharedTransaction(file: file, bytes) else {
             throw CommandError(
-                "tx.malformed", "\(file) is no transaction that waits for signatures",
-                hint: "--save makes one; what --write-to has signed completely can be submitted",
+                "tx.malformed", "\(file) is not a file from --save",
+                hint: "for a file from --write-to, use the command `tx status` or `tx submit`",
                 exit: .usage)
         }
         self = shared

@@ -10,11 +10,11 @@ import Texts
 
 /// The flags of commands that read a file of several signers, with a node or without.
 struct ReadingOptions: ParsableArguments {
-    @Flag(help: "Ask no node. Without the flag, that happens where none answers.")
+    @Flag(help: "Do not contact a node. This is also the fallback if the node is unreachable.")
     var offline = false
 
     @Option(
-        help: "Without a node: the chain's genesis file, which names its unit; else the home's.")
+        help: "The genesis file that defines the token unit offline (default: from the home).")
     var genesis: String?
 
     @OptionGroup var client: ClientOptions

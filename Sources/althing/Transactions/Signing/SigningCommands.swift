@@ -8,16 +8,16 @@ extension TransactionCommand {
     struct Sign: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "sign",
-            abstract: "Read what a file of several signers would do, and add a signature.",
+            abstract: "Review a multisig or offline transaction and add your signature.",
             discussion: """
                 Examples:
                   althing tx sign payment.json --key carol
                   althing tx sign payment.json --key dave --offline
                 """)
 
-        @Argument(help: "What --save wrote; the signature is added to it.") var file: String
-        @Option(help: "The name of the key that signs.") var key: String
-        @Flag(name: .shortAndLong, help: "Do not ask.") var yes = false
+        @Argument(help: "A file from --save; it is updated in place.") var file: String
+        @Option(help: "The signing key's name.") var key: String
+        @Flag(name: .shortAndLong, help: "Skip the confirmation.") var yes = false
         @OptionGroup var password: PasswordOptions
         @OptionGroup var options: ReadingOptions
 
@@ -44,11 +44,11 @@ extension TransactionCommand {
     struct Combine: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "combine",
-            abstract: "Make one file of copies that different keys have signed.",
+            abstract: "Merge the signatures from several copies of a transaction file.",
             discussion: "Example:\n  althing tx combine by-bob.json by-carol.json --save both.json")
 
         @Argument(help: "Files with the same transaction.") var files: [String]
-        @Option(help: "The file that gets all signatures; it may be one of them.") var save: String
+        @Option(help: "The output file, which can be one of the inputs.") var save: String
         @OptionGroup var options: ReadingOptions
 
         func run() async throws {
