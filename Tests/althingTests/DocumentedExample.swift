@@ -13,9 +13,16 @@ struct DocumentedExample: Hashable {
     static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()
 
-    /// All of the README, of the page about genesis files, and of the help of every command.
+    private static let guides: [String] = [
+        "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
+        "RunANetwork", "Stake", "UseContracts",
+    ].map { "Sources/althing/althing.docc/\($0).md" }
+
+    /// The examples in the READMEs, the guides and every command's help.
     static func all() throws -> [DocumentedExample] {
-        let pages = try pages().filter { $0.place.hasSuffix("README.md") }
+        let pages = try pages().filter {
+            $0.place.hasSuffix("README.md") || guides.contains($0.place)
+        }
         return pages.flatMap { examples(in: $0.text, $0.place) }
             + CommandTree.all.flatMap { command in
                 examples(in: command.configuration.discussion, "\(command._commandName) --help")
@@ -37,11 +44,12 @@ struct DocumentedExample: Hashable {
         }
     }
 
-    /// Indented lines that begin with one of the programs, or one behind `Example:`.
+    /// Indented lines that run the CLI, a tool or `sudo`, and commands after `Example:`.
     static func examples(in text: String, _ place: String) -> [DocumentedExample] {
         let joined = text.replacing(/[ ]*\\\n[ ]*/, with: " ")
+        let command = /^(?:Example:)? +((?:(?:until |\w+=\$\()?althing [a-z]|Tools\/|sudo ).*)/
         return joined.split(separator: "\n").compactMap { line in
-            guard let found = line.firstMatch(of: /^(?:Example:)? +((?:althing [a-z]|Tools\/).*)/),
+            guard let found = line.firstMatch(of: command),
                 // An arrow of a drawing.
                 !line.contains("─")
             else { return nil }

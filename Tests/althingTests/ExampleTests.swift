@@ -17,6 +17,14 @@ import Testing
     private static let files = queues.flatMap(\.self)
     /// A step takes less than a second; a busy machine must not look like a program that hangs.
     private static let secondsMax = 90
+    /// These examples need root and would change the host. `Tests/Package/check` covers the package
+    /// and its service, and other steps run `node join` without `sudo`.
+    private static let exempt: [String] = [
+        "sudo apt install ./althing_*.deb",
+        "sudo --user=althing althing node join URL --home /var/lib/althing "
+            + "--genesis-hash HASH --exit",
+        "sudo systemctl enable --now althing",
+    ]
 
     private static func steps(_ file: String) throws -> [ExampleStep] {
         try ExampleStep.read(
@@ -27,7 +35,7 @@ import Testing
         let steps = try Self.files.flatMap(Self.steps).filter { $0.kind == .example }
         let examples = try DocumentedExample.all()
         #expect(examples.count > 100)
-        let tried = Set(steps.map(\.text))
+        let tried = Set(steps.map(\.text)).union(Self.exempt)
         let untried = examples.filter { !tried.contains($0.text) }
             .map { "\($0.place): \($0.text)" }
         #expect(untried.isEmpty, "\(untried.joined(separator: "\n"))")
