@@ -189,7 +189,11 @@ struct OwnWeights {
             lines += text.lines(weight, as: name)
             if weight.power > .zero, all.contains(name) { voters.append((name, weight.power)) }
         }
-        self.lines = lines.isEmpty ? [] : ["", "weight    and how it was used"] + lines
+        let heading =
+            proposal.totalPower == nil
+            ? "provisional: stake that is still warming up when voting opens will not count"
+            : "and how it was used"
+        self.lines = lines.isEmpty ? [] : ["", "weight    " + heading] + lines
         let group = "@validators"
         let groups = voters.count > 1 ? try await KeyGroups(client, chain) : .unknown
         let isGroup =
