@@ -1,7 +1,7 @@
 import Chain
 
 /// What keeps a node from voting because its own record of votes may lack some
-/// (<doc:VoteDurability#What-is-durable-before-what>).
+/// (<doc:VoteDurability#Write-ordering>).
 struct Abstention: Hashable, Sendable {
     /// Until then this node only listens whether somebody else votes with its key.
     private(set) var watchEnd: Instant?

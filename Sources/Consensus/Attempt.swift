@@ -9,7 +9,7 @@ struct Attempt: Hashable, Sendable {
         /// Next: `postponed`, `running`, `over`.
         case open
         /// The boundary block is shown again, not before this moment
-        /// (<doc:ViewTimers#An-idle-chain>). Next: `open`, `running`, `over`.
+        /// (<doc:ViewTimers#Idle-chains>). Next: `open`, `running`, `over`.
         case postponed(until: Instant)
         /// Next: `open` if the result came too late to be of use, `over`.
         case running
@@ -19,7 +19,7 @@ struct Attempt: Hashable, Sendable {
 
     let view: View
     private(set) var enteredAt: Instant
-    /// Of the timeouts, in thousandths (<doc:ViewTimers#An-idle-chain>).
+    /// Of the timeouts, in thousandths (<doc:ViewTimers#Idle-chains>).
     private(set) var multiplier: UInt64
     private(set) var building = Building.open
     /// Why the view is given up as soon as this node may (R7).

@@ -4,7 +4,7 @@ import Cryptography
 /// Everything that the engine can ask for. The shell performs effects strictly in order.
 ///
 /// The engine itself holds back every send, signature and finalization until `durable` says that
-/// the records they rest on survive a crash (<doc:VoteDurability#What-is-durable-before-what>); so
+/// the records they rest on survive a crash (<doc:VoteDurability#Write-ordering>); so
 /// `persist` may be performed in the background and several may share one sync.
 public indirect enum Effect: Sendable {
     /// Append these records; after their sync give `durable(sequence)`. Records have consecutive
@@ -17,7 +17,7 @@ public indirect enum Effect: Sendable {
     /// in a re-proposal) and the certificates that justify its parent.
     case propose(Verified<Vote>, header: Header?, justification: [Verified<Certificate>])
     /// Send a block's body to the next leader, which seems not to have it
-    /// (<doc:LatePeers#Giving-the-block-to-the-next-leader>).
+    /// (<doc:LatePeers#Block-push>).
     case pushBlock(Digest, to: UInt16)
 
     case setTimer(TimerID, Instant)
@@ -99,7 +99,7 @@ public struct BuildRequest: Hashable, Sendable {
     public let notBeforeIdle: Instant
     /// The parent chain has transactions that are not final yet: they wait for this block.
     public let isNeverIdle: Bool
-    /// Too many blocks are not final (<doc:BlockProposals#What-goes-into-a-block>): build an empty
+    /// Too many blocks are not final (<doc:BlockProposals#Block-contents>): build an empty
     /// one.
     public let mustBeEmpty: Bool
 }
@@ -120,7 +120,7 @@ public struct ExecutionRequest: Hashable, Sendable {
 public enum Report: Sendable {
     case entered(View, leader: UInt16)
     /// Two conflicting votes, durable in the log; for the next block
-    /// (<doc:EvidenceAndHalts#Evidence-on-its-way-into-a-block>).
+    /// (<doc:EvidenceAndHalts#Evidence-lifecycle>).
     case evidence(Evidence)
     /// The leader of the view proposed what is not valid.
     case invalidProposal(View, leader: UInt16)
@@ -141,7 +141,7 @@ public enum GiveUp: Hashable, Sendable {
     /// Its time was over.
     case timedOut
     /// Its leader is silent or may not lead, and was not waited for
-    /// (<doc:Leaders#Passing-over-leaders>).
+    /// (<doc:Leaders#Skipping-leaders>).
     case skipped
     /// The leader gave the view up, proposed twice or what is invalid; or this node is the leader,
     /// and cannot propose what it built before a restart.

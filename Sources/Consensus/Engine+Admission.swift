@@ -144,7 +144,7 @@ extension Engine {
 
     /// The part of a partial certificate whose signatures are worth a check: of signers whose vote
     /// of this kind is not here, or is another one that nothing contradicts yet
-    /// (<doc:LatePeers#Standstill>). A signer can make any number of good signatures under one
+    /// (<doc:LatePeers#Stall-recovery>). A signer can make any number of good signatures under one
     /// vote, so that those of known votes are not even looked at. nil if nothing of it is new; one
     /// that is not of this set is left to its check.
     public func lacking(_ certificate: Certificate) -> Certificate? {

@@ -122,7 +122,7 @@ extension Engine {
             value.bitmap.fits(count: validators.count)
         else { return }
         if value.isPartial {
-            // Standstill (<doc:LatePeers#Passing-on-certificates>): votes that could not come by
+            // Standstill (<doc:LatePeers#Certificate-gossip>): votes that could not come by
             // themselves.
             guard value.view > finality.lastView,
                 value.view <= current.advanced(by: Limits.futureViewsMax)
@@ -228,7 +228,7 @@ extension Engine {
         perform(.report(.safetyHalt(first, second)))
     }
 
-    /// Sends a new certificate on, once (<doc:LatePeers#Passing-on-certificates>): to all of a
+    /// Sends a new certificate on, once (<doc:LatePeers#Certificate-gossip>): to all of a
     /// small set, or to eight and the next leaders.
     private mutating func gossip(_ certificate: Verified<Certificate>) {
         // The only validator of its set has nobody to tell but followers, of what is final.

@@ -165,7 +165,7 @@ extension Engine {
     }
 
     /// Gives the block to the next leader if that did not vote for it
-    /// (<doc:LatePeers#Giving-the-block-to-the-next-leader>). One of the signers does so, in turn,
+    /// (<doc:LatePeers#Block-push>). One of the signers does so, in turn,
     /// instead of all: peers that it does not reach ask for the block.
     private mutating func pushBlock(_ hash: Digest, of view: View) {
         guard let own, let state = views.state(view), let certificate = state.notarization else {
@@ -269,9 +269,9 @@ extension Engine {
     }
 
     /// A finalization of the boundary block, of any view, ends the instance
-    /// (<doc:EpochChange#End>). From now on no vote of any kind is cast or signed, not even one
-    /// whose record is not durable yet: nobody needs it beside the finalization. Certificates and
-    /// reports still leave.
+    /// (<doc:EpochChange#Ending-an-epoch>). From now on no vote of any kind is cast or signed, not
+    /// even one whose record is not durable yet: nobody needs it beside the finalization.
+    /// Certificates and reports still leave.
     mutating func finishAtBoundary() {
         guard finality.told.height == instance.boundary, mode != .halted else { return }
         if attempt.stopBuilding() { performNow(.cancelBuild(current)) }

@@ -39,7 +39,7 @@ extension Engine {
     public var isWatching: Bool { abstention.watchEnd != nil }
     public var isHalted: Bool { mode == .halted }
     /// Whether the boundary block is final and told: nothing is cast, proposed or waited for here
-    /// any more, and `finalizedHead` is what ended the epoch (<doc:EpochChange#End>).
+    /// any more, and `finalizedHead` is what ended the epoch (<doc:EpochChange#Ending-an-epoch>).
     public var isFinished: Bool { mode == .finished }
 
     /// Whether a vote under the own key, which a quorum or a signature proves, is one that this
@@ -85,7 +85,7 @@ extension Engine {
     }
 
     /// The block of the highest certified view, on which a next leader would build: where the
-    /// builder looks whether it would have something to include (<doc:ViewTimers#An-idle-chain>).
+    /// builder looks whether it would have something to include (<doc:ViewTimers#Idle-chains>).
     public var highestCertified: Digest {
         for state in views.states.reversed() {
             guard state.view > finality.lastView else { break }

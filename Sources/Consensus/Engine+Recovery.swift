@@ -3,9 +3,9 @@ import Cryptography
 import Mutants
 
 extension Engine {
-    /// Takes up what the disk holds (<doc:VoteDurability#Start>), and starts as if the current view
-    /// had just been entered: time that passed while this node was down is no reason to give a view
-    /// up.
+    /// Takes up what the disk holds (<doc:VoteDurability#Startup-recovery>), and starts as if the
+    /// current view had just been entered: time that passed while this node was down is no reason
+    /// to give a view up.
     mutating func start(_ recovery: Recovery) {
         guard mode == .idle else { return }
         turn(to: .active)
@@ -146,8 +146,8 @@ extension Engine {
         case .unknown: noteNotarization(view)
         case .agreed where isStoredWithAncestors(candidate.blockHash): finalizable.append(view)
         case .agreed:
-            // <doc:VoteDurability#Start>: a body that the disk has lost since is fetched again, as
-            // if it had never been here; nothing can be built on it before.
+            // <doc:VoteDurability#Startup-recovery>: a body that the disk has lost since is fetched
+            // again, as if it had never been here; nothing can be built on it before.
             views[view].certification = .unknown
             noteNotarization(view)
         case .failed: return

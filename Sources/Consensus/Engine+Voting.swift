@@ -44,7 +44,7 @@ extension Engine {
         case .verified:
             break
         }
-        // <doc:Leaders#Passing-over-leaders>: what was buffered has been looked at.
+        // <doc:Leaders#Skipping-leaders>: what was buffered has been looked at.
         if attempt.fault == .skipped, view == current, views.read(view, \.slot)?.candidate == nil {
             nullify(because: .skipped)
         }

@@ -24,7 +24,7 @@ import Mutants
 /// The last height of an epoch is its boundary. A block there may be proposed again in later views
 /// until it is final, and nothing is built on it in this instance; as soon as it is final and all
 /// of it is here, the engine is finished and another one begins with the next epoch's set
-/// (<doc:EpochChange#End>).
+/// (<doc:EpochChange#Ending-an-epoch>).
 ///
 /// What one input asks for is decided by the rules R1 to R13, whose names stand beside the code:
 /// `Engine+Views` R1, R8; `Engine+Voting` R2, R3, R4, R7; `Engine+Certificates` R9, R10, R13;
@@ -63,8 +63,8 @@ public struct Engine: Sendable {
         /// This node disagrees with a quorum (R6'): it serves and follows, but votes no more.
         /// Next: `finished`, `halted`.
         case diverged
-        /// The boundary block is final and told (<doc:EpochChange#End>): the instance is history.
-        /// What else was recorded before still leaves, but no vote. Final.
+        /// The boundary block is final and told (<doc:EpochChange#Ending-an-epoch>): the instance
+        /// is history. What else was recorded before still leaves, but no vote. Final.
         case finished
         /// Safety was broken by more than a third: nothing is done any more. Final.
         case halted
@@ -255,7 +255,7 @@ public struct Engine: Sendable {
     }
 
     /// Performs an effect as soon as every record up to `sequence` is durable
-    /// (<doc:VoteDurability#What-is-durable-before-what>, I3): without a number, all records so
+    /// (<doc:VoteDurability#Write-ordering>, I3): without a number, all records so
     /// far.
     mutating func perform(_ effect: Effect, after sequence: UInt64? = nil) {
         outbox.add(effect, after: sequence ?? outbox.appended)

@@ -18,7 +18,7 @@ public indirect enum Input: Sendable {
 
     /// A well-formed frame of a validator arrived; its signatures are not checked yet. Given for
     /// every frame before `Engine.wants` is asked about it: the sender takes part
-    /// (<doc:Leaders#Passing-over-leaders>), may be behind (R11), or shows that this node is behind
+    /// (<doc:Leaders#Skipping-leaders>), may be behind (R11), or shows that this node is behind
     /// (R12). Questions and answers are no sign of taking part.
     case frame(MessageSummary, from: UInt16)
     /// A connection to a validator begins: it may have missed what was sent to nobody (R8).
@@ -59,7 +59,7 @@ public indirect enum Input: Sendable {
     /// top of its highest certified block (<doc:EpochChange#Boundary-block>).
     case workPending(Bool)
     /// The signers whom the committed state keeps from leading: jailed or convicted
-    /// (<doc:Leaders#Passing-over-leaders>).
+    /// (<doc:Leaders#Skipping-leaders>).
     case excluded([UInt16])
     /// The committed state holds this final block durably: what lies below may be pruned.
     case committed(Height)
@@ -147,7 +147,7 @@ public enum TimerID: Hashable, CaseIterable, Sendable {
     /// t_r: repeat what may have been lost (R8).
     case retry
     /// Nothing has become final for long: everything held is sent again
-    /// (<doc:LatePeers#Standstill>).
+    /// (<doc:LatePeers#Stall-recovery>).
     case standstill
     /// The next peer is asked for what is missing (<doc:LatePeers#Requests>).
     case requests
@@ -176,7 +176,7 @@ public struct FinalizedHead: Sendable {
     }
 }
 
-/// What the disk holds when an engine starts (<doc:VoteDurability#Start>).
+/// What the disk holds when an engine starts (<doc:VoteDurability#Startup-recovery>).
 public struct Recovery: Sendable {
     /// The last final block whose state is committed; nil while that is the instance's base.
     public var floor: FinalizedHead?

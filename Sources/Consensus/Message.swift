@@ -129,7 +129,7 @@ public struct BlockResponse: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// Asks for certificates of one view (<doc:ConsensusMessages#Questions-and-answers>).
+/// Asks for certificates of one view (<doc:ConsensusMessages#Requests-and-responses>).
 public struct CertificateRequest: CanonicalCodable, Hashable, Sendable {
     public enum Want: UInt8, CaseIterable, Sendable {
         /// Whatever is held of the view; a notarization and a nullification if both are.
@@ -288,7 +288,7 @@ public struct RangeResponse: CanonicalCodable, Hashable, Sendable {
 }
 
 /// Tells a peer that votes in an older epoch how that epoch ended
-/// (<doc:EpochChange#Nodes-in-an-older-epoch>).
+/// (<doc:EpochChange#Epoch-catchup>).
 public struct EpochHint: CanonicalCodable, Hashable, Sendable {
     public let finalization: Certificate
     public let header: Header

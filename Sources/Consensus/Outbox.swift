@@ -2,7 +2,7 @@ import Chain
 import Mutants
 
 /// What an engine has recorded, and the effects that wait until the record is durable
-/// (<doc:VoteDurability#What-is-durable-before-what>, I3): a vote that left before would be
+/// (<doc:VoteDurability#Write-ordering>, I3): a vote that left before would be
 /// forgotten in a crash, and the next one could contradict it.
 struct Outbox: Sendable {
     /// The number of the last record of the log.

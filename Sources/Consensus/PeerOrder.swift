@@ -3,7 +3,7 @@ import Cryptography
 
 /// The order in which a node asks or tells "random" peers: a permutation of the others, fixed by
 /// the instance and the own index, and walked on with each use
-/// (<doc:LatePeers#Passing-on-certificates>).
+/// (<doc:LatePeers#Certificate-gossip>).
 struct PeerOrder: Sendable {
     private let peers: [UInt16]
     private var position = 0

@@ -1,7 +1,7 @@
 import Chain
 
 /// What a node has heard of each validator of the set, by frames alone: who is alive, who may lead,
-/// and who is far ahead (<doc:Leaders#Passing-over-leaders>, <doc:VotesAndCertificates#Admission>).
+/// and who is far ahead (<doc:Leaders#Skipping-leaders>, <doc:VotesAndCertificates#Admission>).
 struct Signers: Sendable {
     private struct Signer {
         /// The view that this node was in when it last heard it.

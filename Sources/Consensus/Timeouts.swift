@@ -79,8 +79,9 @@ public enum TimingViolation: Error, Hashable, Sendable {
     case noSkipWindow
 }
 
-/// How timeouts grow while nothing becomes final (<doc:ViewTimers#Growth>). They are derived from
-/// the current view and the last final one alone: there is no back-off state to forget to reset.
+/// How timeouts grow while nothing becomes final (<doc:ViewTimers#Timeout-backoff>). They are
+/// derived from the current view and the last final one alone: there is no back-off state to forget
+/// to reset.
 public enum Backoff {
     /// Views without growth.
     public static let grace: UInt64 = 4

@@ -3,7 +3,7 @@ struct Timers: Sendable {
     /// When what may have been lost is sent again (R8).
     var retry = Instant.zero
     /// When everything that others might lack is sent, because nothing became final
-    /// (<doc:LatePeers#Standstill>).
+    /// (<doc:LatePeers#Stall-recovery>).
     var standstill = Instant.zero
     private var armed: [TimerID: Instant] = [:]
 

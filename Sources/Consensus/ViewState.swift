@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 
 /// What the leader of a view proposed, as far as this node knows
-/// (<doc:WeightedSimplex#State-of-a-view>).
+/// (<doc:WeightedSimplex#View-state>).
 enum ProposalSlot: Hashable, Sendable {
     /// Next: `unverified`, or `verified` in the leader itself and after a restart.
     case none
@@ -104,7 +104,7 @@ struct ViewState: Sendable {
     }
 
     /// The payload that a quorum notarized: a finalization implies a notarization
-    /// (<doc:WeightedSimplex#Why-it-is-safe>).
+    /// (<doc:WeightedSimplex#Safety>).
     var notarized: Candidate? {
         notarization?.value.statement.candidate ?? finalization?.value.statement.candidate
             ?? onDisk.lazy.compactMap(\.candidate).first

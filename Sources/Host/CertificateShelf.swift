@@ -8,9 +8,9 @@ import StateTree
 
 /// The certificates of the log once more, in the database. They outlive the loss of the log,
 /// without which a view might be left with no certificate anywhere and the epoch stop
-/// (<doc:LatePeers#Standstill>); they answer who asks about views that the engine keeps no
+/// (<doc:LatePeers#Stall-recovery>); they answer who asks about views that the engine keeps no
 /// certificates of any more; and the nullifications of skipped views stay for as long as evidence
-/// can be of use, since a fork is attributed by them (<doc:EvidenceAndHalts#Who-made-a-fork>).
+/// can be of use, since a fork is attributed by them (<doc:EvidenceAndHalts#Fork-accountability>).
 public struct CertificateShelf<Disk: Tables> {
     private let blocks: BlockStore<Disk>
     private let instance: Digest
@@ -88,7 +88,7 @@ extension CertificateShelf: Sendable where Disk: Sendable {}
 
 extension BlockStore {
     /// Deletes the certificates of the epochs before `epoch` about whose votes evidence comes too
-    /// late (<doc:Staking#Exits>): those that ended longer ago than stake needs to be free.
+    /// late (<doc:Staking#Unbonding>): those that ended longer ago than stake needs to be free.
     ///
     /// - Parameters:
     ///   - time: of the last block's header.

@@ -16,7 +16,7 @@ public indirect enum VoteJob: Sendable {
 /// Makes votes durable: the log of the engine, and the signer's own record.
 ///
 /// It works until something has to be synced, and what rests on the sync is said after it
-/// (<doc:VoteDurability#What-is-durable-before-what>). The shell that runs it, a thread or a
+/// (<doc:VoteDurability#Write-ordering>). The shell that runs it, a thread or a
 /// simulation, calls `work` and `sync` in turns.
 public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
     public indirect enum Output: Sendable {

@@ -16,7 +16,7 @@ struct Admission {
     /// The key that signs in place of the sender's signers.
     let session: SessionRecord?
 
-    /// The checks of <doc:StateAndEncoding#How-a-transaction-is-checked>, cheap ones first; a
+    /// The checks of <doc:StateAndEncoding#Transaction-validation>, cheap ones first; a
     /// transaction that fails one is in no block.
     ///
     /// - Parameter time: of the block's header; before the mempool, of the last one.

@@ -2,7 +2,7 @@ import Chain
 import StateTree
 
 /// What every block does besides its transactions, in the order of
-/// <doc:StateAndEncoding#Steps-of-a-block>: evidence, closings, expiries, openings, executions,
+/// <doc:StateAndEncoding#Block-execution>: evidence, closings, expiries, openings, executions,
 /// transactions, end of the epoch.
 ///
 /// Every step is a total function: it cannot throw, so that no state of the chain stops it.

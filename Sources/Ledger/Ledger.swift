@@ -74,7 +74,7 @@ public enum Ledger {
     /// How far ahead of the next one a sequence may be before the mempool.
     public static let sequenceWindow: UInt64 = 64
 
-    /// The cheap checks of <doc:StateAndEncoding#How-a-transaction-is-checked> in their order, for
+    /// The cheap checks of <doc:StateAndEncoding#Transaction-validation> in their order, for
     /// a transaction that is to wait for a block of `height` or later; whether the signatures are
     /// valid is not asked.
     ///

@@ -2,7 +2,7 @@ import Chain
 import StateTree
 
 /// What is the same for all transactions of a block: what genesis fixed, the parameters and what is
-/// paused as the block before left them (<doc:StateAndEncoding#Steps-of-a-block>). Read once per
+/// paused as the block before left them (<doc:StateAndEncoding#Block-execution>). Read once per
 /// block.
 public struct Rules: Hashable, Sendable {
     public let facts: ChainFacts

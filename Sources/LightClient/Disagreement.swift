@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 
 /// Two blocks that exclude each other and are both final by their signatures: more than a third of
-/// the power signed for both (<doc:EvidenceAndHalts#Who-made-a-fork>).
+/// the power signed for both (<doc:EvidenceAndHalts#Fork-accountability>).
 public struct Disagreement: Hashable, Sendable {
     public let first: BlockProof
     public let second: BlockProof

@@ -17,7 +17,7 @@ public struct LightClient: Hashable, Sendable {
         case checkpoint(Checkpoint)
     }
 
-    /// Blocks may be so much ahead of a clock (<doc:Proofs#Checking-an-answer>).
+    /// Blocks may be so much ahead of a clock (<doc:Proofs#Verify-a-response>).
     public static let driftMilliseconds: UInt64 = 10_000
     /// A node can be asked about blocks of the last epochs, too.
     static let epochsKept = 8

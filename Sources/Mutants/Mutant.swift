@@ -67,7 +67,7 @@ public enum Mutant: String, CaseIterable, Sendable {
     case actsBeforeSync
     /// I7: forgets views above the last final one.
     case prunesAboveFinal
-    /// P1, <doc:VoteDurability#Start>: forgets its nullify votes at a restart.
+    /// P1, <doc:VoteDurability#Startup-recovery>: forgets its nullify votes at a restart.
     case forgetsNullifyOnReplay
     /// 2.15: forgets its certificates at a restart.
     case forgetsCertificatesOnReplay
@@ -104,7 +104,7 @@ public enum Mutant: String, CaseIterable, Sendable {
     case refusesTornTails
     /// The disk says durable before it is.
     case promisesBeforeSync
-    /// <doc:VoteDurability#What-is-durable-before-what>: deletes what is above the floor, too.
+    /// <doc:VoteDurability#Write-ordering>: deletes what is above the floor, too.
     case prunesTooEarly
     /// An epoch ends with a commit that a crash can lose.
     case skipsBoundarySync

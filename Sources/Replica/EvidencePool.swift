@@ -3,7 +3,7 @@ import Codec
 import Cryptography
 import OrderedCollections
 
-/// Evidence that waits for a block (<doc:EvidenceAndHalts#Evidence-on-its-way-into-a-block>): one
+/// Evidence that waits for a block (<doc:EvidenceAndHalts#Evidence-lifecycle>): one
 /// pair for each signer and epoch, each with good signatures. Whether it still opens an offence,
 /// the ledger decides as the block is built.
 struct EvidencePool: Sendable {

@@ -401,7 +401,7 @@ public struct Mempool: Sendable {
     }
 
     /// Whether a block after `ancestors` would contain anything that entered the pool in
-    /// `oldestView` or later (<doc:ViewTimers#An-idle-chain>: what nobody includes must not hold up
+    /// `oldestView` or later (<doc:ViewTimers#Idle-chains>: what nobody includes must not hold up
     /// the pacing).
     ///
     /// - Complexity: O(ancestors, and heads of lanes that are past their deadline at `height`),

@@ -9,7 +9,7 @@ import Consensus
 /// would be checked as a whole before the first of it is here.
 struct MessageTurns: Sendable {
     enum Subject: Hashable, Sendable {
-        /// A partial certificate (<doc:LatePeers#Standstill>).
+        /// A partial certificate (<doc:LatePeers#Stall-recovery>).
         case partial(VoteKind, View)
         /// The leader's proposal, in any of its forms.
         case proposal(View)

@@ -112,7 +112,7 @@ struct Peers: Sendable {
 }
 
 /// Messages of the next epoch from one peer that is faster
-/// (<doc:EpochChange#Nodes-in-an-older-epoch>).
+/// (<doc:EpochChange#Epoch-catchup>).
 struct EarlyFrames: Sendable {
     static let framesMax = 64
     /// A proposal has a block in it, so that one must do.

@@ -6,7 +6,7 @@ import Mutants
 
 // One engine lives at a time. It is finished once its boundary block is final and here; the shell
 // then makes the next instance, and the old engine is dropped: the finalization of the boundary
-// block is all that anybody who is still behind needs (<doc:EpochChange#Nodes-in-an-older-epoch>).
+// block is all that anybody who is still behind needs (<doc:EpochChange#Epoch-catchup>).
 extension Replica {
     // MARK: Switching
 

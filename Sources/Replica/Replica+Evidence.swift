@@ -63,7 +63,7 @@ extension Replica {
     }
 
     /// A block is final: what it contains waits no more, and a validator that its evidence convicts
-    /// leads no more (<doc:Leaders#Passing-over-leaders>).
+    /// leads no more (<doc:Leaders#Skipping-leaders>).
     ///
     /// - Parameter isWritten: whether the disk has the block already.
     mutating func settle(_ body: BlockBody, height: Height, isWritten: Bool = false) {

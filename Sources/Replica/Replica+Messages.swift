@@ -129,7 +129,7 @@ extension Replica {
             }
         } else {
             // Without a seat one passes on what is final, and nothing else
-            // (<doc:PeerMessages#Peers-without-a-seat>).
+            // (<doc:PeerMessages#Messages-from-full-nodes>).
             guard certificate.kind == .finalize, !certificate.isPartial,
                 tenure.engine.wants(summary) != .drop
             else { return }
@@ -190,7 +190,7 @@ extension Replica {
     }
 
     /// Whether a block that nobody asked for is one whose notarization is held here
-    /// (<doc:LatePeers#Giving-the-block-to-the-next-leader>).
+    /// (<doc:LatePeers#Block-push>).
     private func isWantedPush(_ response: BlockResponse) -> Bool {
         guard let bytes = response.block else { return false }
         var reader = ByteReader(bytes.span.bytes)

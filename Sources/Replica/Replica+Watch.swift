@@ -6,7 +6,7 @@ import Cryptography
 // an old copy of the signer's record. A validator therefore listens for a while before it votes,
 // and as long as it runs it looks for votes under its key that its own record does not have. One is
 // enough: it votes no more, before there are two votes that convict it
-// (<doc:VoteDurability#Listening-for-the-own-key>).
+// (<doc:VoteDurability#Duplicate-key-detection>).
 //
 // Others' votes are not relayed, so that its own key shows in two places: among the signers of a
 // certificate, and as the proposer of final blocks, in its turns.

@@ -320,7 +320,7 @@ public struct Replica: Sendable {
             case .one: break
             case .all, .some:
                 // A node without a seat lives by finalizations
-                // (<doc:LatePeers#Nodes-without-a-seat>).
+                // (<doc:LatePeers#Full-nodes>).
                 keys += peers.keys.filter { roster.seat(of: $0) == nil }
             }
         }

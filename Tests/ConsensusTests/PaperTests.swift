@@ -1,7 +1,7 @@
 import Testing
 
 /// One claim for each rule of <doc:WeightedSimplex#Rules>, and for the invariants of
-/// <doc:WeightedSimplex#What-a-vote-asserts> and 2.16, on one engine. Validators are named by the
+/// <doc:WeightedSimplex#Vote-preconditions> and 2.16, on one engine. Validators are named by the
 /// order in which they lead: A leads view 1.
 @Suite struct PaperTests {
     let runner = ScenarioRunner()

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Ledger
 
-/// Rows of <doc:Governance#What-must-hold> as an attacker would try them; the others are where
+/// Rows of <doc:Governance#Invariants> as an attacker would try them; the others are where
 /// their subject is.
 @Suite struct GovernanceRowsTests {
     private func refusal(

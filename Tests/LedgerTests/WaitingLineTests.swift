@@ -5,7 +5,7 @@ import Testing
 
 @testable import Ledger
 
-/// Who opens while a track's line waits (<doc:Governance#Places>).
+/// Who opens while a track's line waits (<doc:Governance#Voting-slots>).
 @Suite struct WaitingLineTests {
     private static let day = Milliseconds.day
 

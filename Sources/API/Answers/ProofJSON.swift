@@ -27,7 +27,7 @@ public struct HexJSON: TextForm, Hashable {
 }
 
 /// What an answer was made of, and what shows that it is so in a final state
-/// (<doc:Proofs#Asking-for-a-proof>).
+/// (<doc:Proofs#Request-a-proof>).
 public struct ProofJSON: Codable, Sendable {
     public struct Record: Codable, Sendable {
         public let key: HexJSON

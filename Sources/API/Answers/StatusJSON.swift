@@ -65,7 +65,7 @@ public struct StatusJSON: Codable, Sendable {
     public let view: View
     public let epoch: Epoch
     /// The end of the last epoch: where somebody who trusts this node can begin to follow the
-    /// chain (<doc:Proofs#Where-to-begin>). null in the first epoch.
+    /// chain (<doc:Proofs#Root-of-trust>). null in the first epoch.
     @Nullable public var checkpoint: Checkpoint?
     public let finalizedView: View
     public let syncing: Bool

@@ -5,7 +5,7 @@ import HTTPTypes
 import HummingbirdCore
 import NIOCore
 
-// What a client follows a chain by (<doc:Proofs#Following-the-validators>).
+// What a client follows a chain by (<doc:Proofs#Track-validator-sets>).
 extension Handlers {
     func addProofRoutes(to table: inout RouteTable) {
         table.respond(Routes.genesis) { _, _ in bytesResponse(await node.genesis()) }

@@ -20,7 +20,7 @@ public struct Signer: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// Keys with weights, of which a threshold must sign (<doc:Accounts#Signers>).
+/// Keys with weights, of which a threshold must sign (<doc:Accounts#Signers-and-multisig>).
 public struct SignerSet: CanonicalCodable, Hashable, Sendable {
     public let keys: [Signer]
     public let threshold: UInt32

@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// What shows that a block is final to somebody who knows its epoch's validators
-/// (<doc:Proofs#Checking-an-answer>).
+/// (<doc:Proofs#Verify-a-response>).
 public struct BlockProof: CanonicalCodable, Hashable, Sendable {
     /// As many as a node finds between a block and the next one with a finalization of its own.
     public static let descendantsMax = 1_024

@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// An epoch's validators, and how it ended: a client that knows the validators of one epoch knows
-/// those of the next one by it (<doc:Proofs#Following-the-validators>).
+/// those of the next one by it (<doc:Proofs#Track-validator-sets>).
 public struct EpochProof: CanonicalCodable, Hashable, Sendable {
     /// The last block of an epoch, which names the next validators, and what makes it final.
     public struct End: CanonicalCodable, Hashable, Sendable {

@@ -1,8 +1,8 @@
 import Cryptography
 
-/// The leaders of revision one (<doc:Leaders#Rounds>): each validator leads exactly one view in
-/// each round of n views, and the order is shuffled anew every round from the epoch's seed. Power
-/// decides votes, not the number of turns.
+/// The leaders of revision one (<doc:Leaders#Round-robin-schedule>): each validator leads exactly
+/// one view in each round of n views, and the order is shuffled anew every round from the epoch's
+/// seed. Power decides votes, not the number of turns.
 public struct LeaderRounds: Sendable {
     private let seed: Digest
     private let count: Int

@@ -1,7 +1,7 @@
 import Cryptography
 
-/// Who leads a view (<doc:Leaders#Turns-by-power>): known to everybody as soon as the epoch's seed
-/// is, and to nobody before.
+/// Who leads a view (<doc:Leaders#Weighted-schedule>): known to everybody as soon as the epoch's
+/// seed is, and to nobody before.
 public struct LeaderSchedule: Sendable {
     private enum Order {
         /// Revision one: the same number of turns for every seat.

@@ -1,4 +1,4 @@
-/// The methods that a contract says it has (<doc:Contracts#Input-and-description>). The ledger
+/// The methods that a contract says it has (<doc:Contracts#Call-input-and-ABI>). The ledger
 /// never relies on it; clients make arguments and read results by it.
 public struct ContractInterface: Hashable, Sendable {
     public enum ValueType: String, CaseIterable, Sendable {

@@ -1,7 +1,7 @@
 import Codec
 import Cryptography
 
-/// Where a proposal stands, as people are told (<doc:Governance#Phases>).
+/// Where a proposal stands, as people are told (<doc:Governance#Proposal-lifecycle>).
 ///
 /// deposit → voting → queued → executed; the others are ends too.
 public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable {

@@ -56,7 +56,7 @@ public enum EscrowPhase: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// What one slash cut, until it is released (<doc:Staking#Escrow>).
+/// What one slash cut, until it is released (<doc:Staking#Slash-escrow>).
 public struct StakeEscrow: CanonicalCodable, Hashable, Sendable {
     public let validator: Address
     /// Of the fault.

@@ -5,7 +5,7 @@ import Replica
 import StateTree
 
 /// Finds a snapshot that is ahead of a node, shows that it is final, and fetches it
-/// (<doc:Snapshots#Fetching>). It runs beside the replica, which fetches blocks meanwhile: who is
+/// (<doc:Snapshots#State-sync>). It runs beside the replica, which fetches blocks meanwhile: who is
 /// first wins.
 ///
 /// A node wants one while it is new, and when no block has come for long: then its peers may have

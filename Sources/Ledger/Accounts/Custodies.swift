@@ -2,7 +2,8 @@ import Chain
 import Cryptography
 import StateTree
 
-/// How the signers and the guardians of an account change (<doc:Accounts#Changing-and-recovering>).
+/// How the signers and the guardians of an account change
+/// (<doc:Accounts#Key-rotation-and-recovery>).
 ///
 /// Without guardians a change counts at once. With them it counts at once only if both sides want
 /// it; what one side wants waits for the delay, and the signers can stop it. So the key wins

@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import Machine
 
-/// One call of a contract with all calls that it makes (<doc:Contracts#A-call>).
+/// One call of a contract with all calls that it makes (<doc:Contracts#Call-execution>).
 ///
 /// Nothing recurses: a frame that calls another waits in a list. Nothing is undone here either,
 /// since any failure fails the whole transaction or proposal, whose checkpoint covers it.

@@ -11,7 +11,7 @@ struct StorageSlot {
     var stateKey: StateKey { .contracts(.storage(contract, table: table, key: key)) }
 }
 
-/// What one action deposits and gets back for room in the state (<doc:Contracts#Deposits>).
+/// What one action deposits and gets back for room in the state (<doc:Contracts#Storage-deposits>).
 ///
 /// Each entry remembers its own deposit, so that a new price touches none that was made before, and
 /// no caller can write at one price and free at another. The sender pays or gets the difference of

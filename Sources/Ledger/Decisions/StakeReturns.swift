@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import StateTree
 
-// Slashed stake that holders give back (<doc:Staking#Escrow>, <doc:Governance#Actions>).
+// Slashed stake that holders give back (<doc:Staking#Slash-escrow>, <doc:Governance#Actions>).
 extension Staking {
     fileprivate static func heldEscrow(
         _ id: EscrowID, in state: State

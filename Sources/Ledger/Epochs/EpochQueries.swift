@@ -92,7 +92,7 @@ extension Queries {
     }
 
     /// The seats of an epoch that the state keeps from leading: jailed for whatever reason, or
-    /// proven to have voted twice (<doc:Leaders#Passing-over-leaders>).
+    /// proven to have voted twice (<doc:Leaders#Skipping-leaders>).
     public static func excludedSeats(
         in validators: ValidatorSet, over reader: some StateReader
     ) -> [UInt16] {

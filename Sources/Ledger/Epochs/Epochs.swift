@@ -3,7 +3,7 @@ import Cryptography
 import StateTree
 
 /// The table of epochs: what the first and the last block of each write
-/// (<doc:EpochChange#Table-of-epochs>).
+/// (<doc:EpochChange#Epoch-records>).
 ///
 /// Everything that consensus needs about an epoch follows from it, so that a node that took over a
 /// state without its history has the same sets and the same order of leaders. All steps are total.
@@ -180,7 +180,7 @@ enum Epochs {
 }
 
 extension EpochRecord {
-    /// Whether evidence about the epoch is in time (<doc:Staking#Exits>): it has not ended, or
+    /// Whether evidence about the epoch is in time (<doc:Staking#Unbonding>): it has not ended, or
     /// ended no longer than the unbonding time ago.
     func takesEvidence(at time: Timestamp, unbonding: UInt64) -> Bool {
         endTime.map { time <= $0.advanced(by: unbonding) } ?? true

@@ -2,7 +2,8 @@ import Chain
 import Cryptography
 import StateTree
 
-/// Proposals: deposit → voting → queued → executed, or an earlier end (<doc:Governance#Phases>).
+/// Proposals: deposit → voting → queued → executed, or an earlier end
+/// (<doc:Governance#Proposal-lifecycle>).
 ///
 /// "Now" is the chain's own time. Deadlines are keys ordered by (time, id), so that a block visits
 /// only what is due, and each visit touches a bounded number of records whatever the number of
@@ -27,7 +28,7 @@ enum Governance {
     static let dryRunsPerBlock = 4
 
     /// The steps of a block before its transactions, in the order of
-    /// <doc:Governance#Steps-of-a-block>.
+    /// <doc:Governance#Block-processing>.
     static func beginBlock(_ state: inout State, block: BlockContext, rules: Rules) {
         beginRound(at: block, rules: rules, in: &state)
         Pauses.end(at: block, in: &state)

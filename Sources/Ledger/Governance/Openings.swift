@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import StateTree
 
-// Who opens, and when (<doc:Governance#Places>).
+// Who opens, and when (<doc:Governance#Voting-slots>).
 extension Governance {
     /// Opens what has a place, greatest deposit first, a few per block.
     ///

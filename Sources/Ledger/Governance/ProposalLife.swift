@@ -3,9 +3,9 @@ import Codec
 import Cryptography
 import StateTree
 
-// The life of a proposal: every change of its phase (<doc:Governance#Phases>). `ProposalPhase` says
-// what the phases are and which come next; the steps of a block and the actions of accounts call
-// these.
+// The life of a proposal: every change of its phase (<doc:Governance#Proposal-lifecycle>).
+// `ProposalPhase` says what the phases are and which come next; the steps of a block and the
+// actions of accounts call these.
 extension Governance {
     // MARK: Deposit
 

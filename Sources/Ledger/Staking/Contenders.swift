@@ -129,9 +129,9 @@ extension Staking {
 
     // MARK: The past
 
-    /// The height whose stake counts in a vote that opens now (<doc:Staking#Snapshots>): the block
-    /// before, or with a warm-up the last block of the newest epoch that ended so long ago, and
-    /// genesis while there is none.
+    /// The height whose stake counts in a vote that opens now (<doc:Staking#Voting-snapshots>): the
+    /// block before, or with a warm-up the last block of the newest epoch that ended so long ago,
+    /// and genesis while there is none.
     static func snapshot(at block: BlockContext, warmUp: UInt64, in state: State) -> Height {
         guard warmUp > 0 else { return block.height.lowered(by: 1) }
         let height = endedEpoch(before: block, by: warmUp, in: state)?.last ?? .genesis

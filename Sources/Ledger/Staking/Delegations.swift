@@ -292,7 +292,7 @@ extension Staking {
 
     // MARK: Values
 
-    /// What the operator's own shares in its pool are worth: *self* of <doc:Staking#Power>.
+    /// What the operator's own shares in its pool are worth: *self* of <doc:Staking#Voting-power>.
     static func selfBond(of validator: Address, in state: State) -> Amount {
         guard let pool = pool(of: validator, in: state),
             let position = position(of: validator, in: .place(.pool(validator)), state)

@@ -73,7 +73,7 @@ enum Downtime {
     }
 
     /// Whether the others let a validator lead: they pass over in the whole epoch who was in jail
-    /// as it began (<doc:Leaders#Passing-over-leaders>), even if its operator has fetched it out
+    /// as it began (<doc:Leaders#Skipping-leaders>), even if its operator has fetched it out
     /// since.
     private static func couldLead(
         _ record: ValidatorRecord?, in epoch: Epoch, _ state: State

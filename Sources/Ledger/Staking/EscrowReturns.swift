@@ -2,8 +2,8 @@ import Chain
 import Cryptography
 import StateTree
 
-// Claims of slashed stake that holders decided to give back (<doc:Staking#Escrow>). Nothing goes
-// over accounts: a proposal changes one record, and each account claims its own part.
+// Claims of slashed stake that holders decided to give back (<doc:Staking#Slash-escrow>). Nothing
+// goes over accounts: a proposal changes one record, and each account claims its own part.
 extension Staking {
     /// Pays an account all that a slash cut of its stake, once.
     static func claimReturn(

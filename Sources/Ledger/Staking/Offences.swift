@@ -16,7 +16,7 @@ public enum EvidenceRejection: Error, Hashable, Sendable {
     case known(Epoch)
 }
 
-/// Evidence in blocks (<doc:EvidenceAndHalts#Evidence-on-its-way-into-a-block>), judged from the
+/// Evidence in blocks (<doc:EvidenceAndHalts#Evidence-lifecycle>), judged from the
 /// chain's state alone: no clock and no peer has a say. Leaders and verifiers run the same code.
 /// What an offence costs is in `Staking.punish`.
 ///

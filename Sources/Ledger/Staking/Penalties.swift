@@ -2,9 +2,9 @@ import Chain
 import Cryptography
 import StateTree
 
-// What an equivocation costs (<doc:Staking#Offences>). Validators that offend together lose more:
-// their shares of the power add up, and all of one incident lose the same whatever the order in
-// which it comes out. A validator counts once, whatever the number of its keys.
+// What an equivocation costs (<doc:Staking#Double-signing>). Validators that offend together lose
+// more: their shares of the power add up, and all of one incident lose the same whatever the order
+// in which it comes out. A validator counts once, whatever the number of its keys.
 extension Staking {
     /// How long offences count together under revision one.
     static let incidentWindow = 7 * Milliseconds.day

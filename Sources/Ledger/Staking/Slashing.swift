@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import StateTree
 
-// What is cut for a fault (<doc:Staking#Slashes>).
+// What is cut for a fault (<doc:Staking#Slashing>).
 extension Staking {
     /// What a slash found liable, for events and the escrow.
     struct Cut: Hashable, Sendable {

@@ -3,7 +3,7 @@ import Codec
 import Cryptography
 import StateTree
 
-// The past of stake: what governance reads at a snapshot (<doc:Staking#Snapshots>).
+// The past of stake: what governance reads at a snapshot (<doc:Staking#Voting-snapshots>).
 extension Staking {
     /// Entries of the past that one write removes at most.
     static let trimmedPerWrite = 4

@@ -1,4 +1,4 @@
-/// Whether others can call a node, as far as it knows (<doc:Discovery#The-own-address>).
+/// Whether others can call a node, as far as it knows (<doc:Discovery#Advertised-address>).
 public enum OwnAddress: Hashable, Sendable {
     /// Peers are told these, each HOST:PORT.
     case told([String])

@@ -10,7 +10,7 @@ import Synchronization
 /// in the peer's inbox until it is answered. What is in memory comes first: views wait for it, and
 /// it costs the least; but not for a peer that has had much more than those who wait. Ranges wait
 /// apart, since one may take as long as eight blocks: of every three other turns they get one, as
-/// their channels have it (<doc:PeerMessages#Questions>).
+/// their channels have it (<doc:PeerMessages#Serving-requests>).
 final class QuestionQueue: Sendable {
     struct Question: Sendable {
         let request: ServeRequest
@@ -18,10 +18,10 @@ final class QuestionQueue: Sendable {
         let credit: InboxCredit?
     }
 
-    /// <doc:PeerMessages#Questions>: the queues of channels 4 and 7.
+    /// <doc:PeerMessages#Serving-requests>: the queues of channels 4 and 7.
     static let questionsPerPeerMax = 64
     static let rangesPerPeerMax = 8
-    /// <doc:PeerMessages#Questions>: their weights are 6 and 3.
+    /// <doc:PeerMessages#Serving-requests>: their weights are 6 and 3.
     private static let questionsBetweenRanges = 2
     /// What a question costs besides the bytes of its answer: about a block's look-up on the disk.
     static let questionBytes = 4_096

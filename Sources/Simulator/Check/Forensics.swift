@@ -1,7 +1,7 @@
 import Chain
 
 /// Who must have broken the rules for these certificates to exist side by side
-/// (<doc:EvidenceAndHalts#Who-made-a-fork>).
+/// (<doc:EvidenceAndHalts#Fork-accountability>).
 enum Forensics {
     /// The seats that signed both of two certificates which no honest validator signs together: two
     /// contents of one kind in a view, or a finalization beside a nullification.

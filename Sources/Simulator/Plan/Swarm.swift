@@ -1,5 +1,5 @@
 /// Draws what a seed simulates. Every seed has its own mixture of faults and its own strengths, so
-/// that rare combinations occur (<doc:SimulatedWorld#What-a-seed-draws>).
+/// that rare combinations occur (<doc:SimulatedWorld#Swarm-testing>).
 public enum Swarm {
     /// - Parameter validators: how many; nil lets the seed draw.
     public static func plan(seed: UInt64, validators: Int? = nil) -> WorldPlan {
@@ -76,8 +76,8 @@ public enum Swarm {
     }
 
     /// Two that never reach each other live by what a third one passes on
-    /// (<doc:LatePeers#Standstill>), which must be honest: a Byzantine one may keep everything to
-    /// itself, or be disconnected for its lies.
+    /// (<doc:LatePeers#Stall-recovery>), which must be honest: a Byzantine one may keep everything
+    /// to itself, or be disconnected for its lies.
     private static func keepRelays(of plan: inout WorldPlan) {
         let others = Set(0..<plan.validators).subtracting(plan.corrupted.map(\.node))
             .subtracting(plan.deadNodes)

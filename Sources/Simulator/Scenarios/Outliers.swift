@@ -35,7 +35,7 @@ enum OutlierScenarios {
     }
 
     /// What only one node would include makes it impatient in idle views, for 2n views at most
-    /// (<doc:ViewTimers#An-idle-chain>); with a silent node its vote is needed. In odd seeds it
+    /// (<doc:ViewTimers#Idle-chains>); with a silent node its vote is needed. In odd seeds it
     /// never comes to include the transaction.
     private static let loneTransaction = Scenario(
         "S48", "One node has a transaction that no other admits, one is silent: others still lead."

@@ -12,7 +12,7 @@ struct Chores {
 }
 
 // Snapshots and pruning, a step at a time between all that the node does, and cut off by every
-// crash (<doc:SimulatedWorld#Small-disks>).
+// crash (<doc:SimulatedWorld#Pruning-and-snapshots>).
 extension World {
     /// Small, so that the state of a simulation has several.
     private static let chunkBytes = 4_096

@@ -1,8 +1,8 @@
 import Chain
 import Host
 
-// A node that starts from the snapshot of another (<doc:SimulatedWorld#Small-disks>). The chunks
-// reach it at once and whole: how they are fetched among liars is simulated in `JoinWorld`.
+// A node that starts from the snapshot of another (<doc:SimulatedWorld#Pruning-and-snapshots>). The
+// chunks reach it at once and whole: how they are fetched among liars is simulated in `JoinWorld`.
 extension World {
     /// Puts the newest snapshot of the running nodes in the place of a node's database, if it is
     /// ahead of that. The log and the signer's record stay, as in a real home.

@@ -18,7 +18,7 @@ struct GenesisCommands: ParsableCommand {
         subcommands: GenesisCommand.configuration.subcommands + [ContinueCommand.self])
 }
 
-/// `althing genesis continue` (<doc:Recovery#Founding-the-chain-anew>).
+/// `althing genesis continue` (<doc:Recovery#Restart-the-chain-from-a-snapshot>).
 struct ContinueCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "continue",

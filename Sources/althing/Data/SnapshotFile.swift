@@ -9,8 +9,8 @@ import Node
 import Terminal
 import Texts
 
-/// A snapshot as one file (<doc:Snapshots#Files>): a line that names the format, and then what a
-/// peer would send, each message behind its length. So it is trusted no more than a peer.
+/// A snapshot as one file (<doc:Snapshots#Snapshot-files>): a line that names the format, and then
+/// what a peer would send, each message behind its length. So it is trusted no more than a peer.
 struct SnapshotFile {
     private static let firstLine = Array("Althing snapshot 1\n".utf8)
     private static let messageBytesMax = 2 * Chunk.bytesMax

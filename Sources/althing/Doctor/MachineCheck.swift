@@ -41,7 +41,8 @@ struct MachineCheck {
         checkup.fine("files", "\(limit) may be open\(open)")
     }
 
-    /// Under load a node takes about 270 MiB (<doc:Measurements#Growth>); the system needs some.
+    /// Under load a node takes about 270 MiB (<doc:Measurements#Scalability>); the system needs
+    /// some.
     private static let memoryMin: UInt64 = 512 << 20
 
     private func checkMemory(_ checkup: inout Checkup) {

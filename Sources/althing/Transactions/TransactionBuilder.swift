@@ -8,8 +8,8 @@ import Ledger
 import Terminal
 import Texts
 
-/// The way of a write (<doc:Commands#Sending-something>): build, dry run, show what and its highest
-/// fee, sign, submit, print the hash first, wait for finality; the exit code is the result.
+/// The way of a write (<doc:Commands#Send-a-transaction>): build, dry run, show what and its
+/// highest fee, sign, submit, print the hash first, wait for finality; the exit code is the result.
 final class TransactionBuilder {
     let options: WriteOptions
     /// Whether `-q` keeps the hash from standard output, because the command prints another id.

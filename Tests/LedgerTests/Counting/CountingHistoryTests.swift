@@ -10,7 +10,7 @@ import Testing
 #endif
 
 /// Random histories of stake, representatives and votes, in the ledger and counted by hand
-/// (<doc:Governance#Representatives>). A failure prints its seed.
+/// (<doc:Governance#Vote-delegation>). A failure prints its seed.
 @Suite struct CountingHistoryTests {
     /// How many histories under each revision: `ALTHING_COUNTING_HISTORIES`, or few.
     private static var count: UInt64 {

@@ -269,7 +269,7 @@ struct CountingWorld {
 }
 
 /// Everything that counts, at the end of one block; and how it counts, by the words of
-/// <doc:Governance#Representatives>, from the ballots that were cast whatever their order.
+/// <doc:Governance#Vote-delegation>, from the ballots that were cast whatever their order.
 struct CountingCopy {
     struct Part {
         let owner: Address

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Ledger
 
-/// Representatives and votes (<doc:Governance#Representatives>), with numbers that can be followed
+/// Representatives and votes (<doc:Governance#Vote-delegation>), with numbers that can be followed
 /// by hand.
 ///
 /// Accounts 0 to 2 are the validators; 3 to 7 are the others.

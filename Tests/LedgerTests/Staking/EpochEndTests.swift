@@ -5,7 +5,7 @@ import Testing
 
 @testable import Ledger
 
-/// What the end of an epoch pays, mints and punishes (<doc:Staking#The-end-of-an-epoch>).
+/// What the end of an epoch pays, mints and punishes (<doc:Staking#Epoch-processing>).
 @Suite struct EpochEndTests {
     /// Ten blocks in six hours.
     private static let slow: UInt64 = 2_160_000

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Ledger
 
-/// Slashed stake that holders decide to give back (<doc:Staking#Escrow>).
+/// Slashed stake that holders decide to give back (<doc:Staking#Slash-escrow>).
 @Suite struct EscrowReturnTests {
     private static let half: UInt64 = 500_000_000
 

@@ -6,7 +6,7 @@ import Testing
 @testable import Ledger
 
 /// What an incident costs does not depend on the order in which its evidence comes out, nor on who
-/// reports which part of it first (<doc:Staking#Offences>).
+/// reports which part of it first (<doc:Staking#Double-signing>).
 @Suite struct PenaltyOrderTests {
     private static let bond: UInt64 = 1_000_000_000
     /// Three who collude: they had next to no power in epoch 2, a tenth more in each after.

@@ -5,7 +5,8 @@ import Testing
 
 @testable import Ledger
 
-/// Offences of one validator with several keys, and of many in one block (<doc:Staking#Offences>).
+/// Offences of one validator with several keys, and of many in one block
+/// (<doc:Staking#Double-signing>).
 @Suite struct PenaltyTests {
     private static let bond: UInt64 = 1_000_000
 

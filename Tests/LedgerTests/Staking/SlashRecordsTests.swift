@@ -5,7 +5,7 @@ import Testing
 
 @testable import Ledger
 
-/// How many records are liable for a validator (<doc:Staking#Slashes>).
+/// How many records are liable for a validator (<doc:Staking#Slashing>).
 @Suite struct SlashRecordsTests {
     private static let half: UInt64 = 500_000_000
 

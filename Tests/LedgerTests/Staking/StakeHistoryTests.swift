@@ -9,7 +9,7 @@ import Testing
     import Glibc
 #endif
 
-/// Random histories of stake, in the ledger and counted by hand (<doc:Staking#What-must-hold>). A
+/// Random histories of stake, in the ledger and counted by hand (<doc:Staking#Invariants>). A
 /// failure prints its seed.
 @Suite struct StakeHistoryTests {
     /// Amounts from one unit to 2^62, of any size with the same chance.

@@ -2,8 +2,8 @@ import Chain
 import Cryptography
 import StateTree
 
-/// What representatives were lent: `agg` of <doc:Governance#Lots-in-votes>, one sum for each
-/// representative, group and place with its generation.
+/// What representatives were lent: `agg` of <doc:Governance#Vote-delegation-limits>, one sum for
+/// each representative, group and place with its generation.
 ///
 /// The past of a sum is written to one of a bounded number of slots, so that nobody can make the
 /// vote of another account expensive by naming it from very many places. What has no slot is summed

@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import StateTree
 
-/// Representatives, and what they are lent (<doc:Governance#Representatives>).
+/// Representatives, and what they are lent (<doc:Governance#Vote-delegation>).
 ///
 /// An account names representatives for a group of topics, with weights. Of each of its positions a
 /// representative is lent ⌊shares·weight/10000⌋ shares; what all who name it lend from one place,

@@ -2,9 +2,9 @@ import Chain
 import Cryptography
 import StateTree
 
-/// Stake as governance counts it (<doc:Governance#Representatives>, <doc:Staking#Snapshots>):
-/// shares, prices, representatives and what they were lent are all read at one height, so that
-/// nothing bonded, unbonded, moved, cut or lent later counts.
+/// Stake as governance counts it (<doc:Governance#Vote-delegation>,
+/// <doc:Staking#Voting-snapshots>): shares, prices, representatives and what they were lent are all
+/// read at one height, so that nothing bonded, unbonded, moved, cut or lent later counts.
 ///
 /// Every part of a position is valued on its own and rounded down, so that all parts together are
 /// never worth more than the whole.

@@ -10,7 +10,8 @@ import Terminal
 ///     heal
 ///     expect 5 blocks within 20s
 ///
-/// The faults are the commands of `althing devnet`. <doc:Devnet#Scenarios> has all steps.
+/// The faults are the commands of `althing devnet`. <doc:Devnet#Run-a-fault-scenario> has all
+/// steps.
 struct ScenarioText {
     struct Step {
         let line: Int
