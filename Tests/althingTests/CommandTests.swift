@@ -25,9 +25,9 @@ import Testing
         (["unjail"], "did you mean `althing validator unjail`?"),
         (
             ["create"],
-            "did you mean `althing snapshot create` or `althing backup create` or "
-                + "`althing validator create` or `althing account create` or "
-                + "`althing asset create` or `althing token create`?"
+            "did you mean `althing account create` or `althing asset create` or "
+                + "`althing validator create` or `althing backup create` or "
+                + "`althing snapshot create` or `althing token create`?"
         ),
     ])
     func `an unknown word gets the nearest command`(_ words: [String], _ hint: String) {

@@ -59,7 +59,7 @@ struct Declarations {
 
     private mutating func readTypes(_ lines: ArraySlice<Substring>) {
         let opening = /(struct|enum|extension) ([^ <]+)(?:<(.*?)>)?/
-        let field = /(?:var|let) ([^:]+): (.+?)(?: \{.*)?$/
+        let field = /(?:var|let) ([^:]+): (.+?)(?: \{.*\})?$/
         var scope: [String] = []
         for line in lines.map({ $0.drop { $0 == " " } }) {
             let name = scope.joined(separator: ".")

@@ -35,7 +35,7 @@ const concernsTreasury = ({ type, name }) =>
   (type === 'setParameter' ? name.startsWith('treasury.') : TREASURY_ACTIONS.includes(type));
 
 /**
- * Explains the wait for a vote that a new chain delays (“Early votes” in the governance manual).
+ * Explains the wait for a vote that a new chain delays (Governance.md, “Opening delays”).
  * @param {{track: string, actions: {type: string}[]}} proposal
  * @returns {Promise<string | null>} null if the rule does not apply, or the node cannot tell
  */
