@@ -17,224 +17,224 @@ static const struct PageFile files[] = {
     {"style.css", (const unsigned char[]){
 #embed "www/style.css" suffix(, 0)
     }},
-    {"js/actions.js", (const unsigned char[]){
-#embed "www/js/actions.js" suffix(, 0)
-    }},
-    {"js/address.js", (const unsigned char[]){
-#embed "www/js/address.js" suffix(, 0)
-    }},
     {"js/app.js", (const unsigned char[]){
 #embed "www/js/app.js" suffix(, 0)
     }},
-    {"js/attachments.js", (const unsigned char[]){
-#embed "www/js/attachments.js" suffix(, 0)
+    {"js/client/actions.js", (const unsigned char[]){
+#embed "www/js/client/actions.js" suffix(, 0)
     }},
-    {"js/bytes.js", (const unsigned char[]){
-#embed "www/js/bytes.js" suffix(, 0)
+    {"js/client/address.js", (const unsigned char[]){
+#embed "www/js/client/address.js" suffix(, 0)
     }},
-    {"js/clock.js", (const unsigned char[]){
-#embed "www/js/clock.js" suffix(, 0)
+    {"js/client/attachments.js", (const unsigned char[]){
+#embed "www/js/client/attachments.js" suffix(, 0)
     }},
-    {"js/codec.js", (const unsigned char[]){
-#embed "www/js/codec.js" suffix(, 0)
+    {"js/client/bytes.js", (const unsigned char[]){
+#embed "www/js/client/bytes.js" suffix(, 0)
     }},
-    {"js/deeds.js", (const unsigned char[]){
-#embed "www/js/deeds.js" suffix(, 0)
+    {"js/client/clock.js", (const unsigned char[]){
+#embed "www/js/client/clock.js" suffix(, 0)
     }},
-    {"js/details.js", (const unsigned char[]){
-#embed "www/js/details.js" suffix(, 0)
+    {"js/client/codec.js", (const unsigned char[]){
+#embed "www/js/client/codec.js" suffix(, 0)
     }},
-    {"js/documents.js", (const unsigned char[]){
-#embed "www/js/documents.js" suffix(, 0)
+    {"js/client/draft.js", (const unsigned char[]){
+#embed "www/js/client/draft.js" suffix(, 0)
     }},
-    {"js/dom.js", (const unsigned char[]){
-#embed "www/js/dom.js" suffix(, 0)
+    {"js/client/fees.js", (const unsigned char[]){
+#embed "www/js/client/fees.js" suffix(, 0)
     }},
-    {"js/draft.js", (const unsigned char[]){
-#embed "www/js/draft.js" suffix(, 0)
+    {"js/client/format.js", (const unsigned char[]){
+#embed "www/js/client/format.js" suffix(, 0)
     }},
-    {"js/fees.js", (const unsigned char[]){
-#embed "www/js/fees.js" suffix(, 0)
+    {"js/client/governance.js", (const unsigned char[]){
+#embed "www/js/client/governance.js" suffix(, 0)
     }},
-    {"js/format.js", (const unsigned char[]){
-#embed "www/js/format.js" suffix(, 0)
+    {"js/client/keys.js", (const unsigned char[]){
+#embed "www/js/client/keys.js" suffix(, 0)
     }},
-    {"js/forms.js", (const unsigned char[]){
-#embed "www/js/forms.js" suffix(, 0)
+    {"js/client/lanes.js", (const unsigned char[]){
+#embed "www/js/client/lanes.js" suffix(, 0)
     }},
-    {"js/governance.js", (const unsigned char[]){
-#embed "www/js/governance.js" suffix(, 0)
+    {"js/client/light/answers.js", (const unsigned char[]){
+#embed "www/js/client/light/answers.js" suffix(, 0)
     }},
-    {"js/intents.js", (const unsigned char[]){
-#embed "www/js/intents.js" suffix(, 0)
+    {"js/client/light/blocks.js", (const unsigned char[]){
+#embed "www/js/client/light/blocks.js" suffix(, 0)
     }},
-    {"js/keys.js", (const unsigned char[]){
-#embed "www/js/keys.js" suffix(, 0)
+    {"js/client/light/chain.js", (const unsigned char[]){
+#embed "www/js/client/light/chain.js" suffix(, 0)
+    }},
+    {"js/client/light/genesis.js", (const unsigned char[]){
+#embed "www/js/client/light/genesis.js" suffix(, 0)
+    }},
+    {"js/client/light/rights.js", (const unsigned char[]){
+#embed "www/js/client/light/rights.js" suffix(, 0)
+    }},
+    {"js/client/light/seal.js", (const unsigned char[]){
+#embed "www/js/client/light/seal.js" suffix(, 0)
+    }},
+    {"js/client/light/state.js", (const unsigned char[]){
+#embed "www/js/client/light/state.js" suffix(, 0)
+    }},
+    {"js/client/lookalikes.js", (const unsigned char[]){
+#embed "www/js/client/lookalikes.js" suffix(, 0)
+    }},
+    {"js/client/mnemonic.js", (const unsigned char[]){
+#embed "www/js/client/mnemonic.js" suffix(, 0)
+    }},
+    {"js/client/node.js", (const unsigned char[]){
+#embed "www/js/client/node.js" suffix(, 0)
+    }},
+    {"js/client/numbers.js", (const unsigned char[]){
+#embed "www/js/client/numbers.js" suffix(, 0)
+    }},
+    {"js/client/outcome.js", (const unsigned char[]){
+#embed "www/js/client/outcome.js" suffix(, 0)
+    }},
+    {"js/client/passkeys.js", (const unsigned char[]){
+#embed "www/js/client/passkeys.js" suffix(, 0)
+    }},
+    {"js/client/protocol.js", (const unsigned char[]){
+#embed "www/js/client/protocol.js" suffix(, 0)
+    }},
+    {"js/client/session.js", (const unsigned char[]){
+#embed "www/js/client/session.js" suffix(, 0)
+    }},
+    {"js/client/signers.js", (const unsigned char[]){
+#embed "www/js/client/signers.js" suffix(, 0)
+    }},
+    {"js/client/tally.js", (const unsigned char[]){
+#embed "www/js/client/tally.js" suffix(, 0)
+    }},
+    {"js/client/transaction.js", (const unsigned char[]){
+#embed "www/js/client/transaction.js" suffix(, 0)
+    }},
+    {"js/client/wire.js", (const unsigned char[]){
+#embed "www/js/client/wire.js" suffix(, 0)
+    }},
+    {"js/client/wordlist.js", (const unsigned char[]){
+#embed "www/js/client/wordlist.js" suffix(, 0)
+    }},
+    {"js/components/details.js", (const unsigned char[]){
+#embed "www/js/components/details.js" suffix(, 0)
+    }},
+    {"js/components/documents.js", (const unsigned char[]){
+#embed "www/js/components/documents.js" suffix(, 0)
+    }},
+    {"js/components/dom.js", (const unsigned char[]){
+#embed "www/js/components/dom.js" suffix(, 0)
+    }},
+    {"js/components/forms.js", (const unsigned char[]){
+#embed "www/js/components/forms.js" suffix(, 0)
+    }},
+    {"js/components/intents.js", (const unsigned char[]){
+#embed "www/js/components/intents.js" suffix(, 0)
+    }},
+    {"js/components/parts.js", (const unsigned char[]){
+#embed "www/js/components/parts.js" suffix(, 0)
+    }},
+    {"js/components/proposals.js", (const unsigned char[]){
+#embed "www/js/components/proposals.js" suffix(, 0)
+    }},
+    {"js/components/recipients.js", (const unsigned char[]){
+#embed "www/js/components/recipients.js" suffix(, 0)
+    }},
+    {"js/components/rights.js", (const unsigned char[]){
+#embed "www/js/components/rights.js" suffix(, 0)
+    }},
+    {"js/components/say.js", (const unsigned char[]){
+#embed "www/js/components/say.js" suffix(, 0)
     }},
     {"js/kit.js", (const unsigned char[]){
 #embed "www/js/kit.js" suffix(, 0)
     }},
-    {"js/lanes.js", (const unsigned char[]){
-#embed "www/js/lanes.js" suffix(, 0)
+    {"js/screens/account.js", (const unsigned char[]){
+#embed "www/js/screens/account.js" suffix(, 0)
     }},
-    {"js/light/answers.js", (const unsigned char[]){
-#embed "www/js/light/answers.js" suffix(, 0)
+    {"js/screens/assets.js", (const unsigned char[]){
+#embed "www/js/screens/assets.js" suffix(, 0)
     }},
-    {"js/light/blocks.js", (const unsigned char[]){
-#embed "www/js/light/blocks.js" suffix(, 0)
+    {"js/screens/blocks.js", (const unsigned char[]){
+#embed "www/js/screens/blocks.js" suffix(, 0)
     }},
-    {"js/light/chain.js", (const unsigned char[]){
-#embed "www/js/light/chain.js" suffix(, 0)
+    {"js/screens/book.js", (const unsigned char[]){
+#embed "www/js/screens/book.js" suffix(, 0)
     }},
-    {"js/light/genesis.js", (const unsigned char[]){
-#embed "www/js/light/genesis.js" suffix(, 0)
+    {"js/screens/contracts.js", (const unsigned char[]){
+#embed "www/js/screens/contracts.js" suffix(, 0)
     }},
-    {"js/light/rights.js", (const unsigned char[]){
-#embed "www/js/light/rights.js" suffix(, 0)
+    {"js/screens/deeds.js", (const unsigned char[]){
+#embed "www/js/screens/deeds.js" suffix(, 0)
     }},
-    {"js/light/seal.js", (const unsigned char[]){
-#embed "www/js/light/seal.js" suffix(, 0)
+    {"js/screens/devnet.js", (const unsigned char[]){
+#embed "www/js/screens/devnet.js" suffix(, 0)
     }},
-    {"js/light/state.js", (const unsigned char[]){
-#embed "www/js/light/state.js" suffix(, 0)
+    {"js/screens/discover.js", (const unsigned char[]){
+#embed "www/js/screens/discover.js" suffix(, 0)
     }},
-    {"js/lookalikes.js", (const unsigned char[]){
-#embed "www/js/lookalikes.js" suffix(, 0)
+    {"js/screens/epoch.js", (const unsigned char[]){
+#embed "www/js/screens/epoch.js" suffix(, 0)
     }},
-    {"js/mnemonic.js", (const unsigned char[]){
-#embed "www/js/mnemonic.js" suffix(, 0)
+    {"js/screens/home.js", (const unsigned char[]){
+#embed "www/js/screens/home.js" suffix(, 0)
     }},
-    {"js/node.js", (const unsigned char[]){
-#embed "www/js/node.js" suffix(, 0)
+    {"js/screens/keys.js", (const unsigned char[]){
+#embed "www/js/screens/keys.js" suffix(, 0)
     }},
-    {"js/numbers.js", (const unsigned char[]){
-#embed "www/js/numbers.js" suffix(, 0)
+    {"js/screens/leave.js", (const unsigned char[]){
+#embed "www/js/screens/leave.js" suffix(, 0)
     }},
-    {"js/outcome.js", (const unsigned char[]){
-#embed "www/js/outcome.js" suffix(, 0)
+    {"js/screens/missing.js", (const unsigned char[]){
+#embed "www/js/screens/missing.js" suffix(, 0)
     }},
-    {"js/pages/account.js", (const unsigned char[]){
-#embed "www/js/pages/account.js" suffix(, 0)
+    {"js/screens/network.js", (const unsigned char[]){
+#embed "www/js/screens/network.js" suffix(, 0)
     }},
-    {"js/pages/assets.js", (const unsigned char[]){
-#embed "www/js/pages/assets.js" suffix(, 0)
+    {"js/screens/parameters.js", (const unsigned char[]){
+#embed "www/js/screens/parameters.js" suffix(, 0)
     }},
-    {"js/pages/blocks.js", (const unsigned char[]){
-#embed "www/js/pages/blocks.js" suffix(, 0)
+    {"js/screens/proposal.js", (const unsigned char[]){
+#embed "www/js/screens/proposal.js" suffix(, 0)
     }},
-    {"js/pages/book.js", (const unsigned char[]){
-#embed "www/js/pages/book.js" suffix(, 0)
+    {"js/screens/proposals.js", (const unsigned char[]){
+#embed "www/js/screens/proposals.js" suffix(, 0)
     }},
-    {"js/pages/contracts.js", (const unsigned char[]){
-#embed "www/js/pages/contracts.js" suffix(, 0)
+    {"js/screens/propose.js", (const unsigned char[]){
+#embed "www/js/screens/propose.js" suffix(, 0)
     }},
-    {"js/pages/devnet.js", (const unsigned char[]){
-#embed "www/js/pages/devnet.js" suffix(, 0)
+    {"js/screens/represent.js", (const unsigned char[]){
+#embed "www/js/screens/represent.js" suffix(, 0)
     }},
-    {"js/pages/discover.js", (const unsigned char[]){
-#embed "www/js/pages/discover.js" suffix(, 0)
+    {"js/screens/review.js", (const unsigned char[]){
+#embed "www/js/screens/review.js" suffix(, 0)
     }},
-    {"js/pages/epoch.js", (const unsigned char[]){
-#embed "www/js/pages/epoch.js" suffix(, 0)
+    {"js/screens/search.js", (const unsigned char[]){
+#embed "www/js/screens/search.js" suffix(, 0)
     }},
-    {"js/pages/home.js", (const unsigned char[]){
-#embed "www/js/pages/home.js" suffix(, 0)
+    {"js/screens/send.js", (const unsigned char[]){
+#embed "www/js/screens/send.js" suffix(, 0)
     }},
-    {"js/pages/keys.js", (const unsigned char[]){
-#embed "www/js/pages/keys.js" suffix(, 0)
+    {"js/screens/sign.js", (const unsigned char[]){
+#embed "www/js/screens/sign.js" suffix(, 0)
     }},
-    {"js/pages/leave.js", (const unsigned char[]){
-#embed "www/js/pages/leave.js" suffix(, 0)
+    {"js/screens/streams.js", (const unsigned char[]){
+#embed "www/js/screens/streams.js" suffix(, 0)
     }},
-    {"js/pages/missing.js", (const unsigned char[]){
-#embed "www/js/pages/missing.js" suffix(, 0)
+    {"js/screens/token.js", (const unsigned char[]){
+#embed "www/js/screens/token.js" suffix(, 0)
     }},
-    {"js/pages/network.js", (const unsigned char[]){
-#embed "www/js/pages/network.js" suffix(, 0)
+    {"js/screens/transaction.js", (const unsigned char[]){
+#embed "www/js/screens/transaction.js" suffix(, 0)
     }},
-    {"js/pages/parameters.js", (const unsigned char[]){
-#embed "www/js/pages/parameters.js" suffix(, 0)
+    {"js/screens/treasury.js", (const unsigned char[]){
+#embed "www/js/screens/treasury.js" suffix(, 0)
     }},
-    {"js/pages/proposal.js", (const unsigned char[]){
-#embed "www/js/pages/proposal.js" suffix(, 0)
+    {"js/screens/validators.js", (const unsigned char[]){
+#embed "www/js/screens/validators.js" suffix(, 0)
     }},
-    {"js/pages/proposals.js", (const unsigned char[]){
-#embed "www/js/pages/proposals.js" suffix(, 0)
-    }},
-    {"js/pages/propose.js", (const unsigned char[]){
-#embed "www/js/pages/propose.js" suffix(, 0)
-    }},
-    {"js/pages/represent.js", (const unsigned char[]){
-#embed "www/js/pages/represent.js" suffix(, 0)
-    }},
-    {"js/pages/review.js", (const unsigned char[]){
-#embed "www/js/pages/review.js" suffix(, 0)
-    }},
-    {"js/pages/search.js", (const unsigned char[]){
-#embed "www/js/pages/search.js" suffix(, 0)
-    }},
-    {"js/pages/send.js", (const unsigned char[]){
-#embed "www/js/pages/send.js" suffix(, 0)
-    }},
-    {"js/pages/sign.js", (const unsigned char[]){
-#embed "www/js/pages/sign.js" suffix(, 0)
-    }},
-    {"js/pages/streams.js", (const unsigned char[]){
-#embed "www/js/pages/streams.js" suffix(, 0)
-    }},
-    {"js/pages/token.js", (const unsigned char[]){
-#embed "www/js/pages/token.js" suffix(, 0)
-    }},
-    {"js/pages/transaction.js", (const unsigned char[]){
-#embed "www/js/pages/transaction.js" suffix(, 0)
-    }},
-    {"js/pages/treasury.js", (const unsigned char[]){
-#embed "www/js/pages/treasury.js" suffix(, 0)
-    }},
-    {"js/pages/validators.js", (const unsigned char[]){
-#embed "www/js/pages/validators.js" suffix(, 0)
-    }},
-    {"js/pages/wallet.js", (const unsigned char[]){
-#embed "www/js/pages/wallet.js" suffix(, 0)
-    }},
-    {"js/parts.js", (const unsigned char[]){
-#embed "www/js/parts.js" suffix(, 0)
-    }},
-    {"js/passkeys.js", (const unsigned char[]){
-#embed "www/js/passkeys.js" suffix(, 0)
-    }},
-    {"js/proposals.js", (const unsigned char[]){
-#embed "www/js/proposals.js" suffix(, 0)
-    }},
-    {"js/protocol.js", (const unsigned char[]){
-#embed "www/js/protocol.js" suffix(, 0)
-    }},
-    {"js/recipients.js", (const unsigned char[]){
-#embed "www/js/recipients.js" suffix(, 0)
-    }},
-    {"js/rights.js", (const unsigned char[]){
-#embed "www/js/rights.js" suffix(, 0)
-    }},
-    {"js/say.js", (const unsigned char[]){
-#embed "www/js/say.js" suffix(, 0)
-    }},
-    {"js/session.js", (const unsigned char[]){
-#embed "www/js/session.js" suffix(, 0)
-    }},
-    {"js/signers.js", (const unsigned char[]){
-#embed "www/js/signers.js" suffix(, 0)
-    }},
-    {"js/tally.js", (const unsigned char[]){
-#embed "www/js/tally.js" suffix(, 0)
-    }},
-    {"js/transaction.js", (const unsigned char[]){
-#embed "www/js/transaction.js" suffix(, 0)
-    }},
-    {"js/wire.js", (const unsigned char[]){
-#embed "www/js/wire.js" suffix(, 0)
-    }},
-    {"js/wordlist.js", (const unsigned char[]){
-#embed "www/js/wordlist.js" suffix(, 0)
+    {"js/screens/wallet.js", (const unsigned char[]){
+#embed "www/js/screens/wallet.js" suffix(, 0)
     }},
 };
 

@@ -30,7 +30,7 @@ return Boolean(found);
 PAY_OFTEN = """
 const [to, count, done] = arguments;
 (async () => {
-  const [kit, tools] = await Promise.all([import('./js/kit.js'), import('./js/transaction.js')]);
+  const [kit, tools] = await Promise.all([import('./js/kit.js'), import('./js/client/transaction.js')]);
   const plan = await tools.plan(kit.me.address, [{ type: 'transfer', to, asset: 0, amount: 1 }]);
   const hashes = [];
   for (let index = 1; index <= count; index += 1) {
@@ -46,7 +46,7 @@ const [to, count, done] = arguments;
 RESERVE_LANES = """
 const [sender, done] = arguments;
 (async () => {
-  const [kit, lanes] = await Promise.all([import('./js/kit.js'), import('./js/lanes.js')]);
+  const [kit, lanes] = await Promise.all([import('./js/kit.js'), import('./js/client/lanes.js')]);
   const [account, head] = [await kit.get(`accounts/${sender}`), await kit.get('status')];
   for (let count = 0; count < 63; count += 1) {
     const slot = await lanes.slotForFile(account, head, { validUntil: head.height + 100_000 });

@@ -30,8 +30,8 @@ globalThis.fetch = async ({ pathname }) => {
 /** @param {string} name */
 export const module = (name) => import(`../../Sources/PageFiles/www/js/${name}.js`);
 
-await (await module('session')).begin();
-const { printable } = await module('dom');
+await (await module('client/session')).begin();
+const { printable } = await module('components/dom');
 
 /** @returns {string} the HTML of a template */
 export function markup(value) {

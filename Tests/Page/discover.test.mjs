@@ -3,7 +3,7 @@ import test from 'node:test';
 import { mainText, markup, module, responses } from './app.mjs';
 
 const { accounts, keyring } = await module('kit');
-const { discoveryNotice, findAccounts, view } = await module('pages/discover');
+const { discoveryNotice, findAccounts, view } = await module('screens/discover');
 
 const own = { kind: 'ed25519', publicKey: '11'.repeat(32), name: 'own', weight: 1 };
 const passkey = { kind: 'passkey', publicKey: '02'.repeat(33), name: 'phone' };

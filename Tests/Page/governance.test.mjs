@@ -5,7 +5,7 @@ import {
   isReopenable,
   mayGetSecondCall,
   outflowWaitEnd,
-} from '../../Sources/PageFiles/www/js/governance.js';
+} from '../../Sources/PageFiles/www/js/client/governance.js';
 
 test('a fast-track vote is reopenable only if the node says so', () => {
   const proposal = (track, reopened, open) => ({

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
 import { module, responses, storage } from './app.mjs';
 
-const { reserveLane, slotForFile, unusedLane } = await module('lanes');
-const { chain } = await module('session');
+const { reserveLane, slotForFile, unusedLane } = await module('client/lanes');
+const { chain } = await module('client/session');
 
 const account = { address: 'club', sequence: '3', sessions: [{ lane: 9 }] };
 const noLane = { code: 'page.no_lane' };

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { fromHex } from '../../Sources/PageFiles/www/js/bytes.js';
+import { fromHex } from '../../Sources/PageFiles/www/js/client/bytes.js';
 import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable }
-  from '../../Sources/PageFiles/www/js/light/chain.js';
-import { ProvenState } from '../../Sources/PageFiles/www/js/light/state.js';
+  from '../../Sources/PageFiles/www/js/client/light/chain.js';
+import { ProvenState } from '../../Sources/PageFiles/www/js/client/light/state.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../LightClientTests/Vectors/proofs.json', import.meta.url)));

@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { complaint, newWords, seedOf, wordsIn } from '../../Sources/PageFiles/www/js/mnemonic.js';
-import { wordList } from '../../Sources/PageFiles/www/js/wordlist.js';
+import { complaint, newWords, seedOf, wordsIn } from '../../Sources/PageFiles/www/js/client/mnemonic.js';
+import { wordList } from '../../Sources/PageFiles/www/js/client/wordlist.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../CryptographyTests/Vectors/bip39-english.json', import.meta.url)));

@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseInteger,
   parseRatio,
-} from '../../Sources/PageFiles/www/js/numbers.js';
+} from '../../Sources/PageFiles/www/js/client/numbers.js';
 
 const alt = { asset: 0, symbol: 'alt', decimals: 6 };
 const gold = { asset: 1, symbol: 'gold-1', decimals: 2 };
@@ -27,7 +27,7 @@ globalThis.document = { baseURI: location.href };
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
 const { begin, read } = await import('../../Sources/PageFiles/www/js/kit.js');
-const deeds = await import('../../Sources/PageFiles/www/js/deeds.js');
+const deeds = await import('../../Sources/PageFiles/www/js/screens/deeds.js');
 await begin();
 
 beforeEach(() => {

@@ -5,10 +5,10 @@ import test from 'node:test';
 import { fullText, module, responses } from './app.mjs';
 
 const { addressText, chain, date, earlyVoteText } = await module('kit');
-const deeds = await module('deeds');
-const { stakeVotes } = await module('governance');
-const { safety } = await module('rights');
-const { blockTime } = await module('transaction');
+const deeds = await module('screens/deeds');
+const { stakeVotes } = await module('client/governance');
+const { safety } = await module('components/rights');
+const { blockTime } = await module('client/transaction');
 
 const DAY = 86_400_000;
 const NOW = Date.UTC(2027, 0, 1);

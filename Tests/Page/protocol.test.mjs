@@ -22,9 +22,15 @@ const [
   fees,
   { ProvenState },
 ] = await Promise.all(
-  ['kit', 'codec', 'wire', 'actions', 'protocol', 'fees', 'light/state'].map(
-    (name) => import(`../../Sources/PageFiles/www/js/${name}.js`),
-  ),
+  [
+    'kit',
+    'client/codec',
+    'client/wire',
+    'client/actions',
+    'client/protocol',
+    'client/fees',
+    'client/light/state',
+  ].map((name) => import(`../../Sources/PageFiles/www/js/${name}.js`)),
 );
 await kit.begin();
 

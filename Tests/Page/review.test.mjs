@@ -7,13 +7,13 @@ import test from 'node:test';
 import { fullText, mainText, module, responses } from './app.mjs';
 
 const kit = await module('kit');
-const wire = await module('wire');
-const { encoded } = await module('codec');
-const { flatten } = await module('details');
-const { contractWarning } = await module('recipients');
-const { fileText, readFile } = await module('signers');
+const wire = await module('client/wire');
+const { encoded } = await module('client/codec');
+const { flatten } = await module('components/details');
+const { contractWarning } = await module('components/recipients');
+const { fileText, readFile } = await module('client/signers');
 const [sign, review, proposal] = await Promise.all(
-  ['pages/sign', 'pages/review', 'pages/proposal'].map(module),
+  ['screens/sign', 'screens/review', 'screens/proposal'].map(module),
 );
 
 const address = (byte) => kit.addressText(new Uint8Array(32).fill(byte), 'alth');

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { addressText } from '../../Sources/PageFiles/www/js/address.js';
-import { Reader, fromHex } from '../../Sources/PageFiles/www/js/bytes.js';
+import { addressText } from '../../Sources/PageFiles/www/js/client/address.js';
+import { Reader, fromHex } from '../../Sources/PageFiles/www/js/client/bytes.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../LightClientTests/Vectors/proofs.json', import.meta.url)));
@@ -39,9 +39,9 @@ globalThis.fetch = async ({ pathname }) => {
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
 };
 
-const { addressNamed, begin } = await import('../../Sources/PageFiles/www/js/session.js');
-const seal = await import('../../Sources/PageFiles/www/js/light/seal.js');
-const { Lie, account, treasury } = await import('../../Sources/PageFiles/www/js/light/answers.js');
+const { addressNamed, begin } = await import('../../Sources/PageFiles/www/js/client/session.js');
+const seal = await import('../../Sources/PageFiles/www/js/client/light/seal.js');
+const { Lie, account, treasury } = await import('../../Sources/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
 

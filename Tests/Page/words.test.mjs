@@ -6,7 +6,7 @@ import test from 'node:test';
 import { markup, module } from './app.mjs';
 
 const [{ decoded }, { actions }, { intents }] =
-  await Promise.all(['codec', 'wire', 'intents'].map(module));
+  await Promise.all(['client/codec', 'client/wire', 'components/intents'].map(module));
 
 const recorded = new Map();
 for (const file of ['GoldenVectors', 'GoldenActionVectors']) {

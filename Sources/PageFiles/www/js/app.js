@@ -1,7 +1,7 @@
 // The frame around all pages: which one is shown, when it asks the node again, and what the page
 // says about itself.
 
-import { chainNow, syncClock } from './clock.js';
+import { chainNow, syncClock } from './client/clock.js';
 import { Problem, bdi, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
   heading, html, lie, paragraphs, seal, sleep, trouble, warning } from './kit.js';
 
@@ -75,7 +75,7 @@ async function open() {
   }, 500);
   try {
     if (!chain) await begin();
-    const module = await import(`./pages/${name}.js`);
+    const module = await import(`./screens/${name}.js`);
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
     own.data = await own.module.load?.(own) ?? null;
   } catch (error) {

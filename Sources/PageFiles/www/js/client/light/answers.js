@@ -1,0 +1,348 @@
+// Compares the numbers of an answer with the records that prove them. What no record proves is for
+// the page to mark.
+
+import { contentBytes, documentBytes, topicNames, upgradePlan } from '../actions.js';
+import { addressBytes } from '../address.js';
+import { Reader, toHex } from '../bytes.js';
+import { optional, struct, u32, u64 } from '../codec.js';
+import { date, inUnits } from '../format.js';
+import { countVote, petitionThreshold } from '../governance.js';
+import { whoText } from '../../components/parts.js';
+import { chain } from '../session.js';
+import { answers, byAnswer } from '../tally.js';
+import { refuseUnless } from './blocks.js';
+import { readParameters, readValue } from './genesis.js';
+
+/** Something that a node says otherwise than the validators have signed it. */
+export class Lie extends Error {
+  constructor(what, said, signed) {
+    super(`${what} ${said}`);
+    Object.assign(this, { what, said, signed });
+  }
+}
+
+function same(what, said, signed, write = String) {
+  if (String(said) !== String(signed)) throw new Lie(what, write(said), write(signed));
+}
+
+const exact = (amount) => chain.exact(amount);
+const digits = (address) => toHex(addressBytes(address));
+/** A number as keys have it. */
+const key = (number) => BigInt(number).toString(16).padStart(16, '0');
+const addressOf = (reader) => toHex(reader.raw(32));
+/** Reads what is known of a value and leaves out the rest. */
+const partly = (read) => (reader) => {
+  const value = read(reader);
+  reader.raw(reader.rest);
+  return value;
+};
+
+// MARK: Balances
+
+/** Anybody may call a token gold: its number tells it from what holders decided. */
+async function unit({ asset, symbol, decimals }, state) {
+  const [name, places] = await state.read(`020001${key(asset)}`, (reader) =>
+    [reader.text(), reader.u8()]);
+  const isToken = asset && await state.bytes(`060005${key(asset)}`);
+  same(`asset ${asset} is`, symbol, isToken ? `${name}-${asset}` : name);
+  same(`the decimals of ${symbol} are`, JSON.stringify(decimals), places);
+}
+
+export async function asset(answer, state) {
+  await unit(answer, state);
+  same('there are', answer.supply, await state.amount(`020002${key(answer.asset)}`),
+    (sum) => inUnits(sum, answer));
+}
+
+export async function treasury({ address, balances }, state) {
+  for (const balance of balances) {
+    const { asset, amount } = balance;
+    await unit(balance, state);
+    same(`${whoText(address)} has`, amount,
+      await state.amount(`020000${digits(address)}${key(asset)}`), (sum) => inUnits(sum, balance));
+  }
+}
+
+export async function account(answer, state) {
+  await treasury(answer, state);
+  // A node proves that there is nothing only where it looked.
+  if (answer.balances.some(({ asset }) => asset === 0)) return;
+  await treasury({ ...answer, balances: [{ ...chain.asset, asset: 0, amount: 0 }] }, state);
+}
+
+/** What a chain begins with, in 10⁻¹² of the supply a year. */
+const firstInflation = 130_000_000_000n;
+
+export async function staking({ bonded, supply, inflationRate }, state) {
+  same('all stake together is', bonded, await state.amount('040006'), exact);
+  same('there are', supply, await state.amount(`020002${key(0)}`), exact);
+  const rate = await state.read('040032', (reader) => reader.u64());
+  same('the part that is new each year is', inflationRate, rate ?? firstInflation);
+}
+
+// MARK: Stake
+
+/** The last one is the index of a pool, or what a lot knows of its pool. */
+const readShares = partly((reader) => ({ generation: reader.u64(), amount: reader.u128(),
+  shares: reader.u128(), last: reader.rest ? reader.u64() : null }));
+
+/** What shares are worth; the last ones are worth all that is left. */
+function worth(record, { generation, shares }) {
+  if (!record || generation !== record.generation) return 0n;
+  return shares === record.shares ? record.amount : (shares * record.amount) / record.shares;
+}
+
+/** @param place the end of a position's key: a pool, what left one, or what moved to one. */
+async function worthAt(place, position, state) {
+  const [kind, rest] = [place.slice(0, 2), place.slice(2)];
+  const record = (name) => state.read(`0400${name}`, readShares);
+  if (kind === '00') return worth(await record(`20${rest}`), position);
+  const [exit, validator, from] = [rest.slice(0, 16), rest.slice(16, 80), rest.slice(80)];
+  if (kind === '01') return worth(await record(`21${validator}${exit}${from}`), position);
+  const lot = await record(`22${from}${exit}${validator}`);
+  const pool = await record(`20${validator}`);
+  return lot?.last === pool?.generation
+    ? worth(pool, { generation: pool?.generation, shares: worth(lot, position) }) : 0n;
+}
+
+/** What a position that does not compound has earned: whole shares above its principal. */
+async function earned(place, { shares, principal }, value, state) {
+  if (!principal || !value) return 0n;
+  const pool = await state.read(`040020${place.slice(2)}`, readShares);
+  const gain = value - (principal.amount * pool.last) / principal.index;
+  const paid = gain > 0n ? (gain * pool.shares) / pool.amount : 0n;
+  return worth(pool, { generation: pool.generation, shares: paid < shares ? paid : shares });
+}
+
+export async function stake({ address, bonded, unbonding, claimable }, state) {
+  const owner = digits(address);
+  const sums = { bonded: 0n, unbonding: 0n, claimable: 0n };
+  const places = state.keys(`040025${owner}`);
+  const count = await state.read(`040024${owner}`, partly((reader) => reader.u32()));
+  refuseUnless(places.length === (count ?? 0), 'The node does not prove all stake.');
+  for (const name of places) {
+    const position = await state.read(name, partly((reader) =>
+      ({ generation: reader.u64(), shares: reader.u128(),
+        principal: reader.optional(() => ({ amount: reader.u64(), index: reader.u64() })) })));
+    const place = name.slice(70);
+    const value = await worthAt(place, position, state);
+    sums[place.startsWith('01') ? 'unbonding' : 'bonded'] += value;
+    sums.claimable += await earned(place, position, value, state);
+  }
+  same(`${whoText(address)} has staked`, bonded, sums.bonded, exact);
+  same(`what comes back to ${whoText(address)} is`, unbonding, sums.unbonding, exact);
+  same(`${whoText(address)} has earned`, claimable, sums.claimable, exact);
+}
+
+export async function validators({ items }, state) {
+  for (const { operator, moniker, bonded, seat } of items) {
+    const pool = await state.read(`040020${digits(operator)}`, readShares);
+    same(`the stake with ${moniker} is`, bonded, pool?.amount ?? 0, exact);
+    if (seat) {
+      const set = await state.read(`040002${key(seat.epoch)}`, (reader) =>
+        reader.list(() => [addressOf(reader), reader.u64()]));
+      same(`the power of ${moniker} is`, seat.power,
+        set.find(([publicKey]) => publicKey === seat.publicKey)?.[1]);
+      same('the power of all is', seat.totalPower, set.reduce((sum, [, power]) => sum + power, 0n));
+    }
+  }
+}
+
+// MARK: Contracts
+
+export async function contract({ address, code, keeper }, state) {
+  same('code and keeper are', [code, keeper && digits(keeper)],
+    await state.read(`060001${digits(address)}`, partly((reader) =>
+      [addressOf(reader), reader.optional(addressOf)])));
+}
+
+// MARK: Parameters
+
+/** Both lists have one order. */
+export async function parameters({ items }, state) {
+  const signed = [...(await state.read('030000', readParameters)).values()];
+  same('there are so many parameters:', items.length, signed.length);
+  items.forEach(({ name, value }, index) => same(`${name} is`, value.denominator
+    ? `${value.numerator}/${value.denominator}` : value, signed[index]));
+}
+
+// MARK: Proposals
+
+const statuses = ['deposit', 'voting', 'queued', 'executed', 'expired', 'rejected', 'vetoed',
+  'failed', 'cancelled'];
+
+const readTally = (reader) => byAnswer(() => reader.u64());
+
+function readStatus(reader) {
+  const phase = reader.count();
+  if (phase === 4) return statuses[reader.u8()];
+  if (phase !== 2) reader.u64();
+  return ['deposit', 'deposit', 'voting', 'queued'][phase];
+}
+
+const ratio = struct({ numerator: u32, denominator: u32 });
+const trackRules = struct({ deposit: u64, period: u64, confirm: u64, quorum: ratio, approve: ratio,
+  minYes: ratio, delay: u64, places: u64 });
+
+function readVote(reader) {
+  reader.raw(24);
+  const totalPower = reader.u64();
+  const rules = trackRules.read(reader);
+  // The track of a spend.
+  reader.optional(() => reader.u8());
+  const flags = reader.u8();
+  refuseUnless(flags < 16, 'This vote has rules that the page does not know.');
+  const [end] = [reader.u64(), reader.u64()];
+  return { totalPower, rules, end, tally: readTally(reader), ballots: reader.u64(),
+    isPassing: Boolean(reader.u8()), allowsSecondCall: Boolean(flags & 2),
+    isSecondCall: Boolean(flags & 4), isEmergency: Boolean(flags & 8) };
+}
+
+const petitionTally = optional(struct({ reopen: u64, cancel: u64, reopenedFrom: optional(u64) }));
+
+const readProposal = partly((reader) => {
+  // Number, proposer, hash of the content, group, track, deposit.
+  reader.raw(8 + 32 + 32 + 2 + 27);
+  return { status: readStatus(reader), vote: reader.optional(readVote),
+    outcome: reader.optional(() => ({ tally: readTally(reader), totalPower: reader.u64() })),
+    petitions: petitionTally.read(reader), hasFailed: Boolean(reader.u8()) };
+});
+
+/** Lists leave the body out, which the record has. */
+async function content(proposal, state) {
+  const bytes = await state.bytes(`050002${key(proposal.id)}`);
+  const reader = new Reader(bytes);
+  reader.raw(8 + 32);
+  const [title, body] = [reader.text(), reader.text()];
+  same(`proposal ${proposal.id} is`, proposal.title, title, (text) => `“${text}”`);
+  const said = contentBytes({ ...proposal, body: proposal.body ?? body });
+  same(`proposal ${proposal.id} is`, toHex(said), toHex(bytes), (hex) =>
+    (hex === toHex(bytes) ? 'something else' : 'what stands here'));
+  if (proposal.documents) {
+    const record = await state.bytes(`050060${key(proposal.id)}`);
+    same('the documents are', toHex(documentBytes(proposal.documents)),
+      toHex(record?.slice(0, -8) ?? []));
+  }
+}
+
+const readUpgrade = optional(struct(upgradePlan)).read;
+
+const readChange = (reader) => {
+  const form = reader.count();
+  refuseUnless(form <= 6, 'This dry run has a form that the page does not know.');
+  if (form === 0) return [reader.text(), readValue(reader), readValue(reader)];
+  if (form === 3) return [reader.u8(), reader.raw(8 * reader.u8()), reader.raw(8 * reader.u8())];
+  if (form === 4) return [reader.u64(), statuses[reader.u8()], statuses[reader.u8()]];
+  if (form === 5) return [reader.text(), reader.u32()];
+  if (form === 6) return [readUpgrade(reader), readUpgrade(reader)];
+  return [form === 1 ? addressOf(reader) : '', reader.u64(), reader.u64(), reader.u64()];
+};
+
+/** What would change: the numbers that people decide by. */
+async function dryRun({ id, dryRun: run }, state) {
+  // Reasons for a failure have facts of many forms.
+  if (!run || run.error || run.falseGuard) return;
+  const signed = await state.read(`050020${key(id)}`, partly((reader) => {
+    reader.raw(24);
+    same(`proposal ${id}`, 'works', reader.u8() || reader.u8() ? 'that it does not' : 'works');
+    reader.list(addressOf);
+    reader.raw(32);
+    return reader.list(readChange);
+  }));
+  same(`proposal ${id} changes so many things:`, run.changes.length, signed.length);
+  run.changes.forEach((change, index) => {
+    const { account: owner, asset, oldAmount, newAmount } = change;
+    if (change.type === 'proposal') {
+      same(`proposal ${id} leads to`, [change.proposal, change.old, change.new], signed[index]);
+    }
+    if (newAmount == null) return;
+    same(`proposal ${id} leads to`, [owner ? digits(owner) : '', asset, oldAmount, newAmount],
+      signed[index], ([, number, , amount]) => (number ? `${amount} units` : exact(amount)));
+  });
+}
+
+const ruleText = (value) => (value.denominator ? `${value.numerator}/${value.denominator}` : value);
+
+/** Verifies the rules of a vote, whether it passes, and its second call. */
+function outcome({ id, rules, tally }, { status, vote, outcome: receipt }) {
+  // A receipt keeps neither its rules nor its second call, so only an execution proves a pass.
+  if (!receipt || status === 'executed') {
+    same(`proposal ${id} is`, Boolean(tally.passing), vote?.isPassing ?? status === 'executed',
+      (isPassing) => (isPassing ? 'passing' : 'not passing'));
+  }
+  for (const [name, value] of Object.entries(vote?.rules ?? {})) {
+    same(`the rule “${name}” of proposal ${id} is`, ruleText(rules[name]), ruleText(value));
+  }
+  const secondCall = vote && countVote(vote).secondCall;
+  for (const name of ['started', 'yesNeeded', 'met', 'decisive']) {
+    // Comparing as text alone would accept "false", which is truthy.
+    const [said, signed] = [tally.secondCall, secondCall].map((call) =>
+      (call ? (name === 'yesNeeded' ? String : Boolean)(call[name]) : 'absent'));
+    same(`“${name}” of proposal ${id}’s second call is`, said, signed);
+  }
+}
+
+/** Verifies each petition's power and threshold, and whether it can be signed. */
+function petitions({ id, petitions: said }, { status, vote, petitions: signed, hasFailed }) {
+  const isReopened = signed?.reopenedFrom != null;
+  same(`proposal ${id} was reopened:`, Boolean(said.reopened), isReopened);
+  for (const kind of ['reopen', 'cancel']) {
+    const name = `the petition to ${kind} proposal ${id}`;
+    const isOpen = status === 'queued' && !hasFailed
+      && (kind === 'cancel' || !(isReopened || vote.isEmergency));
+    same(`${name} has`, said[kind].power, signed?.[kind] ?? 0, exact);
+    same(`${name} needs`, said[kind].needed, vote ? petitionThreshold(vote, kind) : 0, exact);
+    same(`${name} is`, Boolean(said[kind].open), isOpen, (open) => (open ? 'open' : 'closed'));
+  }
+}
+
+export async function proposal(answer, state) {
+  const { id, status, tally, totalPower, isReceipt, endsAtMs } = answer;
+  const name = `proposal ${id}`;
+  const signed = await state.read(`050001${key(id)}`, readProposal);
+  same(`${name} is`, status, signed.status);
+  const vote = signed.vote ?? signed.outcome;
+  if (vote) {
+    same(`the stake that can vote on ${name} is`, totalPower ?? 0, vote.totalPower, exact);
+    for (const each of answers) {
+      same(`${each} to ${name} has`, tally[each], vote.tally[each], exact);
+    }
+  }
+  if (status === 'voting') {
+    // The chain's clock stands still while the chain does.
+    const end = signed.vote.end + await state.amount('000003');
+    same(`the vote on ${name} ends on`, endsAtMs, end, (time) => date(Number(time)));
+  }
+  outcome(answer, signed);
+  petitions(answer, signed);
+  if (!isReceipt) await content(answer, state);
+  await dryRun(answer, state);
+}
+
+const all = (compare) => async ({ items }, state) => {
+  for (const each of items) await compare(each, state);
+};
+export const proposals = all(proposal);
+export const assets = all(asset);
+
+/** Of one proposal. */
+export const votes = (id) => async ({ items }, state) => {
+  for (const { voter, weights, power } of items) {
+    const ballot = await state.read(`050004${key(id)}${digits(voter)}`, partly((reader) =>
+      ({ weights: answers.map(() => reader.u16()), power: reader.u64() + reader.u64() })));
+    same(`${whoText(voter)} voted`, answers.map((each) => weights[each]), ballot.weights);
+    same(`${whoText(voter)} voted with`, power, ballot.power, exact);
+  }
+};
+
+/** The newest choice for a topic has the lowest key. */
+export async function representatives({ address, topics: all }, state) {
+  for (const { topic, representatives: lent } of all) {
+    const [newest] = state.keys(`050011${digits(address)}0${topicNames.indexOf(topic)}`).sort();
+    refuseUnless(newest || !lent.length, 'The node does not prove who votes for an account.');
+    const signed = newest ? await state.read(newest, (reader) =>
+      reader.list(() => [addressOf(reader), reader.u16()])) : [];
+    same(`${whoText(address)} is represented by`,
+      lent.map(({ account: each, weight }) => [digits(each), weight]), signed);
+  }
+}

@@ -1,0 +1,185 @@
+// Asks the node for proofs, and says what of the page is checked: one seal for all that is, and a
+// mark on each number that is not.
+
+import { html } from '../../components/dom.js';
+import { date } from '../format.js';
+import { hasCrypto } from '../bytes.js';
+import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
+import { caution, icon } from '../../components/parts.js';
+import { chain } from '../session.js';
+import { Lie, asset } from './answers.js';
+import { Refusal, refuseUnless } from './blocks.js';
+import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable,
+  unbondingOf } from './chain.js';
+import { readParameters } from './genesis.js';
+import { ProvenState } from './state.js';
+
+/** What is known of the chain. */
+export let known;
+/** What a node said otherwise than the validators; it stands until the page is opened anew. */
+export let lie = null;
+/** What the page that is shown has found out: a block, why something is not checked, marks. */
+let found = {};
+let tell = () => {};
+/** Of answers and their items: `false` for what could not be checked, nothing for all others. */
+const verdicts = new WeakMap();
+
+/** Another page is shown; `change` is called when something was found out late. */
+export function beginSeal(change) {
+  found = {};
+  tell = change;
+}
+
+/** Validators are asked for again: of what is kept, the hash of their set suffices. */
+function keep(state, epoch) {
+  known = state;
+  localStorage.setItem('chain', JSON.stringify(persistable(state, epoch)));
+}
+
+async function open() {
+  const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
+  if (kept?.genesisHash === chain.genesisHash) return kept;
+  refuseUnless(!kept || chain.kind === 'dev',
+    'This is another chain than the one that this browser knows.');
+  const state = await fromGenesis(await getBytes('genesis'));
+  refuseUnless(state.genesisHash === chain.genesisHash, 'The node shows another genesis.');
+  return state;
+}
+
+/** Begins anew with what somebody vouches for whom the reader trusts. */
+export async function trust(checkpoint) {
+  const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
+  const state = await fromCheckpoint(checkpoint, proof, chain.chainID);
+  blocks.clear();
+  keep(state);
+}
+
+async function confirm(proof) {
+  let state = known ?? await open();
+  for (let hasMore = true; hasMore && isAhead(state, proof);) {
+    const epochs = await getBytes(`epochs/${state.next.epoch}/proof`, { limit: 100 });
+    ({ known: state, hasMore } = await follow(state, epochs));
+  }
+  // The time of a development chain moves as one likes.
+  const block = await check(state, proof, chain.kind === 'dev' ? Infinity : Date.now());
+  refuseUnless(block.header.time > state.time - 60_000,
+    `The node shows what was so on ${date(block.header.time)}, and there are newer blocks.`);
+  const records = new ProvenState(block.header.stateRoot, proof.records);
+  // Holders may have changed how long stake answers for votes.
+  const parameters = records.keys('030000').length && await records.read('030000', readParameters);
+  keep(parameters ? { ...block.known, unbonding: unbondingOf(parameters) } : block.known,
+    block.header.epoch);
+  return block;
+}
+
+/** Answers of one moment share a block, whose signatures are checked once. */
+const blocks = new Map();
+let last = Promise.resolve();
+
+function blockOf(proof) {
+  const name = proof.header + proof.finalization;
+  if (!blocks.has(name)) {
+    if (blocks.size > 8) blocks.clear();
+    const block = last.then(() => confirm(proof));
+    last = block.catch(() => {});
+    blocks.set(name, block);
+  }
+  return blocks.get(name);
+}
+
+const mark = (answer, verdict) =>
+  [answer, ...(answer.items ?? [])].forEach((each) => verdicts.set(each, verdict));
+
+async function judge(answer, compare, page) {
+  try {
+    refuseUnless(answer.proof, 'The node proves nothing.');
+    const { header, signed } = await blockOf(answer.proof);
+    page.block = { height: header.height, ...signed };
+    await compare(answer, new ProvenState(header.stateRoot, answer.proof.records), header);
+  } catch (error) {
+    if (error instanceof Lie) lie ??= { ...error, ...page.block };
+    page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
+      : 'The proof has a form that this page does not know.';
+    mark(answer, false);
+  }
+}
+
+/** A new visitor has all epochs to follow, which nobody should wait for. */
+const patience = 800;
+
+/**
+ * Asks for an answer with its proof.
+ *
+ * @param compare throws where a record says something else; `answers.js` has one for each path.
+ */
+export async function proven(path, query, compare) {
+  if (!hasCrypto) return get(path, query);
+  const answer = await get(path, { ...query, proof: 1 });
+  mark(answer, true);
+  let isLate = false;
+  const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
+  await Promise.race([verdict, sleep(patience)]);
+  isLate = true;
+  return answer;
+}
+
+/** Symbol and decimals of the assets that are checked; they never change. */
+export const units = new Map();
+
+/** Asks once a visit. It gives the page no seal, which would speak for its numbers. */
+export function learnUnit(id) {
+  found[id] ??= get(`assets/${id}`, { proof: 1 }).then(async (answer) => {
+    if (hasCrypto) await judge(answer, asset, {});
+    if (!verdicts.has(answer)) units.set(answer.asset, answer);
+    tell();
+  }, () => {});
+  return found[id];
+}
+
+/** What each code says about its methods, which nothing proves. */
+export const descriptions = {};
+
+export function learnCode({ code }) {
+  found[code] ??= code && (descriptions[code] ?? get(`codes/${code}`).then(({ methods }) => {
+    descriptions[code] = methods;
+    tell();
+  }, () => {}));
+  return found[code];
+}
+
+/** Nobody signs an amount of an asset that is not checked. */
+export async function unitOf(id) {
+  if (id) await learnUnit(id);
+  if (id && !units.has(id)) throw pageProblem('asset', `This page could not check asset ${id}.`);
+  return units.get(id) ?? chain;
+}
+
+/** A number, with a mark if the page could not check the answer that it comes from. */
+export function sure(answer, number) {
+  if (verdicts.get(answer)) return number;
+  found.hasMarks = true;
+  return html`<span class="unsure" title="Not checked">${number}<span class="hear"> (not
+    checked)</span></span>`;
+}
+
+/** One seal for all that the page has checked. */
+export function seal() {
+  const { block, reason, hasMarks } = found;
+  if (!hasCrypto) {
+    return html`${icon('ring')} This page came without encryption. So it can neither check its
+      numbers nor sign.`;
+  }
+  if (lie) return html`${icon('alert', 'bad')} This node does not tell the truth.`;
+  if (block) {
+    return html`${icon('seal', 'good')} This page checked its numbers: enough
+      validators signed block ${block.height}.
+      ${hasMarks && 'A dashed line marks what it could not check.'}
+      ${known?.isForgeable && chain.kind !== 'dev' && html`What it began with is too old to be
+        certain. <a href="#/network">Compare a checkpoint</a>.`}`;
+  }
+  return reason && html`${icon('ring', 'care')} This page could not check its numbers. ${reason}`;
+}
+
+export const warning = () => caution('bad', 'This node does not tell the truth.',
+  `It says that ${lie.what} ${lie.said}. ${lie.signers} of ${lie.seats} validators signed
+    ${lie.signed}. Signing is off. Open the page of another node.`);

@@ -1,0 +1,165 @@
+// How a transaction is built, tried, signed and followed until it is final.
+
+import { encoded } from './codec.js';
+import { atPrice, outbid } from './fees.js';
+import { Problem, chain, concat, digest, duration, fromHex, get, keyring, list, pace, post, sign,
+  sleep, toBase64, toHex, utf8 } from '../kit.js';
+import { lanesOf, slotForFile } from './lanes.js';
+import { outcomeOfError } from './outcome.js';
+import { signWithPasskey } from './passkeys.js';
+import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
+  from './protocol.js';
+import { keyOf, keysOf } from '../components/rights.js';
+import { alone, among, choose, fileText, weightOf, withSignatures } from './signers.js';
+import * as wire from './wire.js';
+
+/** What a signature adds to the gas of a dry run without one, with its bytes. */
+const signatureGas = { ed25519: 10_960, p256: 21_000, passkey: 24_000 };
+/** In this order: the highest fee is set aside first, so that who has little needs less gas. */
+const trialGas = [10_000_000, 1_000_000, 200_000, 60_000];
+const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.cannot_pay',
+  'account.daily_limit'];
+/** What a session key must be allowed for each action. */
+const needs = { castBallot: 'vote', signPetition: 'vote', claimStream: 'claim',
+  claimDeposit: 'claim', claimStake: 'claim', transfer: 'pay', delegate: 'stake' };
+
+export const bytesOf = (transaction) => encoded(wire.transaction, transaction);
+export const messageOf = (transaction) =>
+  digest('alt.tx.v1', fromHex(chain.genesisHash), bytesOf(transaction));
+export const simulate = (transaction) => post('txs/simulate', concat(bytesOf(transaction), [0]));
+
+export const linkTo = (transaction, signatures) => `${location.href.split('#')[0]}#sign=${
+  toBase64(utf8(fileText(chain.genesisHash, bytesOf(transaction), signatures)))}`;
+
+/** All who have to sign, in the order in which a transaction has them. */
+export async function setsOf({ lane, actions }, sender, payer, known) {
+  const own = await keysOf(sender, known);
+  const session = !choose(known, [own]) && sender.sessions?.find((each) => each.lane === lane);
+  return [{ ...session ? alone(keyOf(session)) : own, role: 'For the account' },
+    payer && { ...await keysOf(payer, known), role: 'For the fee' },
+    ...actions.map(({ type, signers }) => /^(set|create)A/.test(type)
+      && { ...signers, role: 'As new keys' })].filter(Boolean);
+}
+
+/** Those of some keys that are still missed. Passkeys come last, since each asks the person. */
+export const useful = (keys, sets, signed = []) => keys.reduce((added, key) =>
+  (!among(signed, key) && sets.some((set) => among(set.keys, key)
+    && weightOf(set, [...signed, ...added]) < set.threshold) ? [...added, key] : added), []);
+
+/** The expected time between blocks. A burst of faster blocks does not last. */
+export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)) || 0,
+  Number(chain.parameter('consensus.blockInterval')));
+
+/**
+ * Tries what an account asks for, and settles its gas and its highest fee.
+ *
+ * @param options `rightsVersion` comes from the account data that the user reviewed. Reading it
+ *   here instead would let a stale form undo a newer key change.
+ * @returns also `isWhole`: whether the keys suffice, and `isShortened`: whether a reused lane
+ *   limits the file's validity.
+ * @throws the problem that sending it would meet.
+ */
+export async function plan(sender, actions, options = {}) {
+  const { memo = '', feePayer, keys = keyring, rightsVersion } = options;
+  const [account, payer, { height, timeMs }] = await Promise.all([get(`accounts/${sender}`),
+    feePayer && get(`accounts/${feePayer}`), get('status')]);
+  const floor = chain.parameter('fees.priceFloor');
+  // What saves an account takes the place of whatever a thief lets wait.
+  const isUrgent = /^(stop|revoke)/.test(actions[0].type);
+  const transaction = {
+    chainID: chain.chainID, sender, lane: 0, feePayer, actions, memo: toHex(utf8(memo)),
+    sequence: isUrgent ? account.sequence : account.pendingSequence,
+    // What a lost transaction can still do ends soon. By chance, so that two windows that send the
+    // same do not make the same bytes.
+    validUntil: height + 1_000 + Math.floor(Math.random() * 9_000),
+  };
+  if (needsRightsVersion(chain, actions)) transaction.rightsVersion = rightsVersion ?? 0;
+  const session = !choose(keys, [await keysOf(account, keys)]) && account.sessions?.find((each) =>
+    among(keys, keyOf(each)) && actions.every(({ type }) => each.may.includes(needs[type])));
+  if (session) {
+    const live = (await lanesOf(account)).find(({ lane }) => lane === session.lane);
+    Object.assign(transaction, { lane: session.lane, sequence: live?.pendingSequence ?? 0 });
+  }
+  const sets = await setsOf(transaction, account, payer, keys);
+  const chosen = choose(useful(keys, sets), sets);
+  const head = { height, timeMs };
+  let isShortened = false;
+  if (!chosen) {
+    // Others need time, and no other payment of the account may end it meanwhile.
+    if (protocolVersion(chain) >= 3) {
+      Object.assign(transaction, fileExpiry(chain, head, Date.now()));
+    } else {
+      const blocks = Math.round(FILE_LIFETIME_MS / await blockTime());
+      transaction.validUntil = height + Math.min(FILE_BLOCKS_MAX, blocks);
+    }
+    const { validUntil } = transaction;
+    Object.assign(transaction,
+      await slotForFile(account, head, { validUntil, sessionLane: session?.lane, isUrgent }));
+    isShortened = transaction.validUntil < validUntil;
+  }
+  let simulation;
+  for (const gas of trialGas) {
+    Object.assign(transaction, { gasLimit: gas, maxFee: atPrice(gas, floor) });
+    const answer = await simulate(transaction);
+    // With less gas it may be the gas that does not suffice; the money is what the person lacks.
+    if (simulation && answer.code !== 'ok' && !shortOfFunds.includes(answer.code)) break;
+    simulation = answer;
+    if (!shortOfFunds.includes(answer.code)) break;
+  }
+  if (simulation.code !== 'ok') throw new Problem({ ...simulation, detail: simulation.error }, 422);
+  // What others do meanwhile can lead a contract to write more than in its trial.
+  const spare = actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
+  const gasLimit = spare + Math.ceil(1.25 * (chosen ?? sets.flatMap((set) => set.keys)).reduce(
+    (gas, { kind }) => gas + signatureGas[kind], Number(simulation.gasUsed)));
+  let maxFee = atPrice(gasLimit, floor);
+  if (simulation.pool) {
+    const { leastFee } = simulation.pool;
+    if (!leastFee) throw new Problem({ ...simulation.pool, detail: simulation.pool.error }, 503);
+    maxFee = atPrice(gasLimit, { numerator: leastFee, denominator: transaction.gasLimit });
+  }
+  maxFee = outbid(maxFee, gasLimit, simulation.congestion);
+  return { transaction: { ...transaction, gasLimit, maxFee }, simulation, sets, session,
+    head, isWhole: Boolean(chosen), isShortened, pace: isShortened && await blockTime() };
+}
+
+export async function signWith(keys, transaction) {
+  const message = await messageOf(transaction);
+  const signatures = [];
+  for (const key of keys) {
+    signatures.push(key.credential ? await signWithPasskey([key], message, key.credential)
+      : { kind: key.kind, publicKey: key.publicKey, signature: toHex(await sign(key, message)) });
+  }
+  return signatures;
+}
+
+/** @returns the bytes to send, of a plan that is whole. */
+export const signed = async ({ transaction, sets }, keys = keyring) => withSignatures(
+  bytesOf(transaction), await signWith(choose(useful(keys, sets), sets), transaction));
+
+/**
+ * Sends a transaction and waits until it is final.
+ *
+ * Where the node stops answering the same bytes go out again and again: they happen once, however
+ * often they arrive.
+ *
+ * @param onSilence is told that it is not known yet whether the transaction arrived.
+ * @returns the transaction with its receipt, and how many `seconds` it took.
+ * @throws the node's problem, with an `outcome` unless the node never accepted the transaction.
+ */
+export async function send(bytes, onSilence) {
+  const start = Date.now();
+  for (let isRetry = false; ; isRetry = true) {
+    try {
+      return { ...await post('txs', bytes, { wait: 'final', timeout: 10_000 }),
+        seconds: duration(Date.now() - start) };
+    } catch (problem) {
+      const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
+      if (!isOpen) {
+        problem.outcome = await outcomeOfError(problem.code, isRetry, bytes);
+        throw problem;
+      }
+      onSilence?.();
+      await sleep(1_500);
+    }
+  }
+}

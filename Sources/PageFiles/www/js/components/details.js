@@ -1,0 +1,54 @@
+// Every field that is signed or voted on. The list is derived from the encoding, so it cannot omit
+// a field that a summary leaves out.
+
+import { content, documents } from '../client/actions.js';
+import { Reader } from '../client/bytes.js';
+import { encoded, struct } from '../client/codec.js';
+import { html } from './dom.js';
+import { caution, folded, mono, small } from './parts.js';
+import { chain } from '../client/session.js';
+
+/**
+ * A JSON literal in which invisible characters are escaped.
+ * @param {unknown} value
+ */
+const literal = (value) =>
+  JSON.stringify(value).replace(
+    /[\p{C}\p{Zl}\p{Zp}]/gu,
+    (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`,
+  );
+
+/**
+ * @param {unknown} value
+ * @param {string[]} path
+ * @returns {[path: string, literal: string][]}
+ */
+export function flatten(value, path = []) {
+  const entries = value && typeof value === 'object' ? Object.entries(value) : [];
+  if (!entries.length) return [[path.join('.'), literal(value ?? null)]];
+  return entries.flatMap(([name, part]) => flatten(part, [...path, name]));
+}
+
+/**
+ * @param {{read: (reader: Reader) => unknown}} type the codec of `value`
+ * @param {unknown} value
+ */
+export function allFields(type, value) {
+  const fields = flatten(type.read(new Reader(encoded(type, value), chain.prefix)));
+  return folded(
+    'All fields',
+    small('Amounts are in base units. Times and durations are in milliseconds.'),
+    fields.map(([path, text]) => html`<p class="raw">${path}: <bdi>${mono(text)}</bdi></p>`),
+  );
+}
+
+/** @param {{isReceipt?: boolean, documents?: unknown[] | null}} proposal */
+export function proposalDetails(proposal) {
+  if (proposal.isReceipt) return '';
+  try {
+    return allFields(struct(proposal.documents ? { ...content, documents } : content), proposal);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return caution('care', 'The web app cannot decode this proposal.', 'Review it with the CLI.');
+  }
+}

@@ -1,0 +1,55 @@
+// The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
+
+import { rootOf } from '../client/actions.js';
+import { filePicker, uploadMatching } from '../client/attachments.js';
+import { bdi, button, caution, get, getBytes, hasCrypto, html, listed, pageProblem, paragraph,
+  save, section, trouble } from '../kit.js';
+
+/** What the chain names, with what the node says it has of it. */
+export async function held({ id, documents }) {
+  const items = documents && (await get(`gov/proposals/${id}/documents`)).items;
+  return documents?.map((each, index) => ({ ...items[index], ...each })) ?? [];
+}
+
+export function caveat(all) {
+  const lacking = all.filter(({ presence }) => presence !== 'complete');
+  return lacking.length > 0 && caution('care', 'This node has not all documents.',
+    'Say yes only to what you have read.',
+    lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
+}
+
+async function download({ name, length, root }, page) {
+  try {
+    const bytes = await getBytes(`documents/${root}/${length}`);
+    if (hasCrypto && await rootOf(bytes) !== root) {
+      throw pageProblem('other_document', 'This node sent another file than the chain names.');
+    }
+    save(name, bytes);
+    page.set({ documentProblem: null });
+  } catch (documentProblem) {
+    page.set({ documentProblem });
+  }
+}
+
+/** Anybody who has a missing document can supply it. */
+function uploader(page) {
+  const { data, state } = page;
+  if (!hasCrypto || data.documents.every(({ presence }) =>
+    ['complete', 'refused'].includes(presence))) return null;
+  return filePicker('Upload missing documents', state.isUploading ? 'Uploading. Keep this tab open.'
+    : 'Choose the original files. Uploading needs no signature or fee.', async (files) => {
+    page.set({ isUploading: true, documentProblem: null });
+    try {
+      await uploadMatching(data.documents, files);
+      page.data.documents = await held(data.proposal);
+    } catch (problem) {
+      state.documentProblem = problem;
+    }
+    page.set({ isUploading: false });
+  });
+}
+
+export const documentList = (page) => page.data.documents.length > 0 && section('documents',
+  'Documents', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
+    <p>${each.length} bytes, ${each.text}</p>${button('Save', () => download(each, page))}`),
+  uploader(page), page.state.documentProblem && trouble(page.state.documentProblem)]);

@@ -1,0 +1,199 @@
+// Parts that pages have in common.
+
+import { html } from './dom.js';
+import { date, moment } from '../client/format.js';
+import { sleep } from '../client/node.js';
+import { isMine, lookalikes, nameOf } from '../client/session.js';
+
+const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
+const icons = {
+  check: 'M4 10.5l4 4 8-9', cross: 'M5 5l10 10M15 5L5 15', ring: ring(6.5),
+  clock: `${ring(7.25)}M10 6v4.5l3 1.75`, seal: `${ring(7.25)}M6.75 10.25l2.25 2.25 4.25-4.75`,
+  alert: 'M10 3L2.5 16.5h15zM10 8.5v3.5M10 14.4v.1',
+};
+
+export const icon = (name, tone) => html`<svg class="icon ${tone}" viewBox="0 0 20 20"
+  aria-hidden="true"><path d="${icons[name]}"/></svg>`;
+
+export const time = (milliseconds, write = date) =>
+  html`<time datetime="${new Date(milliseconds).toISOString()}">${write(milliseconds)}</time>`;
+export const instant = (milliseconds) => time(milliseconds, moment);
+
+/** A link to another page, by what stands behind `#/`. */
+export const link = (path, text, tone) => html`<a class="${tone}" href="#/${path}">${text}</a>`;
+export const quiet = (path, text) => link(path, text, 'quiet');
+export const numbered = (kind, id) => link(`${kind}s/${id}`, `${kind} ${id}`);
+export const more = (path, { next }, text = 'More', query = {}) =>
+  next && paragraph(link(asked(path, { ...query, cursor: next }), text));
+export const asked = (path, query) => `${path}?${new URLSearchParams(query)}`;
+export const goTo = (path, query) => { location.hash = `#/${asked(path, query)}`; };
+
+export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
+
+/** An account by its name, or else by the beginning and the end of its address. */
+export const who = (address) => html`<a class="quiet ${nameOf(address) ? '' : 'code'}"
+  href="#/accounts/${address}" title="${address}">${bdi(whoText(address))}</a>`;
+
+/**
+ * An account's name as plain text. Left-to-right marks keep a name that may be in a right-to-left
+ * script from reordering adjacent numbers.
+ * @param {string} address
+ */
+export const whoText = (address) =>
+  nameOf(address)?.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e') ?? short(address);
+
+/** @param {string} address */
+export const lookalikeWarning = (address) => lookalikes.has(address)
+  && html`<span class="lookalike small care">${icon('alert')} Another validator has a similar name.
+    Check the address.</span>`;
+
+/**
+ * A validator's entry in a menu, which can only hold plain text.
+ * @param {{operator: string, moniker: string}} validator
+ */
+export const validatorOption = ({ operator, moniker }) =>
+  [operator, lookalikes.has(operator) ? `${short(operator)} (similar name): ${moniker}` : moniker];
+
+/** An account in the moment of signing: all of its address. */
+export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(address)}
+  ${isMine(address) && html`<span class="soft">(yours)</span>`}${lookalikeWarning(address)}`;
+
+export const bdi = (text) => html`<bdi>${text}</bdi>`;
+/**
+ * User text within a sentence. It cannot close its own quotation marks.
+ * @param {string} text
+ */
+export const userText = (text) => html`“<bdi class="user">${text.replace(/[“”]/g, "'")}</bdi>”`;
+export const mono = (text) => html`<span class="code">${text}</span>`;
+export const bold = (text) => html`<b>${text}</b>`;
+export const paragraph = (text, tone) => text && html`<p class="${tone}">${text}</p>`;
+export const soft = (text) => paragraph(text, 'soft');
+export const small = (text) => paragraph(text, 'small soft');
+export const paragraphs = (lines) => lines.map((line) => paragraph(line));
+export const listed = (tone, items, write) =>
+  html`<ul class="${tone}">${items.map((item) => html`<li>${write(item)}</li>`)}</ul>`;
+
+export const folded = (summary, ...content) =>
+  html`<details class="terminal"><summary>${summary}</summary>${content}</details>`;
+
+export const shell = (...lines) =>
+  html`<div class="terminal">${lines.map((line) => html`<code>${line}</code>`)}</div>`;
+
+export const terminal = (...commands) =>
+  folded('The same in a terminal', shell(...commands.map((command) => `althing ${command}`)));
+
+export const quoted = (text) => (/^[\w@%+=:,./-]+$/.test(text) ? text
+  : `'${text.replace(/'/g, "'\\''")}'`);
+
+export const note = (tone, name, content) =>
+  html`<div class="note ${tone}">${icon(name)}<div>${content}</div></div>`;
+
+export const caution = (tone, head, text, rest) =>
+  note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
+
+/** What went wrong, whether anything happened, and what can be done; the code last. */
+export const trouble = ({ message, hint, code }, consequence = '') =>
+  caution('bad', message, `${consequence} ${hint ?? ''}`.trim(), small(code));
+
+/** What people write: as text, in its own direction, never as markup. */
+export const written = (text) =>
+  text.split(/\n{2,}/).map((lines) => html`<p class="written" dir="auto">${lines}</p>`);
+
+export const button = (text, act, tone = 'plain') =>
+  html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
+
+export const copy = (text, name = 'Copy address', tone = 'plain slim') => button(
+  html`<span role="status">${name}</span>`,
+  async ({ currentTarget: { firstElementChild: label } }) => {
+    await navigator.clipboard.writeText(text);
+    label.textContent = 'Copied';
+    await sleep(2_000);
+    label.textContent = name;
+  }, tone);
+
+export function save(download, content) {
+  const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download }).click();
+  URL.revokeObjectURL(href);
+}
+
+export const heading = (title, lead, above, below) =>
+  html`<section class="head">${paragraph(above, 'meta')}
+  <h1>${title}</h1>${paragraph(lead, 'lead')}${below}</section>`;
+
+export const section = (id, title, content, lead, tone) => html`<section aria-labelledby="${id}">
+  <div class="head"><h2 id="${id}" class="${tone}">${title}</h2>${lead}</div>${content}</section>`;
+
+/**
+ * A table that becomes a list of cards where the window is narrow.
+ *
+ * @param columns `[name, cell]` each, and `n` where numbers are compared. The first one names a
+ *   row; one without a name has what can be done. Then may come what sorts by it, and its order.
+ */
+export const table = (columns, items, caption) => html`<table class="cards" role="table">${caption}
+  <thead role="rowgroup"><tr role="row">${columns.map(([name, , tone, head = name, order]) =>
+    html`<th role="columnheader" scope="col" class="${tone}" aria-sort="${order}">${head
+      || html`<span class="hear">Actions</span>`}</th>`)}</tr></thead>
+  <tbody role="rowgroup">${items.map((item) =>
+    html`<tr role="row">${columns.map(([name, cell, tone], index) => (index
+    ? html`<td role="cell" data-name="${name || null}" class="${tone}">${cell(item)}</td>`
+    : html`<th role="rowheader" scope="row">${cell(item)}</th>`))}</tr>`)}</tbody></table>`;
+
+export const terms = (rows) => html`<dl class="terms">${rows.filter(Boolean).map(
+  ([name, value, remark]) => html`<div><dt>${name}</dt>
+    <dd>${value}${small(remark)}</dd></div>`)}</dl>`;
+
+export const figures = (items) => html`<dl class="figures">${items.map(([name, value, remark]) =>
+  html`<div><dt>${name}</dt><dd>${value}</dd><dd>${remark}</dd></div>`)}</dl>`;
+
+/** What was, is and comes: `[tone, when, what, remark]`, with the tone `past`, `now` or none. */
+export const times = (steps) => html`<ol class="times">${steps.map(([tone, at, name, remark]) =>
+  html`<li class="${tone}"><span class="at">${at}</span><span class="knot"></span>
+    <div>${name}${paragraph(remark)}</div></li>`)}</ol>`;
+
+/**
+ * A line to write in.
+ *
+ * @param wrong what is the matter with what was written; without it `hint` says what can be.
+ */
+export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...rest }) =>
+  html`<div class="field"><label for="${name}">${label}</label><span class="unit">
+    <input id="${name}" name="${name}" value="${value}" type="${rest.type ?? 'text'}"
+      inputmode="${rest.mode}" maxlength="${rest.max}" pattern="${rest.pattern}"
+      ?required="${rest.required}" ?disabled="${rest.disabled}" autocomplete="off"
+      autocapitalize="${isProse ? null : 'none'}" spellcheck="${String(Boolean(isProse))}"
+      aria-invalid="${Boolean(wrong)}" aria-describedby="${name}-more">${unit}</span>
+    <span id="${name}-more" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;
+
+/** @param options `[value, text]` each. */
+export const select = (name, label, options, chosen, change) => html`<div class="field">
+  <label for="${name}">${label}</label><select id="${name}" name="${name}" @change="${change}">
+  ${options.map(([value, text]) => html`<option value="${value}"
+    .selected="${String(value) === chosen}">${text}</option>`)}</select></div>`;
+
+export const column = (...content) => html`<div class="narrow stack">${content}</div>`;
+
+export const form = (act, text, content, tone, beside) => html`<form class="narrow stack"
+  @submit="${act}">${content}<p class="row"><button class="button ${tone}">${text}</button>
+  ${beside}</p></form>`;
+
+/** A page of the wallet that asks what is to be signed. */
+export const asking = (title, lead, review, content, text = 'Review it', beside) => column(
+  heading(title, lead, link('wallet', 'Back to the wallet')),
+  form(review, text, content, '', beside));
+
+/** What is needed lies at 60 % of every bar, so that nobody has to read a scale. */
+const place = (value, needed) => (value <= needed ? (60 * value) / (needed || 1)
+  : 60 + (40 * (value - needed)) / (1 - needed || 1));
+
+/** Parts of a whole beside each other: `[tone, value]`, where 1 is all. */
+export function bar(parts, needed) {
+  let from = 0;
+  const rects = parts.map(([tone, value]) => {
+    const [x, end] = [place(from, needed), place(Math.min(1, from + value), needed)];
+    from += value;
+    return html`<rect class="${tone}" x="${x}%" width="${Math.max(0, end - x)}%"/>`;
+  });
+  return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${rects}<rect
+    class="gap"/><rect class="mark"/></svg>`;
+}

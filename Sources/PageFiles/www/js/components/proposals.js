@@ -1,0 +1,179 @@
+// Proposals: what they do and would change, where they stand, and what is one's own part in them.
+
+import { chainNow } from '../client/clock.js';
+import { expectsSecondCall, outflowWaitEnd } from '../client/governance.js';
+import { amountOf, answerText, bar, bdi, caution, chain, date, duration, effects, exact, get,
+  grouped, html, icon, left, link, listed, me, paragraph, ratioPercent, small, soft, units,
+  verdict, who, whoText } from '../kit.js';
+import { protocolVersion } from '../client/protocol.js';
+
+/** What each phase is called, how it looks, and how its beginning stands in a time line. */
+export const phases = {
+  deposit: { name: 'Before the vote', icon: 'ring', past: 'Proposed',
+    remark: 'It needs a deposit before anybody can vote.' },
+  voting: { name: 'Vote open', past: 'Vote opened',
+    remark: 'Only stake that had completed any warm-up by then counts.' },
+  queued: { name: 'Passed, waiting', icon: 'clock', past: 'It passed' },
+  executed: { name: 'Done', icon: 'check', tone: 'good', past: 'It happened' },
+  failed: { name: 'Could not be done', icon: 'alert', tone: 'bad', past: 'Given up' },
+  rejected: { name: 'Refused', icon: 'cross' },
+  vetoed: { name: 'Stopped by veto', icon: 'cross' },
+  cancelled: { name: 'Dropped', icon: 'cross' },
+  expired: { name: 'Ended without effect', icon: 'clock' },
+};
+
+export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
+
+export const titled = (proposal, tone = 'quiet') =>
+  link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
+
+const TREASURY_ACTIONS =
+  ['spend', 'stream', 'mint', 'createContract', 'callContract', 'migrateContract', 'setKeeper'];
+
+/** @param {{type: string, name?: string}} action */
+const concernsTreasury = ({ type, name }) =>
+  (type === 'setParameter' ? name.startsWith('treasury.') : TREASURY_ACTIONS.includes(type));
+
+/**
+ * Explains the wait for a vote that a new chain delays (Governance.md, “Opening delays”).
+ * @param {{track: string, actions: {type: string}[]}} proposal
+ * @returns {Promise<string | null>} null if the rule does not apply, or the node cannot tell
+ */
+export async function earlyVoteText({ track, actions }) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  const version = protocolVersion(chain);
+  const isDelayed = (version >= 2 && actions.some(concernsTreasury))
+    || (version >= 3 && ['people', 'constitution'].includes(track));
+  const epoch = warmUpMs > 0 && isDelayed && await get('epochs/0').catch(() => null);
+  if (!epoch) return null;
+  const opensAtMs = (epoch.endTime ? Date.parse(epoch.endTime) : chainNow()) + 2 * warmUpMs;
+  return opensAtMs > chainNow() ? `This vote cannot open before about ${date(opensAtMs)}, because a
+    new chain waits for its members’ stake to warm up.` : null;
+}
+
+/**
+ * What the depositors lost in the vote, if anything.
+ * @param {{refund: string}} deposit
+ * @returns {string | undefined}
+ */
+export const depositLoss = ({ refund }) => ({
+  fourFifths: 'The quorum was not met, so a fifth of each deposit went to the treasury.',
+  none: 'The deposits were burned because of heavy opposition.',
+})[refund];
+
+/** A warning if the treasury's outflow limit delays the proposal's payment. */
+export function outflowWarning(proposal) {
+  const until = outflowWaitEnd(proposal);
+  return until && caution('care', `Payment is expected to be delayed until ${date(until)}.`,
+    `Together with recent spends, this proposal exceeds the treasury’s 30-day outflow limit. An
+    approved spend executes automatically once it fits the limit.`);
+}
+
+/**
+ * @param {{petitions: Record<'cancel' | 'reopen', {needed: string}>}} proposal
+ * @param {boolean} canReopen
+ */
+export const petitionSizes = ({ petitions }, canReopen) =>
+  `A petition needs ${chain.lacks(petitions.cancel.needed)} to cancel the proposal${
+    canReopen ? `, or ${chain.lacks(petitions.reopen.needed)} to reopen the vote` : ''}.`;
+
+/** What a second call needs from an eligible vote. */
+export function reducedTestText({ tally, rules: { approve } }) {
+  const approval = 5 * approve.numerator >= 4 * approve.denominator
+    ? `more than ${ratioPercent(approve)}` : 'at least 80%';
+  return `Yes needs ${chain.lacks(tally.secondCall.yesNeeded)} and ${approval} of the non-abstaining
+    votes.`;
+}
+
+/** A notice of a second call that is expected, is under way, or has passed the proposal. */
+export function secondCallNotice(proposal) {
+  const { status, tally, rules, failure } = proposal;
+  const isExpected = expectsSecondCall(tally);
+  if (!isExpected && !tally.secondCall?.started) return '';
+  const isDoubled = rules.delay > 0 && (isExpected || tally.secondCall.decisive);
+  const doubled = duration(2 * rules.delay);
+  if (status === 'queued' && !failure) {
+    return caution('care', 'This proposal passed at a second call.',
+      isDoubled && `Turnout was low, so the timelock is doubled to ${doubled}.`);
+  }
+  if (status !== 'voting') return '';
+  const willPass = isExpected || tally.passing;
+  const period = isExpected
+    ? `If turnout stays too low, the vote continues for another ${duration(rules.period)}`
+    : 'Turnout was too low in the first period, so the vote continues';
+  return caution('care', `Second call${isExpected ? ' expected' : ''}: this proposal ${
+    willPass ? 'will pass unless it is opposed' : 'is not passing'}.`,
+  `${period} with a reduced test. ${reducedTestText(proposal)}`,
+  willPass && paragraph(['If you object, vote No. Not voting will not stop it.',
+    isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
+}
+
+const glyph = (lines) => html`<div class="glyph">${lines.map(({ parts, needed, isMet }) =>
+  bar([[isMet && 'soft', parts.reduce((sum, [, value]) => sum + value, 0)]], needed))}</div>`;
+
+/** What the reader's own stake does in a vote. */
+function mine({ mine: weight }) {
+  if (!weight || !me) return '';
+  if (weight.ballot) return `You voted ${answerText(weight.ballot.weights)}`;
+  if (weight.power === '0') return 'You have no eligible stake';
+  const cast = weight.lent.filter(({ votes }) => votes);
+  return cast.length ? `${cast.map(({ representative, votes }) =>
+    `${whoText(representative)} voted ${answerText(votes)}`).join(', ')} for you`
+    : 'You have not voted';
+}
+
+function remark({ status, etaMs, failure, deposit, tally }) {
+  if (status === 'queued') return failure ? 'Is tried again'
+    : `Happens in ${left(etaMs).replace(' left', '')}${
+      tally.secondCall?.started ? ', after a second call' : ''}`;
+  if (status !== 'deposit') return '';
+  return deposit.missing === '0' ? 'Waiting for its vote to open'
+    : `${chain.lacks(deposit.missing)} of the deposit missing`;
+}
+
+function standing(proposal) {
+  const { status, endsAtMs, tally } = proposal;
+  if (status !== 'voting') {
+    const { name, icon: symbol, tone } = phases[status];
+    return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
+      <div class="mine small soft">${remark(proposal)}</div>`;
+  }
+  const { lines, brief, failing } = verdict(proposal);
+  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
+  return html`${glyph(lines)}<div class="verdict small"><b>${brief}</b>
+      ${soft(isUnopposed ? 'Passes unless opposed' : failing?.state ?? 'All four reached')}</div>
+    <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
+}
+
+export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
+  html`<div><h3>${titled(proposal, '')}</h3>
+    ${soft(effects(proposal)[0])}${small(proposal.actions.length > 1
+    && `This is the first of ${proposal.actions.length} actions.`)}</div>${standing(proposal)}`);
+
+function amounts(from, to, asset, all) {
+  // Another asset may take the number of one that is yet to be made.
+  if (all.some((each) => !each.account && each.asset === asset && each.oldAmount === '0')) {
+    return [0, `${grouped(to)} new units`];
+  }
+  const bare = (amount) => exact(amount, (asset ? units.get(asset) : chain)?.decimals ?? 0);
+  const by = BigInt(to) - BigInt(from);
+  return [bare(from), amountOf(to, asset), by < 0n ? `−${bare(-by)}` : `+${bare(by)}`];
+}
+
+function row({ type, account, asset, old, new: now, key, oldAmount, newAmount }, _, all) {
+  const name = type === 'balance' ? who(account) : key;
+  const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset, all) : [old, now];
+  return html`<div><dt>${name}</dt><dd>
+    <span class="old"><span class="hear">from </span>${before
+      || 'nothing'}</span><span class="arrow" aria-hidden="true">→</span>
+    <span class="new"><span class="hear">to </span>${after}</span>
+    <span class="by">${by}</span></dd></div>`;
+}
+
+/** Records that the chain keeps for itself are of no use to a reader. */
+export function changes(dryRun) {
+  const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
+  return [shown.length > 0 && html`<dl class="changes">${shown.map(row)}</dl>`,
+    dryRun?.changesOmitted > 0 && small(`The dry run omits ${dryRun.changesOmitted} more changes.
+      The actions above are complete.`)];
+}

@@ -1,0 +1,110 @@
+// Who may sign for an account, and what is about to change that.
+
+import { chainNow } from '../client/clock.js';
+import { addressOfKey, addressText, amountOf, bdi, bold, button, caution, chain, date,
+  exactDuration, fromHex, handOver, hasCrypto, html, inFull, keyring, link, mono, nameOf, paragraph,
+  paragraphs, proven, series, small, who, whoText } from '../kit.js';
+import { checkAccount } from '../client/light/rights.js';
+import { among, keyText, signersOf } from '../client/signers.js';
+
+/** The account that each Ed25519 key began with: people know a key by that one's name. */
+export const homes = new Map();
+
+export async function learnKeys(value) {
+  for (const [, hex] of hasCrypto ? JSON.stringify(value).matchAll(/key":"(\w{64})"/gi) : []) {
+    homes.set(hex, addressText(await addressOfKey(fromHex(hex)), chain.prefix));
+  }
+  return value;
+}
+
+export const rightsOf = (address) =>
+  proven(`accounts/${address}`, {}, checkAccount).then(learnKeys);
+
+/** The signers of an account. Before it has signed, its key can only be found among `known`. */
+export async function keysOf({ address, authority }, known) {
+  await learnKeys(known);
+  return signersOf(authority.type !== 'unknown' ? authority
+    : known.find(({ publicKey }) => homes.get(publicKey) === address) ?? {});
+}
+
+export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
+const kinds = { ed25519: 'Ed25519 key', p256: 'P-256 key', passkey: 'Passkey' };
+
+export function keyShown(key, remark) {
+  const own = among(keyring, key);
+  const name = own?.name ?? nameOf(homes.get(key.publicKey));
+  return html`<p>${name && [bold(bdi(name)), ' ']}<span class="small soft">${[kinds[key.kind],
+    own && 'in this browser'].filter(Boolean).join(', ')}</span> ${remark}<br>${
+    mono(keyText(key) || 'The one that its address was made of')}</p>`;
+}
+
+export function signersShown({ keys, threshold }, remark) {
+  const isEven = keys.every(({ weight }) => weight === 1);
+  return [keys.map((key) => keyShown(key, [!isEven && `weighs ${key.weight} `, remark?.(key)])),
+    (keys.length > 1 || threshold !== 1) && paragraph(isEven
+      ? `It takes ${threshold} of these ${keys.length} keys.`
+      : `It takes keys that weigh ${threshold} together.`)];
+}
+
+export const guardiansShown = (guardians) => (guardians
+  ? [paragraphs(guardians.accounts.map(inFull)), paragraph(`${guardians.needed} of them can give it
+    new keys, after ${exactDuration(guardians.delayMs)}.`)] : 'None');
+
+export const uses = { vote: 'vote', claim: 'collect what is due', pay: 'pay', stake: 'stake' };
+
+export const sessionShown = ({ may, untilMs, daily }) => paragraphs([
+  html`May ${series(may.map((use) => uses[use]))} until ${date(untilMs)}.`,
+  ...daily.map(({ asset, amount, left }) => html`Up to ${amountOf(amount, asset)} a day${
+    !asset && ', fees included'}${left != null && ['; ', amountOf(left, asset), ' left today']}.`),
+]);
+
+export const keysTyped = ({ keys, threshold }) => `--keys ${keys.map((key) =>
+  `${keyText(key)}=${key.weight}`)} --threshold ${threshold}`;
+
+/** Opens the review of actions of an account about itself. */
+export const review = ({ address: sender, rightsVersion }, title, done, command, ...actions) =>
+  handOver('rights', { sender, rightsVersion, title, done, actions,
+    command: `account ${command}` });
+
+/** The `stop` drops what a thief may have planned. */
+export const authorityActions = (signers, guardians) =>
+  [{ type: 'stopChange' }, { type: 'setAuthority', signers, guardians }];
+
+/**
+ * The node's estimate can be too late: only the unbonding period is guaranteed.
+ * @param {{exit: {free: {atMs: number}}}} staking
+ */
+export const safety = ({ exit }) => `Bonded stake is safe until ${
+  date(Math.min(exit.free.atMs, chainNow() + Number(chain.parameter('staking.unbonding'))))}.`;
+
+/** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
+export function alerts(account, staking) {
+  const { address, guardians, change, recovery, isWard } = account;
+  const name = whoText(address);
+  const stop = !isWard && button('Stop it', () =>
+    review(account, 'You stop the change', 'It is stopped', 'stop', { type: 'stopChange' }), '');
+  const agreed = recovery?.authority && signersOf(recovery.authority);
+  const take = !isWard && button('Take these keys now', () => review(account,
+    'You take the new keys', 'The keys are changed', `authority ${keysTyped(agreed)}`,
+    ...authorityActions(agreed, guardians)));
+  const alert = (head, text, content, ...buttons) => caution('care', head,
+    isWard ? ['You guard ', who(address), '. Call its owner, and ask whether this is right.'] : text,
+    [content, paragraph(buttons, 'row')]);
+  return [
+    change && alert(`${name} changes its keys or guardians on ${date(change.atMs)}.`,
+      `If that was not you, a key is stolen: stop it, and call the guardians at once.
+        ${safety(staking)}`, [signersShown(signersOf(change.authority)),
+        html`<div>Guardians then: ${guardiansShown(change.guardians)}</div>`], stop),
+    agreed && alert(recovery.stopped ? `The recovery of ${name} is stopped.`
+      : `Its guardians give ${name} new keys on ${date(recovery.atMs)}.`, recovery.stopped
+      ? `Until ${date(recovery.atMs)} its keys can still take the new ones at once.`
+      : 'If you did not ask for these, stop it.',
+    signersShown(agreed), !recovery.stopped && stop, take),
+    recovery?.votes.length > 0 && alert(`Guardians vote on new keys for ${name}.`,
+      'If you did not ask for that, call them. Once they agree, you can stop it.',
+      [paragraphs(recovery.votes.map(({ guardian, untilMs }) =>
+        [who(guardian), ` has voted; it counts until ${date(untilMs)}.`])),
+      small(`It takes ${guardians.needed} for the same keys.`)],
+      isWard && link(`keys/recover?account=${address}`, 'Vote too', 'button plain')),
+  ];
+}

@@ -1,0 +1,314 @@
+// What actions do and what happened, as sentences that name the actor. Only what the chain itself
+// does is stated as a fact; what people write stands elsewhere.
+
+import { argumentsIn, contractText } from '../client/actions.js';
+import { addressBytes, bdi, chain, date, descriptions, duration, exactDuration, folded, grouped,
+  html, inFull, inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell,
+  short, small, soft, sure, units, userText, who } from '../kit.js';
+
+export const topics = {
+  treasury: 'Money from the treasury', protocol: 'Rules of the chain',
+    people: 'Validators and stake', default: 'Everything else',
+};
+
+export const refund = 'It comes back if enough people vote and do not refuse this by far.';
+export const whileUnbonding = `It stops earning. It still counts in votes whose stake snapshot is
+  from before now.`;
+export const becomesFree =
+  { terms: [['It becomes', 'free, to send or to stake']], done: 'It is yours' };
+
+const modules = {
+  transfers: `Transfers of the chain’s own tokens`, staking: 'Everything about stake',
+  assets: 'Transfers of other assets', streams: 'Payments from streams',
+  contracts: 'All contracts',
+};
+
+/** An amount of any asset; in base units until the page has checked what it is called. */
+export function amountOf(amount, asset = 0) {
+  if (!Number(asset)) return chain.exact(amount);
+  if (units.has(asset)) return quiet(`assets/${asset}`, inUnits(amount, units.get(asset)));
+  learnUnit(asset);
+  return html`${grouped(amount)} units of ${numbered('asset', asset)}`;
+}
+
+/** `a, b and c`. Never truncated, because signers and voters rely on it. */
+export function series(items) {
+  return items.map((item, index) =>
+    [index > 0 && (index === items.length - 1 ? ' and ' : ', '), item]);
+}
+
+const plain = (value, named = who) => (typeof value === 'object' && value ? bdi(JSON.stringify(value))
+  : addressBytes(String(value), chain.prefix) ? named(value) : String(value));
+
+/** In full, since a validator may call itself “nobody”. */
+export const holder = (address) => (address ? inFull(address) : 'nobody');
+
+function symbolOf(id) {
+  if (!units.has(Number(id))) learnUnit(id);
+  const unit = units.get(Number(id));
+  return unit ? quiet(`assets/${id}`, unit.symbol.toUpperCase()) : numbered('asset', id);
+}
+
+const valueWriters = new Map([['asset', symbolOf], ['address', (address) => who(address)],
+  ['text', (text) => bdi(JSON.stringify(contractText(text)))], ['bytes', (hex) => mono(hex)]]);
+
+/** A contract's argument, result or event field. */
+export const valueText = ({ type, value }) => (valueWriters.get(type) ?? String)(value);
+
+/** @param {{label: string, type: string, value: string}[]} fields */
+const fieldList = (fields) => fields.map((each, index) =>
+  [index > 0 && ', ', each.label && [bdi(each.label), ': '], valueText(each)]);
+
+function argumentsText(bytes, { type, code, method }) {
+  if (!bytes) return '';
+  learnCode({ code });
+  const name = method ?? (type === 'createContract' ? 'init' : 'migrate');
+  const described = descriptions[code]?.find((each) => each.name === name);
+  const all = argumentsIn(bytes, described?.arguments, chain.prefix);
+  return all ? [' with what its author calls ', sure(null, html`${name}(${fieldList(all)})`)]
+    : [' with the bytes ', mono(bytes)];
+}
+
+/** What holders decide on, whatever a description makes of it. */
+const bytesGiven = ({ actions }) => actions.map((action) => action.arguments
+  && folded('The bytes of the arguments', shell(action.arguments),
+    paragraph('Only these count. What a code says about them is not checked, and may be false.')));
+
+const native = (amount) => chain.exact(amount);
+
+/** How fields of events and actions are written, by their names. */
+const writers = {
+  amount: (amount, { asset }) => amountOf(amount, asset),
+  taken: native, depositMax: native,
+  proposal: (id) => numbered('proposal', id),
+  stream: (id) => numbered('stream', id),
+  kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'stop'),
+  module: (name) => modules[name] ?? name,
+  symbol: (symbol) => symbol.toUpperCase(),
+  asset: (id) => numbered('asset', id),
+  payments: (all) => (all.length ? series(all.map((each) => fill('{amount}', each))) : 'nothing'),
+  arguments: argumentsText,
+  fields: (all) => (all?.length ? html` (<span class="user">${fieldList(all)}</span>)` : ''),
+  keeper: holder, minter: holder, name: userText, method: userText, code: mono, untilMs: date,
+  duration: exactDuration, parameter: (_, { name }) => name,
+  window: (_, plan) => windowText(plan),
+  atMs: date, endsAtMs: date, key: (key) => mono(short(key)),
+};
+
+export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
+  (index % 2 ? writers[part]?.(fields[part], fields) ?? plain(fields[part], named) : part));
+
+/** @param {number | string} delayMs */
+const afterExecution = (delayMs) =>
+  (Number(delayMs) ? `${exactDuration(delayMs)} after execution` : 'execution');
+
+/** A proposed stream. Its times are either dates or delays after the proposal's execution. */
+function streamText({ recipient, asset, schedule }) {
+  const { kind, tranches } = schedule;
+  const isRelative = kind.startsWith('relative');
+  const when = isRelative ? afterExecution : date;
+  const sentence = (total, vesting) => html`The treasury sets ${amountOf(total, asset)} aside for
+    ${who(recipient)}, vesting ${vesting}.`;
+  if (kind === 'tranches' || kind === 'relativeTranches') {
+    return sentence(tranches.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
+      tranches.map(({ amount, afterMs, timeMs }, index) => [index ? '; ' : 'in tranches: ',
+        amountOf(amount, asset), isRelative ? ` at ${when(afterMs)}` : ` on ${when(timeMs)}`]));
+  }
+  const [start, cliff, end] = ['start', 'cliff', 'end'].map((name) =>
+    Number(schedule[isRelative ? `${name}AfterMs` : `${name}Ms`]));
+  return sentence(schedule.amount, `from ${when(start)} until ${when(end)}${
+    cliff > start ? `, with a cliff until ${when(cliff)}` : ''}`);
+}
+
+/**
+ * An upgrade's activation window. A last epoch of 0 marks a timed window.
+ * @param {{firstEpoch: number, lastEpoch: number}} plan
+ */
+function windowText({ firstEpoch, lastEpoch }) {
+  if (Number(lastEpoch)) return `between epochs ${firstEpoch} and ${lastEpoch}`;
+  return Number(firstEpoch) ? `from epoch ${firstEpoch}` : 'after the proposal executes';
+}
+
+/** @typedef {{recipient: string, asset?: number, amount: number | string}} Payment */
+
+/** Longer payment lists are summarized in the sentence and itemized below it. */
+const INLINE_PAYMENTS_MAX = 3;
+
+/** @param {Payment[]} payments */
+const total = (payments) => payments.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
+
+/** @param {Payment[]} payments */
+const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))].map((asset) =>
+  amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
+
+/** @param {{payments: Payment[]}} spend */
+function spendText({ payments }) {
+  return payments.length > INLINE_PAYMENTS_MAX
+    ? html`The treasury pays ${totals(payments)} in ${payments.length} payments.`
+    : html`The treasury pays ${series(payments.map((each) => fill('{recipient} {amount}', each)))}.`;
+}
+
+/**
+ * @param {{name: string, symbol: string, decimals: number, mintAuthority: string,
+ *   supply: Payment[]}} asset
+ */
+function assetText(asset) {
+  const { name, supply, mintAuthority } = asset;
+  return html`The asset ${userText(name)} is created with a supply of
+    ${inUnits(total(supply), asset)}. ${mintAuthority === 'none' ? 'Nobody' : 'Governance'} can mint
+    more.`;
+}
+
+/**
+ * The total of all spends, and every payment that the sentences only summarize, largest first.
+ * @param {Record<string, any>[]} actions
+ */
+function paymentList(actions) {
+  const rows = (all, write) => [...all]
+    .sort((one, other) => Number(BigInt(other.amount) - BigInt(one.amount)))
+    .map((each) => paragraph([write(each), ' to ', inFull(each.recipient)], 'small'));
+  const payments = actions.flatMap((each) => (each.type === 'spend' ? each.payments : []));
+  return [
+    payments.length > 1
+      && paragraph(html`<b>Total of ${payments.length} payments: ${totals(payments)}</b>`),
+    payments.length > INLINE_PAYMENTS_MAX && rows(payments, (each) => fill('{amount}', each)),
+    actions.map((each) => each.supply && rows(each.supply, ({ amount }) => inUnits(amount, each))),
+  ];
+}
+
+const conditionTexts = {
+  treasuryAtLeast: 'Executes only if the treasury holds at least {amount}.',
+  heightAtMost: 'Executes only up to block {height}.',
+  executed: 'Executes only if {proposal} has been executed.',
+};
+
+/**
+ * What follows a proposal's `effects` wherever it is signed or voted on.
+ * @param {{actions: Record<string, any>[], conditions?: {type: string}[]}} proposal
+ */
+export const particulars = ({ actions, conditions }) => html`<div class="stack">${[
+  paymentList(actions),
+  conditions?.map((each) => paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
+  bytesGiven({ actions })]}</div>`;
+
+/** What a parameter is about, as the node says it. */
+const labelOf = (name) => chain.entry(name)?.description?.replace(/\.$|`/g, '') || name;
+
+const costs = 'It pays {payments}, and up to {depositMax} for storage.';
+const keeping = 'From then on {keeper} can change the code of {contract}';
+
+const decisions = {
+  setParameter: ({ name, text, expectedText }) =>
+    html`${labelOf(name)}: ${expectedText ? html`${expectedText}
+      <span class="arrow" aria-hidden="true">→</span><span class="hear">becomes</span> `
+        : ''}${text}`,
+  spend: spendText,
+  stream: streamText,
+  recallStream: 'The {stream} ends. What is due is paid, the rest goes back to the treasury.',
+  createAsset: assetText,
+  mint: '{recipient} gets {amount}, newly made.',
+  returnStake: 'Holders who lost stake in case {escrow} can take it back.',
+  upgrade: `The chain takes the new rules {name} {window},
+    as soon as validators with four fifths of the power are ready.`,
+  cancelUpgrade: 'The new rules that wait for the validators are dropped.',
+  pause: '{module} stop for {duration}.',
+  resume: '{module} go on again.',
+  cancelQueued: 'The chain drops {proposal}.',
+  createContract: `The treasury makes a contract of the code {code}{arguments}, and {keeper} can
+    change it. ${costs}`,
+  callContract: `The treasury calls {method} of {contract}{arguments}. ${costs}`,
+  migrateContract: `The treasury gives {contract} the code {code}{arguments}, and up to {depositMax}
+    for storage.`,
+  setKeeper: `${keeping}.`,
+  pauseContract: 'The contract {contract} stops for {duration}.',
+  resumeContract: 'The contract {contract} goes on again.',
+};
+
+export function effects({ actions, isReceipt }) {
+  if (isReceipt) return ['The chain no longer stores this proposal’s text or actions.'];
+  if (!actions.length) return ['This asks for an opinion. Nothing happens by itself.'];
+  return actions.map((action) => {
+    const words = decisions[action.type]
+      ?? 'It does something that this page does not know: {type}.';
+    return typeof words === 'string' ? fill(words, action) : words(action);
+  });
+}
+
+/** A name in braces is a field of the event. */
+const sentences = {
+  transferred: '{from} sent {to} {amount}',
+  delegated: '{account} staked {amount} with {validator}',
+  undelegated: '{amount} of {account} began to leave {validator}',
+  unbondingCancelled: '{account} put {amount} back to {validator}',
+  redelegated: '{account} moved {amount} from {from} to {to}',
+  rewardsClaimed: '{account} collected {amount} earned with {validator}',
+  unbonded: '{account} got {amount} back from {validator}',
+  slashed: '{amount} of the stake with {validator} was cut',
+  proposalSubmitted: '{proposer} made {proposal}',
+  deposited: '{account} deposited {amount} for {proposal}',
+  depositClaimed: '{account} got {amount} back that was deposited for {proposal}',
+  depositForfeited: '{amount} of the deposits for {proposal} went to the treasury',
+  depositDestroyed: '{amount} of the deposits for {proposal} was burned',
+  voteExtended: 'The vote on {proposal} was extended until {endsAtMs}',
+  upgradeScheduled: 'The upgrade {name} of {proposal} can activate {window}',
+  upgradePostponed: 'The upgrade of {proposal} was postponed, and can activate {window}',
+  upgradeActivated: 'The upgrade of {proposal} activated in epoch {epoch}',
+  upgradeDropped: 'The upgrade of {proposal} was dropped, because too few validators were ready',
+  upgradeCancelled: 'The scheduled upgrade was cancelled ({proposal})',
+  ballotCast: '{voter} voted on {proposal}',
+  powerTakenBack: '{voter} voted on {proposal} and took {taken} back from {representative}',
+  representativesSet: '{account} chose who votes for it',
+  petitionSigned: '{signer} asked to {kind} {proposal}',
+  proposalStatusChanged: '{proposal} is now: {status}',
+  parameterChanged: '{parameter} changed from {fromText} to {toText}, by {proposal}',
+  streamCreated: '{stream} of {amount} to {recipient} began',
+  streamClaimed: '{recipient} took {amount} from {stream}',
+  validatorRewarded: '{validator} and its holders earned {amount}',
+  validatorJailed: '{validator} lost its seat: {reason}',
+  codeStored: '{sender} stored the code {code}',
+  contractCreated: '{creator} made the contract {contract}',
+  contractCalled: '{caller} called {method} of {contract}',
+  contractEmitted: '{contract} reported {name}{fields}',
+  contractMigrated: '{contract} got the code {code}',
+  keeperChanged: keeping,
+  contractPaused: '{contract} stops until {untilMs}',
+  contractResumed: '{contract} goes on again',
+  tokenCreated: '{creator} made the token {symbol}',
+  tokenMinted: '{recipient} got {amount}, newly made',
+  tokenBurned: '{account} destroyed {amount}',
+  minterChanged: 'From then on {minter} can make more of {asset}',
+  tokenClosed: 'Nothing is left of {asset}',
+  accountCreated: '{creator} made the group {account}',
+  authorityPlanned: '{account} changes its keys or guardians on {atMs}',
+  authorityChanged: '{account} changed its keys or guardians',
+  changeStopped: '{account} stopped a change of its keys',
+  recoveryVoted: '{guardian} voted to give {account} new keys',
+  recoveryAgreed: 'The guardians of {account} agreed: it gets new keys on {atMs}',
+  sessionGranted: '{account} granted the session key {key}',
+  sessionRevoked: '{account} revoked the session key {key}',
+};
+
+/** An event that this page has no words for, field by field. */
+const byField = ({ type, ...rest }) => html`${type}: ${Object.entries(rest)
+  .filter(([name]) => !/^(cursor|height|tx)$|Ms$/.test(name))
+  .map(([name, value], index) => html`${index ? ', ' : ''}${name} ${plain(value)}`)}`;
+
+function sentenceFor({ type, from, to }) {
+  if (type !== 'transferred') return sentences[type];
+  const { depositAccount } = chain;
+  if (to === depositAccount) return '{from} paid a storage deposit of {amount}';
+  // Not always a refund: the recipient may not be the account that paid the deposit.
+  if (from === depositAccount) return 'A storage deposit of {amount} was released to {to}';
+  return sentences.transferred;
+}
+
+export const eventText = (event) =>
+  (sentences[event.type] ? fill(sentenceFor(event), event) : byField(event));
+
+export function happened({ code, actions, events, sender }) {
+  if (code !== 'ok') return html`<p>${who(sender)} tried something that failed
+    <span class="small soft">${actions.join(', ')}, ${code}</span></p>`;
+  if (!events.length) return soft(actions.join(', '));
+  return [paragraphs(events.slice(0, 5).map(eventText)),
+    events.length > 5 && small(`and ${events.length - 5} more`)];
+}

@@ -1,0 +1,182 @@
+// All contracts; and one, with a form for each method that it describes.
+
+import { Mistake, Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, get,
+  handOver, heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, more,
+  part, post, proven, read, reading, section, select, small, sure, table, terms,
+  trouble, unitOf, valueText, who, whoText } from '../kit.js';
+import { inputText, parseAmount, parseDuration, parseInteger, splitAmount } from '../client/numbers.js';
+
+export const load = ({ query }) => get('contracts', Object.fromEntries(query));
+
+export const view = ({ data, query }) => [
+  heading('Contracts', query.has('code') ? ['Those with the code ', mono(query.get('code'))]
+    : 'Programs that hold tokens. Anybody can put one here.'),
+  data.items.length ? table([
+    ['Contract', ({ address }) => link(`contracts/${address}`, whoText(address))],
+    ['Made by', ({ creator }) => who(creator)],
+    ['Code', ({ keeper }) => (keeper ? 'Can change' : 'Fixed')],
+  ], data.items) : small('There are none yet.'),
+  more('contracts', data, 'More', Object.fromEntries(query))];
+
+const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');
+
+const resultOf = async (id, method, ...given) => Object.fromEntries(
+  (await ask(id, { method, arguments: given })).values.map(({ label, value }) => [label, value]));
+
+const unitsOf = (assets) => Promise.all(assets.map(Number).map(unitOf));
+
+async function offers(id) {
+  const rows = (await list(`contracts/${id}/tables/1`, {}, 100)).map(({ key, value }) => {
+    const reader = new Reader(fromHex(key + value));
+    const [number, seller] = [reader.u64(), reader.raw(64).slice(0, 32)];
+    const [asset, left, , , want, price] = Array.from({ length: 6 }, () => reader.u64());
+    return () => left && [`Offer ${number}`, html`${who(addressText(seller, chain.prefix))} gives
+      ${amountOf(left, Number(asset))} for
+      ${price ? amountOf(price, Number(want)) : 'money outside the chain'}`];
+  });
+  return () => section('offers', 'Offers', terms(rows.map((row) => row())),
+    small('At most 100. Not checked.'));
+}
+
+async function position(id) {
+  const { collateral, debt } = await resultOf(id, 'position', me.address);
+  const { collateral: pledge, coin, loan = coin } = await resultOf(id, 'terms');
+  const [x, y] = await unitsOf([pledge, loan]);
+  const limit = part(13 * debt * 10 ** x.decimals, 10 * collateral);
+  return () => section('position', 'Your position', terms([['Collateral', inUnits(collateral, x)],
+    ['Debt', inUnits(debt, y)], limit && ['Liquidated below',
+      `${inUnits(BigInt(Math.ceil(limit)), y)} for 1 ${x.symbol.toUpperCase()}`],
+  ]), small('If it needs 130% of the debt, as the standard contracts do. Not checked.'));
+}
+
+/** The prices of a pool, from its last events. */
+async function chart(id) {
+  const past = await list(`accounts/${id}/history`, {}, 100);
+  const points = past.reverse().flatMap(({ timeMs, events }) =>
+    events.filter(({ name }) => name === 'reserves').map(({ data }) => {
+      const reader = new Reader(fromHex(data));
+      return [timeMs, 1 / part(reader.u64(), reader.u64())];
+    }));
+  if (points.length < 2) return null;
+  const [x, y] = await unitsOf(Object.values(await resultOf(id, 'terms')));
+  const text = (price) => (price * 10 ** (x.decimals - y.decimals)).toPrecision(4);
+  const prices = points.map(([, price]) => price);
+  const [low, high, [start]] = [Math.min(...prices), Math.max(...prices), points[0]];
+  const steps = points.map(([at, price]) =>
+    [95 * part(at - start, points.at(-1)[0] - start), 100 * part(high - price, high - low)]);
+  return () => section('price', `1 ${x.symbol} = ${text(prices.at(-1))} ${y.symbol}`.toUpperCase(),
+    html`<svg class="chart" viewBox="0 -5 100 110" preserveAspectRatio="none" aria-hidden="true">
+      <path d="M${steps[0]}H${steps.map((step) => step.join('V')).join('H')}H100"/></svg>`,
+    small(`Between ${text(low)} and ${text(high)} since ${date(start)}. Not checked.`));
+}
+
+/** By a method that tells the kind of a contract, though any may have one of that name. */
+const summaries = new Map([['reserves', chart], ['offerOf', offers], ['position', position]]);
+
+export async function loadOne({ id, recall }) {
+  const contract = await recall('contract', () =>
+    proven(`contracts/${id}`, {}, check.contract), 'gov');
+  const make = contract.methods?.map(({ name }) => summaries.get(name)).find(Boolean);
+  return gather({ contract, summary: make && recall('summary', () => make(id).catch(() => null)),
+    assets: me ? list(`accounts/${me.address}/balances`) : [] });
+}
+
+/** The node finds the number; that it has this symbol is checked. */
+async function assetFrom(text) {
+  if (/^\d/.test(text)) return BigInt(parseInteger(text));
+  const symbol = text.toLowerCase();
+  if (symbol === 'native') return 0;
+  const { asset } = await get(`assets/${encodeURIComponent(symbol)}`);
+  return (await unitOf(asset)).symbol.toLowerCase() === symbol ? asset : null;
+}
+
+/** A u64 argument: an integer, a time, a duration, or an amount with its unit. */
+async function numberFrom(text) {
+  const span = text === 'now' ? 0 : parseDuration(text.replace(/^\+/, ''));
+  if (span != null) return /^(\+|now)/.test(text) ? span + (await get('status')).timeMs : span;
+  const [, day] = /^(\d{4}-\d\d-\d\d)(T[\d:.]+Z)?$/.exec(text) ?? [];
+  // Browsers take 31 February for a day in March.
+  if (day) return new Date(text).toJSON()?.startsWith(day) ? Date.parse(text) : null;
+  const [, symbol] = splitAmount(text);
+  if (!symbol) {
+    // `10.0` probably means tokens, but a number without a symbol is in base units.
+    const units = parseInteger(text);
+    return BigInt(text.replace(/\D/g, '')) === BigInt(units) ? units : null;
+  }
+  const asset = await assetFrom(symbol);
+  return asset == null ? null : parseAmount(text, { ...await unitOf(asset), symbol });
+}
+
+const types = {
+  u8: { type: 'integer', min: 0, max: 255 }, address: { type: 'account' },
+  u64: { parse: numberFrom,
+    hint: 'Base units, an amount like 5gold-17, a span like 2h, a time like +30d or 2027-01-31.' },
+  asset: { type: 'text', parse: assetFrom,
+    hint: 'A symbol like gold-17, native, or the number of an asset.' },
+  bool: { type: 'choice', choices: ['false', 'true'] }, text: { bytesMax: 64, required: false },
+  bytes: { required: false },
+};
+const costs = [
+  { name: 'payments', type: 'list', min: '0', max: 4, fields: [{ name: 'asset', type: 'asset' },
+    { name: 'amount', type: 'amount', required: true }] },
+  { name: 'depositMax', type: 'amount', required: true, description: 'the most for storage' },
+];
+
+/** An argument with the value that is signed. */
+async function settled(field, index) {
+  const { parse, hint } = types[field.type];
+  const text = field.value;
+  const refuse = ({ message }) => { throw new Mistake(`0.${index}`, `${message} ${hint}`); };
+  if (!parse) return field;
+  const value = await parse(text).catch(refuse);
+  if (value == null || value < 0 || value >= 2n ** 64n) refuse({ message: 'This does not fit.' });
+  return { ...field, text, value: String(value) };
+}
+
+const answerTerms = ({ failure, result, values = [{ type: 'bytes', value: result }] }) => (failure
+  ? trouble(failure) : terms([['It works', 'Nothing was sent.'],
+    ...values.map((each) => [each.label || 'Answer', sure(null, valueText(each))])]));
+
+function methodForm({ data: { contract: { address, code }, assets }, state, redraw }, method) {
+  const fields = [...method.arguments.map(({ label, type }, name) =>
+    ({ name, type, description: `${label} (${type})`, required: true, ...types[type] })), ...costs];
+  const act = reading(async (typed) => {
+    const values = read(fields, typed, '0', assets);
+    const given = await Promise.all(method.arguments.map((each, index) =>
+      settled({ ...each, value: values[index] ?? '' }, index)));
+    const call = { method: method.name, payments: values.payments };
+    if (!typed.has('ask')) {
+      return handOver('call', { ...values, ...call, contract: address, code, given });
+    }
+    state.answer = await ask(address,
+      { ...call, caller: me?.address, arguments: given.map(({ value }) => value) })
+      .catch((failure) => ({ failure }));
+    return redraw();
+  });
+  const deposit = 1000n * BigInt(chain.parameter('contracts.byteDeposit'));
+  const typed = { '0.depositMax': `${inputText(deposit, chain.decimals)} ${chain.symbol}` };
+  return [form(act, 'Review the call', html`${inputs(fields, '0',
+    { typed, assets, redraw, counts: state })}<button class="button plain" name="ask">Only
+    ask</button> `),
+  html`<div class="narrow" role="status">${state.answer && answerTerms(state.answer)}</div>`];
+}
+
+export function viewOne(page) {
+  const { contract } = page.data;
+  const { address, code, keeper, pausedUntilMs, methods = [] } = contract;
+  const { chosen = '0' } = page.state;
+  // Only the ledger calls these two.
+  const open = methods.filter(({ name }) => !['init', 'migrate'].includes(name));
+  const choose = ({ target }) => {
+    page.state = { chosen: target.value };
+    page.redraw();
+  };
+  return [heading('Contract', inFull(address), link(`accounts/${address}`, 'What it has and did')),
+    terms([['Code', sure(contract, mono(code))], ['Who can change it',
+      sure(contract, holder(keeper)), keeper && 'And so take all that it holds.'],
+    pausedUntilMs && ['Stopped until', date(pausedUntilMs)]]), page.data.summary?.(),
+    open.length > 0 && section('use', 'Use it', [html`<div class="narrow">${select('method',
+      'Method', open.map(({ name }, index) => [index, name]), chosen, choose)}</div>`,
+    methodForm(page, open[chosen])], small(`Nobody has checked what its author calls
+      things. Answers have amounts in base units.`))];
+}

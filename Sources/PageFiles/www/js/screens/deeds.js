@@ -1,0 +1,385 @@
+// Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
+// A link opens the review and signs nothing.
+
+import { argumentBytes, contentHash } from '../client/actions.js';
+import { requireLoaded } from '../client/attachments.js';
+import { proposalDetails } from '../components/details.js';
+import { caveat, held } from '../components/documents.js';
+import { proposalFile } from '../client/draft.js';
+import { eligibleVotes, mayGetSecondCall } from '../client/governance.js';
+import { addressBytes, amountOf, answers, asTyped, ballot, becomesFree, bold,
+  caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
+  holder, html, inFull, inUnits, learnCode, lentFor, maturedStake, me, monikers, pageProblem,
+  paragraphs, outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
+  depositLoss, earlyVoteText, grouped, particulars, userText, whileUnbonding, who, whoText,
+  written } from '../kit.js';
+import { intents, likeness } from '../components/intents.js';
+import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
+import { protocolVersion } from '../client/protocol.js';
+import { contractWarning } from '../components/recipients.js';
+import { learnKeys } from '../components/rights.js';
+import { plan } from '../client/transaction.js';
+
+export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
+
+/** Links bypass the forms, so their numbers are validated here too. */
+function parseQuery(name, text, parse, unit) {
+  try {
+    return parse(text ?? '', unit);
+  } catch (error) {
+    if (!(error instanceof NumberError)) throw error;
+    throw pageProblem(name, `The ${name} in this link is invalid.`, error.message);
+  }
+}
+
+// MARK: Payments and contracts
+
+export async function send({ to = '', amount: text, asset: id = '0', memo }) {
+  if (!addressBytes(to, chain.prefix)) {
+    throw pageProblem('address', `“${to}” is no address of this chain.`,
+      'One letter may be wrong. Copy it again.');
+  }
+  const asset = parseQuery('asset', id, parseInteger);
+  const unit = await unitOf(Number(asset));
+  const amount = parseQuery('amount', text, parsePositiveAmount, unit);
+  const { exists, authority } = await get(`accounts/${to}`);
+  return {
+    back: ['send', 'Back to the form'], title: `You send ${inUnits(amount, unit)}`,
+    lead: html`to ${who(to)}.`,
+    terms: [['To', html`${inFull(to)}${exists ? ''
+      : html`<p class="small care">Nobody has used this account yet. Is the address right?</p>`}`],
+    await likeness(me.address, to),
+    authority.module === 'contract' && ['It is a contract',
+      caution('care', 'What it gets without a call may be lost for good.')],
+    memo && ['Public note', userText(memo)]],
+    // From version 3, the dry run reports the deposit and the review shows its amount.
+    costRemark: unit !== chain && protocolVersion(chain) < 3
+      && 'And a small deposit, if they have none of this asset yet.',
+    after: [['You cannot undo it', 'Only the recipient can send it back.']],
+    action: { type: 'transfer', to, asset, amount }, memo,
+    command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
+    done: 'It has arrived',
+  };
+}
+
+async function claimStream({ id }) {
+  const { claimable, asset } = await get(`streams/${id}`);
+  return {
+    back: [`streams/${id}`, 'Back to the stream'], title: 'You collect a payment',
+    lead: html`${amountOf(claimable, asset)} of stream ${id} are due.`,
+    ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
+  };
+}
+
+export async function call() {
+  const { given, ...action } = draftOf('call');
+  const { contract, method, payments, depositMax } = action;
+  const paid = await Promise.all(payments.map(async ({ asset, amount }) =>
+    `--pay=${asTyped(amount, await unitOf(asset))}`));
+  const back = [`contracts/${contract}`, 'Back to the contract'];
+  return {
+    back, next: back, title: `You call “${method}”`,
+    terms: [['Of', inFull(contract)], ...given.map(({ label, value, text = value }) =>
+      [`“${label}”`, value, text !== value && `You typed “${text}”.`]),
+      ['You pay', fill('{payments}, and up to {depositMax} for storage', action)]],
+    after: [['You cannot undo it', 'What you get may differ from the trial below.']],
+    action: { ...action, type: 'callContract', arguments: argumentBytes(given) },
+    command: ['contract', 'call', contract, method, ...given.map(({ value }) => value),
+      ...paid, `--deposit-max=${chain.typed(depositMax)}`].map(quoted).join(' '),
+    done: 'The call is done',
+  };
+}
+
+export function token() {
+  const action = { ...draftOf('token'), type: 'createToken' };
+  const { name, symbol, decimals, minter, supply } = action;
+  return {
+    back: ['token', 'Back to the form'], title: `You make ${inUnits(supply, action)}`,
+    terms: [['Name', userText(name)], ['Who can make more', holder(minter)]],
+    // The second event has an amount of an asset that nobody knows yet.
+    eventsMax: 1, action, done: 'Your token is there',
+    command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
+      quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
+  };
+}
+
+// MARK: Keys
+
+export async function rights() {
+  const draft = await learnKeys(draftOf('rights'));
+  return { done: 'It is settled', ...draft, terms: intents(draft.actions) };
+}
+
+// MARK: Stake
+
+const place = ({ validator, origin, originEpoch }) =>
+  ({ validator, ...(origin && { origin: { validator: origin,
+    exitEpoch: parseQuery('epoch', originEpoch, parseInteger) } }) });
+/** As the command line names a validator. */
+const named = (validator) => quoted(monikers.get(validator) ?? validator);
+const sumOf = (amount) => (amount === 'all' ? amount : chain.typed(amount));
+
+function amountFrom({ amount }) {
+  if (amount === 'all' || amount == null) return 'all';
+  return parseQuery('amount', amount, parsePositiveAmount, chain);
+}
+
+const futureVotes = async () => eligibleVotes(chain, await get('staking'));
+
+/** What a fault costs, and when stake that leaves now is free. */
+async function risks(validator) {
+  const staking = await get('staking');
+  const cut = chain.parameter('staking.equivocationCut');
+  return {
+    free: html`about ${time(staking.exit.free.atMs)}`,
+    counts: date(staking.nextElection.expected.atMs),
+    risk: ['You can lose', `If ${whoText(validator)} cheats, or did and it is found out now, at
+      least ${ratioPercent(cut)} of it is taken. The loss grows with the offenders’ power:
+      at a third, you lose all of it.`],
+  };
+}
+
+export async function delegate({ validator, amount: text }) {
+  const amount = parseQuery('amount', text, parsePositiveAmount, chain);
+  const { free, counts, risk } = await risks(validator);
+  return {
+    back: ['validators', 'Back to the validators'],
+    title: `You stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
+    terms: [['With', inFull(validator)], ['It earns', html`from the election at about
+      <b>${counts}</b> on`, `It counts in ${await futureVotes()}.`]],
+    after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
+      risk],
+    action: { type: 'delegate', validator, amount },
+    command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Your stake is there',
+  };
+}
+
+export async function leave(query) {
+  const [amount, { free, risk }] = [amountFrom(query), await risks(query.validator)];
+  return {
+    title: `You leave ${whoText(query.validator)}`,
+    lead: `with ${amount === 'all' ? 'everything' : chain.exact(amount)}.`,
+    terms: [['Yours again', html`on <b>${free}</b>`, whileUnbonding]],
+    after: [['You can put it back', 'until then, from the wallet'], risk],
+    action: { type: 'undelegate', from: place(query), amount },
+    command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
+    done: 'Your stake is on its way',
+  };
+}
+
+async function putBack(query) {
+  const { validator, epoch } = query;
+  const exitEpoch = parseQuery('epoch', epoch, parseInteger);
+  return {
+    title: 'You put stake back', lead: html`to ${who(validator)}.`,
+    terms: [['It earns', 'again from now on', `It counts in ${await futureVotes()}.`]],
+    action: { type: 'cancelUnbonding', validator, exitEpoch,
+      origin: place(query).origin, amount: amountFrom(query) },
+    command: `stake cancel ${named(validator)} all`, done: 'Your stake is back',
+  };
+}
+
+export async function move(query) {
+  const { validator, to } = query;
+  const [amount, { risk, free }] = [amountFrom(query), await risks(to)];
+  return {
+    title: `You move ${amount === 'all' ? 'all stake' : chain.exact(amount)}`,
+    lead: html`from ${who(validator)} to ${who(to)}.`,
+    terms: [['To', inFull(to)], ['It goes on', 'earning and voting, without a pause']],
+    after: [['You are bound', html`until ${free}`, `Before, it can only go back to
+      ${whoText(validator)}, or leave, and a fault of either costs you.`], risk],
+    action: { type: 'redelegate', from: place(query), to, amount },
+    command: `stake redelegate ${named(validator)} ${named(to)} ${sumOf(amount)}`,
+    done: 'Your stake has moved',
+  };
+}
+
+export async function collect() {
+  const stake = await get(`accounts/${me.address}/stake`, { limit: 100 });
+  const matured = maturedStake(stake);
+  return {
+    title: `You collect ${chain.exact(BigInt(stake.claimable) + matured)}`,
+    lead: matured > 0n ? 'of unbonded stake and rewards.' : 'that your stake has earned.',
+    costRemark: matured > 0n && protocolVersion(chain) >= 3
+      && 'The unbonded stake can pay this fee, even if your balance is empty.',
+    ...becomesFree, action: { type: 'claimStake' }, command: 'stake claim',
+  };
+}
+
+// MARK: Proposals
+
+/** A deed about the proposal `id`: what `make` gives, and the `fields` of the action. */
+const about = (type, make) => async (query) => {
+  const path = `proposals/${query.id}`;
+  const proposal = await get(`gov/${path}`);
+  await Promise.all(proposal.actions.map(learnCode));
+  const { fields, ...deed } = await make(proposal, query);
+  return { back: [path, 'Back to the proposal'], next: [path, 'See the proposal'],
+    lead: html`on proposal ${proposal.id}, ${userText(titleOf(proposal))}.`, ...deed,
+    action: { type, proposal: query.id, ...fields } };
+};
+
+const costRemark = 'This does not move or lock your stake.';
+const sentences = (proposal) => [paragraphs(effects(proposal)), particulars(proposal)];
+
+const followers = ({ lent }) => lent.length > 0 && html`The part of
+  ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
+  proposal only: ${series(lent.map((part) => chain.exact(part.power)))}.`;
+
+export const vote = about('castBallot', async (proposal, { id, answer }) => {
+  const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
+  if (!answers.includes(answer)) throw pageProblem('no_answer', 'No answer was chosen.');
+  // The ballot names what was read: if the node shows another text than the chain has, it ends.
+  const hash = await contentHash(proposal);
+  if (hash !== proposal.contentHash) {
+    throw pageProblem('other_content',
+      'This node shows another text than the one that is voted on.',
+      'Open the page of another node.');
+  }
+  const isOpen = proposal.status === 'voting';
+  const unread = answer === 'yes' && caveat(await held(proposal));
+  return {
+    title: html`You vote <span class="${answer}">${answer}</span>`,
+    warning: await contractWarning(proposal.actions),
+    terms: [
+      ['If it passes', [sentences(proposal), proposalDetails(proposal)]],
+      unread && ['Before you sign', unread],
+      isOpen && ['Your vote weighs', bold(chain.exact(weight.power)),
+        !weight.ballot && followers(weight)],
+    ],
+    costRemark,
+    after: [
+      isOpen && ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
+        proposal.rules.endsEarly ? 'The vote ends earlier if it passes.'
+          : 'The latest answer counts.'],
+      ['You cannot hide it', `Everybody can see how ${whoText(me.address)} voted, for good.`],
+    ],
+    reason: 280,
+    fields: { contentHash: hash, weights: ballot(answer) },
+    command: `gov vote ${id} ${answer}`, done: 'Your vote counts',
+  };
+});
+
+const settledByTally = `settled by the current tally, as in a failed vote: a fifth goes to the
+  treasury if the quorum is not met, and heavy opposition burns them.`;
+
+export const deposit = about('addDeposit', async ({ id, track, actions, deposit: { missing } }) => ({
+  title: `You deposit ${chain.exact(missing)}`, fields: { amount: missing },
+  terms: [['It opens the vote', 'as soon as there is a free place',
+    await earlyVoteText({ track, actions })]],
+  after: [['It comes back', `if enough people vote and do not refuse the proposal by far, or if it
+    never comes to a vote`, protocolVersion(chain) >= 3
+    && `If the proposer cancels the vote, deposits are ${settledByTally}`]],
+  command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Your deposit is there',
+}));
+
+const claimDeposit = about('claimDeposit', ({ id, deposit }) => ({
+  title: 'You take your deposit back', ...becomesFree, command: `gov claim ${id}`,
+  warning: depositLoss(deposit) && caution('care', depositLoss(deposit)),
+}));
+
+export const cancel = about('cancelProposal', ({ id, status }) => ({
+  title: 'You withdraw your proposal', terms: [['Nobody can vote', 'on it any more']],
+  after: [['You lose', `your own deposit to the treasury, unless the deposit is complete and the
+    vote has not opened`], status === 'voting' && protocolVersion(chain) >= 3
+    && ['Other deposits', `are ${settledByTally}`]],
+  command: `gov cancel ${id}`, done: 'It is withdrawn',
+}));
+
+export const execute = about('executeProposal', (proposal) => ({
+  title: 'You try it again', terms: [['If it works now', sentences(proposal)]],
+  command: `gov execute ${proposal.id}`, done: 'It was tried',
+}));
+
+export const petition = about('signPetition', ({ id, petitions }, { kind }) => ({
+  title: kind === 'cancel' ? 'You ask to stop it' : 'You ask to reopen the vote', fields: { kind },
+  terms: [['It needs', chain.exact(petitions[kind].needed),
+    `${chain.exact(petitions[kind].power)} have asked so far. Only your own stake counts.`]],
+  after: [['You cannot take it back', 'Everybody can see that you asked, for good.']],
+  command: `gov petition ${kind} ${id}`, done: 'You have asked',
+}));
+
+export async function represent({ topic, account = '', weight = '' }) {
+  const hasSome = lentFor(await getMine('/representatives'), topic).length;
+  const chosen = account.split(',').filter(Boolean).map((each, index) =>
+    ({ account: each,
+      weight: Number(parseQuery('weight', weight.split(',')[index], parseInteger)) }));
+  const names = chosen.map((each) => `${each.account}=${each.weight / 100}%`).join(' ');
+  return {
+    title: chosen.length ? 'You choose who votes for you' : 'Nobody votes for you any more',
+    lead: html`on: ${topics[topic]}.`,
+    terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
+    costRemark,
+    after: [['You can change it',
+      `any day. It counts in ${await futureVotes()}, and your own vote always wins.`]],
+    action: { type: 'setRepresentatives', topic, representatives: chosen },
+    command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
+      ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],
+    done: 'It is settled',
+  };
+}
+
+const submission = (draft, deposit) => ({ ...draft, deposit,
+  type: draft.documents?.length ? 'proposeWithDocuments' : 'submitProposal' });
+
+/** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
+async function tried(draft) {
+  const trial = (deposit) => plan(me.address, [submission(draft, deposit)]);
+  const { simulation } = await trial('1').catch((problem) => {
+    if (problem.code !== 'gov.deposit_too_low') throw problem;
+    return trial(problem.facts.minimum.value);
+  });
+  return simulation.proposals[0];
+}
+
+/** @param {import('../client/governance.js').Rules} rules */
+const thresholdText = ({ quorum, approve, minYes }) =>
+  `${ratioPercent(quorum)} of eligible stake must take part, and more than ${ratioPercent(approve)}
+  of the non-abstaining votes must be Yes.${
+    minYes.numerator > 0 ? ` Yes also needs ${ratioPercent(minYes)} of eligible stake.` : ''}`;
+
+function trackReason({ track, actions }, { rule }) {
+  if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
+    return ': with fewer validator seats, less stake can halt or control the chain';
+  }
+  return /^by|own/.test(rule) ? `: ${rule}` : '';
+}
+
+export async function propose() {
+  const draft = draftOf('propose');
+  const { title, body, documents = [] } = draft;
+  requireLoaded(documents);
+  const proposal = await tried(draft);
+  await Promise.all(proposal.actions.map(learnCode));
+  const { rules, deposit, track, dryRun } = proposal;
+  const earlyVote = await earlyVoteText(proposal);
+  return {
+    back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
+    title: 'You propose', lead: html`${userText(title)}.`,
+    warning: [outflowWarning(proposal), await contractWarning(proposal.actions)],
+    terms: [
+      ['If it passes', [sentences(proposal), changes(dryRun)]],
+      body && ['You say', written(body)],
+      documents.length > 0 && ['Attachments', paragraphs(documents.map(({ name, length }) =>
+        [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
+        final. If others must sign too, upload them yourself on the proposal’s page.`],
+      earlyVote && ['Delayed start', earlyVote],
+      ['The vote', html`lasts <b>${duration(rules.period)}</b>${rules.delay > 0
+        && `, then holders can object for ${duration(rules.delay)}`}.`,
+        `${thresholdText(rules)} These are the rules of
+          “${track}”${trackReason(proposal, draft)}.`],
+      mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
+        second call: one more period, with a reduced quorum${
+        rules.delay > 0 ? ' and a doubled timelock' : ''}.`],
+      ['You deposit', bold(chain.exact(deposit.required)), refund],
+    ],
+    after: [['You cannot change it',
+      `Everybody votes on exactly this text. You can withdraw it until its first voting period
+      ends. If the vote has opened, you then lose the deposit.`]],
+    action: submission(draft, deposit.required), documents,
+    // Files can say all that a form can.
+    command: ['gov propose custom --file proposal.json',
+      ...documents.map(({ name }) => quoted(`--attach=${name}`))].join(' '),
+    file: await proposalFile(draft, { unitOf, entry: chain.entry }), done: 'Your proposal is there',
+  };
+}

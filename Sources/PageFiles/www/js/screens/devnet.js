@@ -1,0 +1,48 @@
+// What only a development chain has: funds for everybody, and faults on demand.
+
+import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, keyFrom, link,
+  me, mono, nativeOf, section, shell, table, toHex, trouble, who } from '../kit.js';
+import { plan, send, signed } from '../client/transaction.js';
+
+/** The faucet of `althing devnet up`, whose key is public; nothing if it cannot pay. */
+export async function load() {
+  if (!me || chain.kind !== 'dev') return null;
+  const key = await keyFrom(new Uint8Array(32).fill(0xfa));
+  const address = addressText(await addressOfKey(key.publicKey), chain.prefix);
+  return nativeOf(await get(`accounts/${address}`)) > gift() && { ...key, address };
+}
+
+const gift = () => 1000n * 10n ** BigInt(chain.decimals);
+
+async function give({ data: faucet, set }) {
+  set({ result: 'Sending …' });
+  try {
+    const keys = [{ ...faucet, kind: 'ed25519', publicKey: toHex(faucet.publicKey) }];
+    const { error } = await send(await signed(await plan(faucet.address,
+      [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }], { keys }), keys));
+    set({ result: error ?? 'They are in your wallet.' });
+  } catch (problem) {
+    set({ result: trouble(problem) });
+  }
+}
+
+const commands = (...lines) => shell(...lines.map((line) => `althing devnet ${line}`));
+
+export function view(page) {
+  if (chain.kind !== 'dev') {
+    return heading('Development',
+      'This is a real chain. Nobody gives tokens away here, or breaks it on purpose.');
+  }
+  return html`${heading('Development', html`${bdi(chain.chainID)} is for trying things out.
+    Its tokens have no value.`)}
+    ${section('faucet', 'Tokens for everybody',
+    commands(`faucet ${me?.address ?? 'ADDRESS'} 1000alt`),
+    page.data ? html`${button(`Get ${chain.exact(gift())}`, () => give(page), '')}
+      <div role="status">${page.state.result}</div>` : !me && link('wallet', 'Make a wallet'))}
+    ${section('people', 'Accounts for everybody', table([['Name', ([address]) => who(address)],
+    ['Address', ([address]) => mono(address)]], [...common]),
+  html`<p>Their keys are in the network’s folder: <code>--from alice</code> signs with one.</p>`)}
+    ${section('faults', 'Break something', commands('kill 4', 'start 4', "partition '1,2 | 3,4'",
+    'delay 200ms', 'heal', 'warp 7d', 'ps'), html`<p>Each says what theory expects of it, and
+    <code>ps</code> whether it holds.</p>`)}`;
+}

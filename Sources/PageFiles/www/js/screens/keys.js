@@ -1,0 +1,224 @@
+// Forms for who may sign: keys, guardians, groups, recovery and session keys.
+
+import { Mistake, accounts, actAs, addressBytes, addressNamed, asTyped, asking, button, chain,
+  get, goTo, handOver, html, inputs, keyring, me, nameOf, pageProblem,
+  random, read, reading, renameKey, small, toHex, trouble, unitOf, unused, whoText }
+  from '../kit.js';
+import { lanesOf, unusedLane } from '../client/lanes.js';
+import { hashOf } from '../client/light/rights.js';
+import { keepPasskey, makePasskey, reach, signWithPasskey } from '../client/passkeys.js';
+import { authorityActions, homes, keyOf, keysOf, keysTyped, learnKeys, rightsOf, uses }
+  from '../components/rights.js';
+import { among, idOf, keyText, signersOf } from '../client/signers.js';
+
+const must = (name, type, description, more) =>
+  ({ name, type, description, required: true, ...more });
+const whole = { min: 1, max: 2 ** 32 - 1 };
+const signers = [
+  { name: 'keys', type: 'list', min: 1, max: 16,
+    description: 'keys, by their digits or the name of a wallet; empty one to remove it',
+    fields: [{ name: 'key' }, { name: 'weight', type: 'integer', hint: '1 if empty', ...whole }] },
+  must('threshold', 'integer', 'weight that must sign', whole)];
+
+/** The key of somebody's account counts only if the address was made of it: nodes can lie. */
+async function keyNamed(text, place) {
+  const [, kind = 'ed25519', digits, point] =
+    /^(?:(p256|passkey):(0[23][\da-f]{64})|([\da-f]{64}))$/.exec(text.toLowerCase()) ?? [];
+  if (digits ?? point) return { kind, publicKey: digits ?? point };
+  const own = keyring.find(({ name }) => name === text);
+  if (own) return { kind: own.kind, publicKey: own.publicKey };
+  const address = addressNamed(text);
+  const { publicKey } = addressBytes(address, chain.prefix)
+    ? await learnKeys((await get(`accounts/${address}`)).authority) : {};
+  if (homes.get(publicKey) === address) return { kind, publicKey };
+  throw new Mistake(place, 'This page knows no such key. Its owner finds it in the wallet.');
+}
+
+const ascending = (items, by) => items.sort((one, other) => (by(one) < by(other) ? -1 : 1));
+
+async function signersFrom(values) {
+  const keys = [];
+  for (const [index, { key: text, weight = 1 }] of values.keys.entries()) {
+    const place = `0.keys.${index}.key`;
+    const found = text && await keyNamed(text, place);
+    if (found && among(keys, found)) throw new Mistake(place, 'This key is there twice.');
+    if (found) keys.push({ ...found, weight: Number(weight) });
+  }
+  if (keys.every(({ kind }) => kind === 'passkey')) {
+    throw new Mistake('0.keys.0.key', 'It needs a key that is no passkey.');
+  }
+  if (values.threshold > keys.reduce((sum, { weight }) => sum + weight, 0)) {
+    throw new Mistake('0.threshold', 'All keys together weigh less.');
+  }
+  return { keys: ascending(keys, idOf), threshold: Number(values.threshold) };
+}
+
+function spanText(span) {
+  const [unit, length] = Object.entries({ d: 864e5, h: 36e5, s: 1e3, ms: 1 })
+    .find(([, each]) => span % each === 0);
+  return span / length + unit;
+}
+
+/** Each has its `fields`, what they have at `first`, and the `deed` that follows from them. */
+const forms = {
+  change: {
+    title: 'Change the keys', fields: signers,
+    lead: 'The address stays. With two keys of three, one may be lost or stolen.',
+    first: ({ set }) =>
+      ({ ...set, keys: set.keys.map((each) => ({ key: keyText(each), weight: each.weight })) }),
+    async deed(values, { account, set: old }) {
+      const set = await learnKeys(await signersFrom(values));
+      return { title: 'You change the keys', command: `authority ${keysTyped(set)}`,
+        actions: authorityActions(set, account.guardians), after: [
+          ['Write down the address', 'You need it to recognize this account when you restore a key.'],
+          set.keys.some((each) => homes.get(each.publicKey) === me.address && !among(old.keys, each))
+            && ['An old key returns', 'What it once signed, and has not ended, counts again.']] };
+    },
+  },
+  guardians: {
+    title: 'Name guardians',
+    lead: `They can give the account new keys, after a delay in which you can stop it. Your own
+      changes of keys then wait as long.`,
+    fields: [{ name: 'accounts', type: 'list', min: 2, max: 8,
+      description: 'guardians; empty all to have none', fields: [{ name: 'who', type: 'account' }] },
+    { name: 'needed', type: 'integer', description: 'how many must agree', min: 2, max: 8,
+      hint: 'More than half' },
+    must('delay', 'duration', 'delay', { hint: 'From 1d to 30d. Look at your wallet that often.' })],
+    first: ({ account: { guardians } }) => ({ needed: guardians?.needed,
+      delay: guardians ? spanText(guardians.delayMs) : '7d',
+      accounts: (guardians?.accounts ?? ['', '', '']).map((who) => ({ who })) }),
+    deed(values, { set }) {
+      const all = ascending(values.accounts.map(({ who }) => who).filter(Boolean), (who) =>
+        toHex(addressBytes(who)));
+      const { needed = (all.length >> 1) + 1, delay: delayMs } = values;
+      return { title: `You ${all[0] ? 'name' : 'remove the'} guardians`,
+        command: `guardians ${all[0] ? `${all} --needed ${needed} --delay ${spanText(delayMs)}`
+          : '--none'}`,
+        actions: authorityActions(set, all[0] && { accounts: all, needed, delayMs }) };
+    },
+  },
+  group: {
+    title: 'Make a group', fields: signers,
+    lead: 'An account of several people. Enough of them sign its making too.',
+    first: () => ({ threshold: 2, keys: [{ key: keyring[0] && keyText(keyring[0]) }, {}, {}] }),
+    async deed(values) {
+      const set = await signersFrom(values);
+      return { title: 'You make a group', command: `create ${keysTyped(set)}`,
+        actions: [{ type: 'createAccount', signers: set }] };
+    },
+  },
+  recover: {
+    title: 'Recover an account', fields: [must('account', 'account'), ...signers],
+    lead: 'As its guardian you vote for the new keys that its owner tells you.',
+    first: (_, query) => ({ account: query.get('account'), threshold: 1 }),
+    async deed(values) {
+      const { account } = values;
+      const set = await signersFrom(values);
+      const hash = await hashOf(set);
+      const votes = (await rightsOf(account)).recovery?.votes ?? [];
+      return { title: 'You vote for new keys', command: `recover ${account} ${keysTyped(set)}`,
+        done: 'Your vote counts', actions: [{ type: 'recoverAccount', account, signers: set }],
+        after: votes.map(({ guardian, signersHash }) => [whoText(guardian),
+          `voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
+    },
+  },
+  grant: {
+    title: 'Grant a session key',
+    lead: 'For a phone or a bot: it does only what you allow, and you can revoke it at once.',
+    fields: [must('key'), must('lasts', 'duration', 'it lasts'),
+      { name: 'daily', type: 'list', min: 0, max: 4,
+        description: `the most that leaves in a day, with fees and stake in ${chain.symbol}`,
+        fields: [{ name: 'asset', type: 'asset' }, must('amount', 'amount')] }],
+    first: () => ({ lasts: '30d', daily: [{ amount: chain.decimals ? '0.1' : '1' }] }),
+    async deed({ key: text, lasts, daily }, { account }, typed) {
+      const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
+      if (!may[0]) throw new Mistake('0.key', 'Choose below what it may do.');
+      const lane = account.sessions.find((each) => among([own], keyOf(each)))?.lane
+        ?? unusedLane(account, await lanesOf(account));
+      const sums = await Promise.all(daily.map(async ({ asset, amount }) =>
+        ` --daily ${asTyped(amount, await unitOf(asset))}`));
+      return { title: 'You grant a session key',
+        command: `grant ${keyText(own)} --may ${may} --until ${spanText(lasts)}${sums.join('')}`,
+        actions: [{ type: 'grantSession', key: own, may, lane,
+          untilMs: (await get('status')).timeMs + lasts,
+          daily: ascending(daily, ({ asset }) => asset) }] };
+    },
+  },
+};
+
+const flat = (value, path) => (value && typeof value === 'object'
+  ? Object.entries(value).flatMap(([name, part]) => flat(part, `${path}.${name}`))
+  : [[path, value]]);
+
+export async function load({ id, data, state, query }) {
+  if (data || id === 'use') return data;
+  if (!me || !Object.hasOwn(forms, id)) throw pageProblem('unknown', 'Open the wallet first.');
+  const account = await rightsOf(me.address);
+  const found = { account, set: await keysOf(account, keyring) };
+  const first = forms[id].first(found, query);
+  // What one wrote is there again on the way back from the review, unless the account's rights have
+  // changed: an old draft could then bring back a removed key.
+  const before = JSON.parse(sessionStorage.getItem('rights'));
+  Object.assign(state, before?.back?.[0] === location.hash.slice(2) && before.sender === me.address
+    && before.rightsVersion === account.rightsVersion
+    ? before.state : { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(
+      Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length])) });
+  return found;
+}
+
+async function addPasskey({ id, state, set }) {
+  const name = await makePasskey(`${whoText(me.address)} on ${chain.chainID}`)
+    .catch((problem) => set({ problem }));
+  if (!name) return;
+  if (id === 'grant') document.getElementById('0.key').value = name;
+  else state.typed[`0.keys.${state.counts['0.keys']++}.key`] = name;
+  set({ problem: null });
+}
+
+/** An account that no key of this browser began: a group, or one whose keys have changed. */
+function use({ query, state, set }) {
+  const fields = [must('account', 'account', 'its address'), must('name', 'text', 'a name for it')];
+  const address = query.get('account');
+  const keep = reading(async (typed) => {
+    const { account, name } = read(fields, typed, '0', []);
+    unused(name, account, '0.name');
+    if (typed.has('find')) {
+      const { authority, sessions } = await rightsOf(account);
+      const found = await signWithPasskey([...signersOf(authority).keys, ...sessions.map(keyOf)],
+        random(32)).catch((problem) => set({ problem }));
+      if (!found) return;
+      await keepPasskey(found.publicKey, found.credential);
+    }
+    const id = toHex(addressBytes(account));
+    await renameKey(accounts.find((each) => each.id === id) ?? { id }, name);
+    await actAs(id);
+    goTo('wallet');
+  });
+  return asking('Act for an account', `A group, or one whose keys have changed. This browser signs
+    with the keys that it has, and asks others for the rest.`, keep, [
+    inputs(fields, '0', { typed: { '0.account': address, '0.name': address && nameOf(address) } }),
+    state.problem && trouble(state.problem)], 'Add it to the wallet',
+  html`<button class="button plain" name="find">Add it with its passkey</button>`);
+}
+
+export function view(page) {
+  const { id, state, data, redraw } = page;
+  if (id === 'use') return use(page);
+  const { title, lead, fields, deed } = forms[id];
+  const assets = data.account.balances;
+  const review = reading(async (typed) => {
+    const { command, ...rest } = await deed(read(fields, typed, '0', assets), data, typed);
+    handOver('rights', { ...rest, command: `account ${command}`, sender: me.address,
+      rightsVersion: data.account.rightsVersion,
+      back: [location.hash.slice(2), 'Back to the form'],
+      state: { counts: state.counts, typed: Object.fromEntries(typed), may: typed.getAll('may') } });
+  });
+  return asking(title, lead, review, [
+    ['change', 'grant'].includes(id)
+      && [button('Make a passkey here', () => addPasskey(page), 'plain slim'), small(reach)],
+    state.problem && trouble(state.problem), inputs(fields, '0', { ...state, assets, redraw }),
+    id === 'grant' && html`<fieldset class="answers"><legend>It may</legend>${Object.entries(uses)
+      .map(([name, text]) => html`<label><input type="checkbox" name="may" value="${name}"
+        ?checked="${(state.may ?? ['vote']).includes(name)}"><span>${text}</span></label>`)}
+      </fieldset>`]);
+}

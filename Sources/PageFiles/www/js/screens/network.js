@@ -1,0 +1,68 @@
+// The node that answers, those that it is connected to, and what the page knows without it.
+
+import { Problem, bdi, caution, chain, date, duration, field, form, gather, get, hasCrypto, heading,
+  html, known, list, mono, numbered, refreshParameters, section, table, terminal, terms, trust }
+  from '../kit.js';
+import { Refusal } from '../client/light/blocks.js';
+import { protocolVersion } from '../client/protocol.js';
+
+export async function load({ data: previous }) {
+  const data = await gather({
+    status: get('status'), peers: list('peers'), pool: get('mempool'), upgrade: get('upgrade'),
+    gas: get('gas').catch(() => null),
+  });
+  if (data.upgrade.version !== previous?.upgrade.version) await refreshParameters();
+  return data;
+}
+
+function scheduledUpgrade({ name, proposal, firstEpoch, lastEpoch, windowEndMs }) {
+  const end = windowEndMs == null ? `epoch ${lastEpoch}` : date(windowEndMs);
+  return html`“${bdi(name)}”, by ${numbered('proposal', proposal)}. The activation window lasts from
+    epoch ${firstEpoch} until ${end}.`;
+}
+
+function begin(page, typed) {
+  trust(typed.get('checkpoint').trim()).then(() => page.set({ wrong: null }), (error) => {
+    if (!(error instanceof Refusal || error instanceof Problem)) throw error;
+    page.set({ wrong: error.message });
+  });
+}
+
+function checks(page) {
+  if (!hasCrypto) return '';
+  const { wrong } = page.state;
+  const value = page.query.get('checkpoint');
+  return section('checks', 'What this page checks', html`${known ? terms([
+    ['It began with', known.origin ? html`the checkpoint ${mono(known.origin)}`
+      : html`the genesis ${mono(known.genesisHash)}`],
+    ['It has checked', `block ${known.height}, of ${date(known.time)}`],
+  ]) : ''}${value && value !== known?.origin && caution('care', 'Your link brings a checkpoint.',
+    'It would replace what this browser trusts. Begin anew only if you trust its sender.')}
+  ${form((typed) => begin(page, typed), 'Begin anew', field({
+    name: 'checkpoint', label: 'Begin with a checkpoint', value, wrong, required: true,
+    pattern: '\\d+:[0-9a-f]{64}', hint: html`Of somebody whom you trust:
+      <code>althing node status</code> prints it.` }), 'plain')}`,
+  html`<p>It follows the validators from a beginning, and then believes their signatures instead of
+    the node. Compare the beginning with what others say.</p>`);
+}
+
+export function view(page) {
+  const { status, peers, pool, upgrade, gas } = page.data;
+  return html`${heading('Network', html`This page comes from a node of
+    ${bdi(status.chainID)}.`)}${checks(page)}
+    ${terms([
+    ['It has', `block ${status.height}${status.networkHeight > status.height
+      ? ` of ${status.networkHeight}` : ', the newest'}`],
+    status.finalityMs != null && ['A block is final', `after ${duration(status.finalityMs)}`],
+    ['It runs', `version ${status.version}, for ${duration(status.uptimeSeconds * 1_000)}`],
+    ['Waiting', `${pool.size} transactions`],
+    gas?.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
+      'The wallet outbids the gas price of recent blocks by an eighth.'],
+    ['Protocol', `Version ${protocolVersion(chain)}`, mono(upgrade.version)],
+    ['Scheduled upgrade', upgrade.scheduled ? scheduledUpgrade(upgrade.scheduled) : 'None'],
+  ])}
+    ${section('peers', 'Connected to', peers.length ? table([
+    ['Node', ({ nodeID }) => mono(`${nodeID.slice(0, 16)}…`)],
+    ['Address', ({ address }) => address], ['Block', ({ height }) => height, 'n'],
+  ], peers) : html`<p>Nobody.</p>`)}${terminal('node status', 'node peers')}`;
+}

@@ -1,0 +1,26 @@
+// What holders may change, with what each of it does.
+
+import { chain, check, duration, grouped, heading, html, proven, small, sure, table, terminal }
+  from '../kit.js';
+import { protocolVersion } from '../client/protocol.js';
+import { act } from './account.js';
+
+export const load = ({ recall }) => recall('parameters', () =>
+  proven('gov/params', {}, check.parameters), 'gov');
+
+const units = { ms: duration, baseUnits: chain.exact,
+  ratio: ({ numerator, denominator }) => `${numerator}/${denominator}` };
+const bound = (value, unit) => (units[unit] ?? grouped)(value);
+
+export const view = ({ data }) =>
+  html`${heading('Parameters',
+    'The numbers that the chain follows. Holders can change each of them, within its bounds.')}
+  ${table([
+    ['Name', ({ name, description }) => html`<div>${name}${small(description)}</div>`],
+    ['Now', (parameter) => sure(parameter, parameter.text), 'n'],
+    ['Bounds', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
+      ${Number(max) > 1e18 ? 'any' : bound(max, unit)}</span>`, 'n'],
+    ['Rules', ({ name, track }) => (name === 'staking.maxValidators' && protocolVersion(chain) >= 3
+      ? `${track} to raise, constitution to lower` : track)],
+    ['', ({ name }) => act('Change', `propose/param?name=${name}`, name)],
+  ], data.items)}${terminal('gov params')}`;

@@ -1,0 +1,114 @@
+// A new proposal: what it should do, then a form for it, made of what the node says about its kind.
+
+import { attach, filePicker, isLoaded, requireLoaded } from '../client/attachments.js';
+import { bdi, button, chain, field, get, grouped, handOver, hasCrypto, heading, html, inputs, link,
+  list, listed, paragraph, read, reading, select, small, trouble } from '../kit.js';
+import { proposalFields, protocolVersion } from '../client/protocol.js';
+
+const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
+  fields: [] };
+
+export async function load(page) {
+  if (page.data) return page.data;
+  const [kinds, assets, now] = await Promise.all([get('gov/kinds'), list('assets'), get('chain')]);
+  Object.assign(chain, now);
+  // What one writes stays as long as the window is open, also on the way back from the review.
+  const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
+  const name = page.query.get('name');
+  const isResumed = page.id && before.kind === page.id && (!name || before.typed['0.name'] === name);
+  const { typed, counts, documents = [] } = isResumed ? before
+    : { typed: { '0.name': name }, counts: {} };
+  Object.assign(page.state, { typed, counts, documents });
+  const all = kinds.items.map((kind) => ({ ...kind, fields: proposalFields(chain, kind.fields) }));
+  return { kinds, assets, all: [...all, opinion] };
+}
+
+const choose = ({ all }) => html`${heading('What should happen?',
+  'If enough holders say yes it happens by itself, exactly as you write it.')}
+  <section aria-label="Kinds">${listed('list', all, ({ kind, summary }) =>
+    html`<h3>${link(`propose/${kind}`, summary)}</h3>`)}</section>`;
+
+function conditionsFrom(typed, { kinds, assets }) {
+  const name = typed.get('c.kind');
+  const kind = kinds.conditions.find(({ action }) => action === name);
+  return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
+}
+
+const review = ({ data, state }, kind) => reading((typed) => handOver('propose', {
+  kind: kind.kind,
+  actions: kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }]
+    : [],
+  title: typed.get('title').trim(), body: typed.get('body').trim(),
+  conditions: conditionsFrom(typed, data), rule: kind.trackRule, documents: state.documents,
+}));
+
+/**
+ * Keeps the form's contents across reloads and navigation, until the proposal is signed.
+ * @param {{id: string, state: {counts: Record<string, number>, documents: object[]}}} page
+ * @param {HTMLFormElement} form
+ */
+function saveDraft({ id: kind, state: { counts, documents } }, form) {
+  const typed = Object.fromEntries(new FormData(form));
+  sessionStorage.setItem('propose.form', JSON.stringify({ kind, typed, counts, documents }));
+}
+
+function conditions({ data: { kinds } }, form) {
+  const chosen = kinds.conditions.find(({ action }) => action === form.typed['c.kind']);
+  return html`<details class="terminal" ?open="${chosen}"><summary>Only if something else
+    is true then</summary><div class="stack">${select('c.kind', 'Condition', [['', 'None'],
+      ...kinds.conditions.map(({ action, summary }) => [action, summary])], chosen?.action)}
+    ${chosen && inputs(chosen.fields, `c.${chosen.action}`, form)}</div></details>`;
+}
+
+function attachments(page) {
+  if (!hasCrypto || protocolVersion(chain) < 2) return null;
+  const { documents, problem } = page.state;
+  const keep = (all) => {
+    page.set({ documents: all, problem: null });
+    if (page.isOpen()) saveDraft(page, document.getElementById('files').form);
+  };
+  const row = (each) => [bdi(each.name), isLoaded(each) ? paragraph(`${grouped(each.length)} bytes`)
+    : paragraph('Attach this file again.', 'care'),
+  button(html`Remove<span class="hear"> ${each.name}</span>`,
+    () => keep(documents.filter((other) => other !== each)), 'plain slim')];
+  return [filePicker('Attachments',
+    'Optional. Up to 8 files of 10 MiB in total. They are public and increase the deposit.',
+    (files) => attach(documents, files).then(keep, (error) => page.set({ problem: error }))),
+  documents.length > 0 && listed('voices', documents, row),
+  problem && html`<div role="alert">${trouble(problem)}</div>`];
+}
+
+export function view(page) {
+  const { id, state, data } = page;
+  const kind = data.all.find((each) => each.kind === id);
+  if (!kind) return choose(data);
+  const form = { ...state, assets: data.assets, redraw: page.redraw };
+  // Some fields decide which others there are.
+  const change = ({ target }) => {
+    state.typed[target.name] = target.value;
+    if (target instanceof HTMLSelectElement) page.redraw();
+  };
+  const submit = (typed, element) => {
+    saveDraft(page, element);
+    try {
+      requireLoaded(state.documents);
+    } catch (problem) {
+      return page.set({ problem });
+    }
+    return review(page, kind)(typed, element);
+  };
+  return html`<div class="narrow stack">${heading(kind.summary.replace(/[.;:].*/, ''), '',
+    link('propose', 'Something else'))}
+    <form class="stack" @submit="${submit}" @change="${change}"
+      @input="${({ target }) => saveDraft(page, target.form)}">
+      ${inputs(kind.fields, '0', form)}
+      ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
+    max: data.kinds.draft.titleCharactersMax, isProse: true })}
+      <div class="field"><label for="body">Why</label><textarea id="body" name="body" rows="8"
+        .value="${state.typed.body ?? ''}"></textarea>
+        <span class="hint">Everybody reads it before they vote.</span></div>
+      ${attachments(page)}${conditions(page, form)}
+      <button class="button">Review my proposal</button></form>
+    ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a
+      ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.`)}</div>`;
+}

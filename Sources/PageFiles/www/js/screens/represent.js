@@ -1,0 +1,36 @@
+// A form to choose who votes with one's stake on a topic.
+
+import { addressNamed, asking, field, getMine, goTo, html, lentFor, nameOf, parseField, reading,
+  small, topics } from '../kit.js';
+import { inputText, parseBasisPoints } from '../client/numbers.js';
+
+export const load = () => getMine('/representatives');
+
+/** An account may name so many. */
+const places = [0, 1, 2, 3];
+
+export function view({ data, query }) {
+  const topic = query.get('topic') in topics ? query.get('topic') : 'treasury';
+  const named = data ? lentFor(data, topic) : [];
+  const review = reading((typed) => {
+    const chosen = places.map((place) => {
+      const [who, part] = ['who', 'part'].map((name) => typed.get(name + place).trim());
+      return [who, who && part ? parseField(typed, `part${place}`, parseBasisPoints) : 0];
+    }).filter(([, part]) => part > 0);
+    goTo('do/represent', {
+      topic, account: chosen.map(([who]) => addressNamed(who)).join(),
+      weight: chosen.map(([, part]) => part).join(),
+    });
+  });
+  return asking('Who votes for you', `when you do not, on: ${topics[topic]}.`, review, html`
+    <p>They use your weight and cannot pass it on. Your own vote always wins. What you give to
+      nobody stays silent unless you vote.</p>
+    ${places.map((place) => {
+    const { account, weight } = named[place] ?? {};
+    return html`<div class="thirds halves">${field({ name: `who${place}`,
+      label: place ? 'And' : 'Who', value: account ? nameOf(account) ?? account : '' })}
+      ${field({ name: `part${place}`, label: 'with how much of your stake', unit: '%',
+      mode: 'decimal', value: weight ? inputText(weight, 2) : place ? '' : 100 })}</div>`;
+  })}${small(`An address, the name of a validator, or a name that you gave an account.
+      Empty it to take your votes back.`)}`);
+}

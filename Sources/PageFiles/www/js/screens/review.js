@@ -1,0 +1,216 @@
+// The moment of signing: what will happen, what it costs, until when it can be changed and what can
+// not be undone, in this order, every time.
+
+import { upload } from '../client/attachments.js';
+import * as deeds from './deeds.js';
+import { allFields } from '../components/details.js';
+import { splitStorageCosts } from '../client/fees.js';
+import { Problem, accounts, actAs, caution, chain, contact, date, eventText, field, folded, goTo,
+  hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
+  paragraphs, quoted, refreshParameters, select, small, terminal, terms, trouble } from '../kit.js';
+import { reserveLane, withLaneLock } from '../client/lanes.js';
+import { outcomeNotice } from '../client/outcome.js';
+import { linkTo, plan, send, signWith, signed, useful } from '../client/transaction.js';
+import * as wire from '../client/wire.js';
+
+const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVersion }, reason) =>
+  plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer, rightsVersion });
+
+/** Asked once: while somebody reads what is to be signed, nothing of it may change. */
+export async function load(page) {
+  if (page.data) return page.data;
+  const make = deeds[page.id];
+  if (!make) throw pageProblem('unknown', 'This page knows no such thing to sign.');
+  if (!me) return {};
+  await refreshParameters();
+  const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
+    ...await make(Object.fromEntries(page.query)),
+    feePayer: accounts.find(({ id }) => id === page.query.get('payer'))?.address };
+  // The cost is that of the longest reason, so that none makes it higher.
+  const trial = await planOf(deed, ' '.repeat(deed.reason ?? 0)).catch((problem) => ({ problem }));
+  return { deed, ...trial };
+}
+
+/**
+ * Plans again: the reason is known now, and the account may have sent something else meanwhile.
+ * @param {Record<string, any>} reviewed updated if the user has to review it again
+ * @param {string} reason
+ */
+async function replan(reviewed, reason) {
+  const fresh = await planOf(reviewed.deed, reason);
+  const [now, before] = [fresh.transaction, reviewed.transaction];
+  const change = (now.maxFee > before.maxFee && ['fee_rose', 'The fee has risen.'])
+    || (fresh.isWhole !== reviewed.isWhole && ['keys_changed', 'The required signers have changed.'])
+    || (fresh.isShortened && now.validUntil < before.validUntil
+      && ['expiry_changed', 'The file would expire earlier.']);
+  if (!change) return fresh;
+  Object.assign(reviewed, fresh);
+  throw pageProblem(...change, 'Check the review again, then sign if you still want to.');
+}
+
+/**
+ * Never throws: the proposal exists, so a failure must not lead back to the sign button.
+ * @param {{set: (change: object) => void}} page
+ * @param {import('../client/attachments.js').Attachment[]} documents
+ */
+async function uploadAttachments(page, documents) {
+  const report = (uploadNotice) => page.set({ uploadNotice });
+  report(note('care', 'clock', 'Uploading attachments. Keep this tab open.'));
+  await upload(documents).then(
+    () => report(note('', 'check', 'The attachments are uploaded.')),
+    ({ message }) => report(caution('bad', 'The proposal exists, but the upload failed.',
+      `${message} Do not propose it again. Upload the attachments on the proposal’s page.`)));
+}
+
+async function act(page, typed) {
+  const reason = typed.get('reason')?.trim() ?? '';
+  page.set({ step: 'sending', problem: null });
+  try {
+    if (page.data.isWhole) {
+      const bytes = await signed(await replan(page.data, reason));
+      const result = await send(bytes, () => page.set({ isSilent: true }));
+      page.set({ step: 'done', result });
+      const { documents } = page.data.deed;
+      if (result.status === 'ok' && documents?.length) uploadAttachments(page, documents);
+    } else {
+      await withLaneLock(async () => {
+        const { transaction, sets, head } = await replan(page.data, reason);
+        const signatures = await signWith(useful(keyring, sets), transaction);
+        reserveLane(transaction, head);
+        location.href = linkTo(transaction, signatures);
+      });
+    }
+    sessionStorage.removeItem(page.id);
+    sessionStorage.removeItem(`${page.id}.form`);
+  } catch (problem) {
+    if (!(problem instanceof Problem)) throw problem;
+    page.set({ step: null, problem, isSilent: false });
+  }
+  document.getElementById('result')?.focus();
+}
+
+const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
+  ? 'A wallet holds the key that signs.'
+  : 'This page came without encryption, so that browsers let it hold no key.')}
+  <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
+
+export function receipt(result, deed) {
+  const made = result.events?.find(({ type }) => type === 'accountCreated')?.account;
+  const place = html`<p>Final in ${numbered('block', result.height)}, after
+    ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
+    ${link(`txs/${result.hash}`, 'Details')}</p>`;
+  return html`<div id="result" tabindex="-1">${result.status === 'ok'
+    ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${made
+      ? link(`keys/use?account=${made}`, 'Add the group to the wallet') : link(...deed.next)}</p>`)
+    : note('bad', 'cross', html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
+      ${place}${small(result.code)}`)}</div>`;
+}
+
+/** Another account can pay, so that one that a thief has emptied can still be saved. */
+function payer({ id, query, data: { deed, problem } }) {
+  const others = accounts.filter(({ address }) => address !== (deed.sender ?? me.address));
+  const choose = ({ target }) => {
+    query.set('payer', target.value);
+    goTo(`do/${id}`, query);
+  };
+  return others.length > 0 && (deed.feePayer || /^fee|daily_limit/.test(problem?.code))
+    && ['The fee is paid by', select('payer', html`<span class="hear">Who pays</span>`,
+      [['', 'The account itself'], ...others.map((each) => [each.id, each.name])],
+      query.get('payer'), choose)];
+}
+
+function signer({ sender }) {
+  if (sender || accounts.length < 2) return inFull(sender ?? me.address);
+  const choose = async ({ target }) => {
+    await actAs(target.value);
+    location.reload();
+  };
+  return select('signer', html`<span class="hear">Account</span>`,
+    accounts.map(({ id, name, address }) => [id, `${name}, ${address}`]), me.id, choose);
+}
+
+function form(page) {
+  const { data: { deed, problem, isWhole, sets }, state } = page;
+  const back = link(...deed.back, 'button plain');
+  if (problem) {
+    const fee = problem.code === 'bank.insufficient_funds' && !deed.feePayer
+      ? `The fee is set aside first, so you cannot spend all your ${chain.symbol}. ` : '';
+    return html`${trouble(problem, `${fee}Nothing was signed and nothing was paid.`)}<p>${back}</p>`;
+  }
+  // Signing again would create a second transaction.
+  if (state.problem?.outcome) {
+    return html`<div id="result" tabindex="-1">${outcomeNotice(state.problem.outcome)}</div>
+      <p>${link(`accounts/${deed.sender ?? me.address}`, 'See the account’s history')}</p>`;
+  }
+  const isBusy = state.step === 'sending';
+  return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
+    @input="${({ target }) => page.set({ reason: target.value.trim() })}">
+    ${deed.reason && field({ name: 'reason', label: 'Your reason', max: deed.reason, isProse: true,
+    disabled: isBusy, hint: 'Everybody sees it. You may leave it empty.' })}
+    ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
+    'Nothing was sent.')}</div>`}
+    <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
+    ? 'Sent, waiting until it is final …' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
+      ? 'Sign, then ask the others' : 'Ask those who sign'}</button>${!isBusy && back}</p>
+    ${state.isSilent && caution('care', 'Nobody knows yet whether it arrived.', `The node does not
+      answer. This page sends the same again and again; it happens once, however often it
+      arrives.`)}
+    ${small(isWhole ? 'The key signs in this browser and never leaves it.'
+    : 'The keys in this browser are not enough. You get a file and a link for the others.')}</form>`;
+}
+
+/**
+ * A new account's address depends on the lane and sequence, which are only chosen at signing.
+ * @param {{type: string}} event
+ */
+const previewText = (event) => (event.type === 'accountCreated'
+  ? 'A multisig account is created. You get its address once the transaction is final.'
+  : eventText(event));
+
+/** By the events of the dry run: what the chain does, and not what this page believes. */
+const tried = ({ events }, deed) => ['The chain tried it',
+  [small('Dry run only:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
+  [icon('seal', 'good'), ' It works now.']];
+
+/** @param {{deposit: bigint, fee: bigint}} storage */
+export const storageRows = ({ deposit, fee }) => [
+  deposit > 0n && ['Storage deposit', chain.exact(deposit),
+    'In addition to the fee. It is released when the stored record is removed.'],
+  fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
+];
+
+const costs = ({ deed, transaction, simulation }, storage) => [
+  ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
+  simulation.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
+    'This fee outbids the gas price of recent blocks by an eighth.'],
+  ...storageRows(storage),
+];
+
+/** @param {Record<string, any>} plan */
+function earlyExpiry({ isShortened, transaction, head, pace }) {
+  if (!isShortened) return null;
+  const { validUntil, expiresAtMs = Infinity } = transaction;
+  const atMs = Math.min(expiresAtMs, head.timeMs + (validUntil - head.height) * pace);
+  return ['Expires', `About ${date(atMs)}`,
+    `This file reuses a lane, so it must be submitted by block ${validUntil}.`];
+}
+
+export function view(page) {
+  const { data: { deed, transaction, simulation, isWhole, session }, state } = page;
+  if (!deed) return withoutKey();
+  const storage = simulation && splitStorageCosts(simulation.events, transaction, chain);
+  const from = `--from ${deed.sender ?? (me.publicKey ? quoted(me.name) : me.address)}`;
+  const commands = [deed.command].flat().map((command) => (isWhole === false
+    ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
+  return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
+    ${deed.warning}
+    ${terms([...deed.terms, ...(storage ? costs(page.data, storage) : []), payer(page),
+    earlyExpiry(page.data), ...(deed.after ?? []), storage && tried(storage, deed),
+    ['You sign as', signer(deed), session && 'With a session key.']])}
+    ${state.step === 'done' ? receipt(state.result, deed) : form(page)}
+    ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
+    ${transaction && allFields(wire.actions, deed.actions
+      ?? [{ ...deed.action, reason: state.reason ?? '' }])}
+    ${terminal(...commands)}
+    ${deed.file && folded('The file for it', html`<code>${deed.file}</code>`)}</div>`;
+}

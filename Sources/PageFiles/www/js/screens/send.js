@@ -1,0 +1,26 @@
+// A form to send tokens.
+
+import { addressNamed, asking, chain, field, getMine, goTo, inUnits, parseField, reading, select }
+  from '../kit.js';
+import { parsePositiveAmount } from '../client/numbers.js';
+
+export const load = () => getMine();
+
+export function view({ data: account, query }) {
+  const assets = account?.balances.map((each) =>
+    [each.asset, `${inUnits(each.amount, each)} that are free`]) ?? [];
+  const review = reading((typed) => {
+    const unit = account?.balances.find(({ asset }) => String(asset) === typed.get('asset'));
+    parseField(typed, 'amount', parsePositiveAmount, unit ?? chain);
+    typed.set('to', addressNamed(typed.get('to')));
+    goTo('do/send', typed);
+  });
+  return asking('Send', '', review, [
+    field({ name: 'to', label: 'To', required: true, value: query.get('to'),
+      hint: 'An address, or a name that this page knows' }),
+    select('asset', 'Out of', assets),
+    field({ name: 'amount', label: 'How much', required: true, mode: 'decimal',
+      value: query.get('amount') }),
+    field({ name: 'memo', label: 'A note', max: 200, isProse: true,
+      hint: 'Everybody sees it. You may leave it empty.' })]);
+}

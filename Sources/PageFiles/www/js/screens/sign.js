@@ -1,0 +1,212 @@
+// A transaction that several people sign. It comes in a file or a link, and all that is shown of it
+// is read from its bytes.
+
+import { allFields } from '../components/details.js';
+import { atPrice, splitStorageCosts } from '../client/fees.js';
+import { intents, likeness } from '../components/intents.js';
+import { Problem, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
+  field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
+  lie, link, pageProblem, paragraphs, save, small, terminal, terms, trouble, userText }
+  from '../kit.js';
+import { reserveLane, withLaneLock } from '../client/lanes.js';
+import { outcomeNotice, outcomeOfFile } from '../client/outcome.js';
+import { contractWarning } from '../components/recipients.js';
+import { keyShown, learnKeys, rightsOf, signersShown } from '../components/rights.js';
+import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../client/signers.js';
+import { blockTime, bytesOf, linkTo, messageOf, send, setsOf, signWith, simulate, useful }
+  from '../client/transaction.js';
+import * as wire from '../client/wire.js';
+import { receipt, storageRows } from './review.js';
+
+/** Adds what a file has to what is there. */
+async function take({ state }, text) {
+  let file;
+  try {
+    file = readFile(text(), chain);
+  } catch ({ message }) {
+    throw pageProblem('file', 'This page cannot read it, and does not sign it.', message);
+  }
+  if (`${bytesOf(state.transaction ??= file.transaction)}` !== `${bytesOf(file.transaction)}`) {
+    throw pageProblem('other_transaction', 'This file has another transaction.');
+  }
+  const message = await messageOf(file.transaction);
+  for (const each of file.signatures) {
+    if (!each || !await isGenuine(each, message)) state.dropped.push(each);
+    else if (!among(state.signatures, each)) state.signatures.push(each);
+  }
+}
+
+/**
+ * The dry run comes first, so that the outcome explains a sequence number that it finds used.
+ * @param {import('../client/outcome.js').Transaction} transaction
+ */
+async function standing(transaction) {
+  const simulation = await simulate(transaction);
+  const status = await get('status');
+  const outcome = await outcomeOfFile(transaction, status);
+  return { simulation, status, outcome };
+}
+
+export async function load(page) {
+  const { state, query } = page;
+  if (!hasCrypto) throw pageProblem('plain', 'Without encryption this page cannot sign.');
+  if (!state.signatures) {
+    Object.assign(state, { signatures: [], dropped: [], attempts: 0 });
+    if (query.has('file')) {
+      await take(page, () => new TextDecoder().decode(fromBase64(query.get('file'))))
+        .catch((problem) => { state.problem = problem; });
+    }
+  }
+  const { transaction, signatures } = state;
+  if (!transaction || state.isBusy || state.result) return page.data ?? null;
+  const { sender, feePayer, actions } = await learnKeys(transaction);
+  // A submission attempt invalidates the cached status.
+  return { ...await page.recall(`facts${state.attempts}`, async () => ({
+    ...await standing(transaction), pace: await blockTime(),
+    warning: await contractWarning(actions.flatMap((each) =>
+      (each.type === 'transfer' ? { recipient: each.to } : each.actions ?? []))),
+    alike: await Promise.all(actions.filter(({ to }) => to).slice(0, 8).map(({ to }) =>
+      likeness(sender, to))),
+  })),
+  sets: await setsOf(transaction, await rightsOf(sender), feePayer && await rightsOf(feePayer),
+    [...await learnKeys(signatures), ...keyring]) };
+}
+
+/** Does something, and lets the address of the page have all signatures. */
+const doing = (page, act) => async (typed) => {
+  const { state } = page;
+  page.set({ isBusy: true, problem: null });
+  try {
+    await act(typed);
+    history.replaceState(null, '', linkTo(state.transaction, state.signatures));
+  } catch (problem) {
+    if (!(problem instanceof Problem)) throw problem;
+    state.problem = problem;
+  }
+  page.set({ isBusy: false });
+  await page.reload();
+  document.getElementById('result')?.focus();
+};
+
+const upload = (page, text) => form(doing(page, async (typed) => {
+  const content = await typed.get('file').slice(0, 1 << 19).text();
+  await take(page, () => content);
+}), text, field({ name: 'file', label: 'The file', type: 'file', required: true }), 'plain');
+
+/**
+ * Repeats the dry run first: a transaction that fails in a block uses up everyone's signatures.
+ * @param {{state: Record<string, any>, data: Record<string, any>}} page
+ * @param {Uint8Array} bytes the signed transaction
+ */
+async function submit({ state, data }, bytes) {
+  state.attempts += 1;
+  const { simulation } = Object.assign(data, await standing(state.transaction));
+  if (simulation.code !== 'ok') throw pageProblem('dry_run', 'Not submitted: the dry run failed.');
+  try {
+    state.result = await send(bytes);
+  } catch (problem) {
+    // Another signer may have submitted a copy in the meantime.
+    Object.assign(data, await standing(state.transaction));
+    throw problem;
+  }
+}
+
+function acts(page) {
+  const { state, data: { sets, simulation, outcome } } = page;
+  const { transaction, signatures } = state;
+  const [own, chosen] = [useful(keyring, sets, signatures), choose(signatures, sets)];
+  const bytes = bytesOf(transaction);
+  const main = (text, act, isOff) => html`<button class="button" @click="${doing(page, act)}"
+    ?disabled="${isOff || state.isBusy || contact.isLost || lie}">${text}</button>`;
+  const ready = simulation.code === 'ok' ? 'Anybody can send it.'
+    : 'You can send it once its dry run succeeds.';
+  const progress = chosen ? `Enough keys have signed. ${ready}`
+    : own.length ? 'Your signature is missing.'
+      : 'Give the file or the link to those who are missing.';
+  return [html`<p role="status">${!outcome && progress}</p>
+    <p class="row">${chosen ? main('Send it', () => submit(page, withSignatures(bytes, chosen)),
+    simulation.code !== 'ok') : own.length > 0 && main('Sign', async () => {
+    await withLaneLock(async () => reserveLane(transaction, page.data.status));
+    for (const key of own) signatures.push(...await signWith([key], transaction));
+  })}${button('Save the file', () =>
+    save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
+    ${copy(linkTo(transaction, signatures), 'Copy the link', 'plain')}</p>`,
+  small('A signature cannot be taken back. It counts until the end above.'),
+  folded('Add the signatures of another file', upload(page, 'Add them'))];
+}
+
+/** Rows for the conditions under which the transaction is still valid. */
+function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pace }) {
+  const lastBlockMs = status.timeMs + (validUntil - status.height) * pace;
+  const expired = (validUntil <= status.height || expiresAtMs <= status.timeMs)
+    && 'This deadline has passed.';
+  const estimate = lastBlockMs < expiresAtMs ? ` (about ${date(lastBlockMs)})` : '';
+  return [
+    expiresAtMs == null
+      ? ['Expires', `after block ${validUntil}`, expired || `About ${date(lastBlockMs)}`]
+      : ['Expires', date(expiresAtMs),
+        expired || `Or after block ${validUntil}${estimate}, if that comes first.`],
+    rightsVersion != null && ['Rights version', String(rightsVersion),
+      'A later key change, guardian change or session key revocation can invalidate this file.'],
+  ];
+}
+
+/**
+ * A transaction file carries only the hashes of a proposal's attachments.
+ * @param {{type: string}[]} actions
+ * @param {{events: {type: string, proposal?: number}[]}} result
+ */
+function uploadReminder(actions, { events }) {
+  const submitted = events.find(({ type }) => type === 'proposalSubmitted');
+  return submitted && actions.some(({ type }) => type === 'proposeWithDocuments')
+    && caution('care', 'Voters need the attachments.',
+      link(`proposals/${submitted.proposal}`, 'Upload them on the proposal’s page'));
+}
+
+export function view(page) {
+  const { state, data } = page;
+  const { transaction, signatures, dropped, problem, result } = state;
+  const failure = problem && html`<div id="result" tabindex="-1">${problem.outcome
+    ? outcomeNotice(problem.outcome) : trouble(problem)}</div>`;
+  if (!data) {
+    return column(heading('Sign together', 'Open a transaction that needs several keys.'),
+      upload(page, 'Open it'), failure);
+  }
+  const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
+  const { simulation, sets, outcome } = data;
+  const summary = [['The account', inFull(sender)], ...intents(actions),
+    memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
+  const details = allFields(wire.transaction, transaction);
+  const strangers = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
+  const ignored = dropped.length + strangers.length > 0 && caution('care',
+    'Some signatures are left out.', '',
+    [dropped.map((each) => (each ? keyShown(each, 'is not valid') : small('One cannot be read.'))),
+      strangers.map((each) => keyShown(each, 'has no say in this'))]);
+  const notice = outcome && !result && outcomeNotice(outcome);
+  // A pending transaction can still be replaced, and a sequence number executes only once.
+  if (notice && outcome.state !== 'pending') {
+    return column(heading('Shared transaction'),
+      html`<div id="result" tabindex="-1">${notice}</div>`, terms(summary),
+      dropped.length > 0 && ignored, details);
+  }
+  const storage = splitStorageCosts(simulation.events ?? [], transaction, chain);
+  const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
+    : [icon('ring', 'care'), ' has not signed']);
+  return column(heading('Sign together'), notice, data.warning, terms([
+    ...summary, ...data.alike,
+    ['It costs', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
+    ...storageRows(storage),
+    simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
+      && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
+    ...preconditions(transaction, data),
+    ['The chain tried it', simulation.code === 'ok' ? [small('Dry run only:'),
+      paragraphs(storage.events.map(eventText)),
+      simulation.proposals.map(({ dryRun }) => changes(dryRun))]
+      : trouble({ ...simulation, message: simulation.error }),
+    simulation.code === 'ok' && !result && [icon('seal', 'good'), ' It works now.']],
+    ...sets.map((set) => [set.role, signersShown(set, mark)]),
+  ]), ignored, failure, result ? receipt(result, { done: 'It is done',
+    next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
+  result && uploadReminder(actions, result),
+  details, terminal('tx sign FILE --key KEY', 'tx submit FILE'));
+}

@@ -1,0 +1,45 @@
+// One transaction: what was asked for, and what became of it.
+
+import { chain, column, date, eventText, folded, get, heading, html, icon, link, listed, mono,
+  paragraphs, terminal, terms, trouble, userText, who } from '../kit.js';
+import { outcomeNotice, outcomeOfHash, states } from '../client/outcome.js';
+
+export const title = () => 'Transaction';
+
+export async function load({ id, data }) {
+  if (data?.height) return data;
+  try {
+    return await get(`txs/${id}`);
+  } catch (problem) {
+    if (![404, 410].includes(problem.status)) throw problem;
+    const { hash, ...outcome } = await outcomeOfHash(id);
+    return { outcome: { ...outcome, hash: hash === id ? null : hash } };
+  }
+}
+
+/** An action as it was sent, field by field. */
+const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify(fields))}`;
+
+export function view({ id, data: transaction }) {
+  if (transaction.outcome) {
+    return column(heading('Transaction', mono(id)), outcomeNotice(transaction.outcome));
+  }
+  const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,
+    hint, code, expiresAtMs, rightsVersion } = transaction;
+  const [tone, name, text] = states[status === 'ok' ? 'succeeded' : status];
+  return html`${heading(html`<span class="${tone || 'good'}">${icon(name)}</span> ${text}`,
+    html`A transaction of ${who(sender)}.`)}
+    ${error && trouble({ message: error, hint, code })}
+    ${terms([
+    height && ['Block', link(`blocks/${height}`, height)],
+    events.length && ['What happened', paragraphs(events.map(eventText))],
+    ['It cost', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
+    feePayer && ['Paid by', who(feePayer)],
+    expiresAtMs != null && ['Expiry', date(expiresAtMs)],
+    rightsVersion != null && ['Rights version', String(rightsVersion)],
+    memoText && ['Note', userText(memoText)],
+    ['Hash', mono(hash)],
+  ])}
+    ${folded('What exactly was signed', listed('stack', actions, plain))}
+    ${terminal(`tx show ${hash}`)}`;
+}

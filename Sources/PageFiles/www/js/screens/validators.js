@@ -1,0 +1,200 @@
+// Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
+// it, what it did, and whether stake is safe there.
+
+import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get,
+  getMine, goTo, heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono,
+  nativeOf, note, numbered, paragraphs, parseField, part, percent, proven, quiet, reading, section,
+  select, small, soft, sure, table, terminal, terms, time, times, lookalikeWarning,
+  validatorOption } from '../kit.js';
+import { chainNow } from '../client/clock.js';
+import { eligibleVotes, stakeVotes } from '../client/governance.js';
+import { parsePositiveAmount } from '../client/numbers.js';
+import { ballots } from './account.js';
+
+const epochsShown = 30;
+/** Of more than these the page shows this epoch and the last one: each takes two questions. */
+const knownMax = 40;
+
+const power = ({ seat }) => (seat ? part(seat.power, seat.totalPower) : 0);
+
+const pastOf = (operator) => gather({
+  past: get(`validators/${operator}/uptime`, { limit: epochsShown }),
+  votes: get(`accounts/${operator}/votes`, { limit: 20 }),
+});
+
+/** What validators did in the past changes little, so a visit asks once. */
+async function learnPast(validators, decided) {
+  const known = [...validators].sort((one, other) => power(other) - power(one)).slice(0, knownMax);
+  return new Map(await Promise.all(known.map(async ({ operator }) => {
+    const { past, votes } = await pastOf(operator);
+    return [operator, { past, answers: decided.map(({ id }) =>
+      votes.items.find(({ proposal }) => proposal === id)?.weights) }];
+  })));
+}
+
+export async function load({ state, recall }) {
+  const [validators, staking, proposals, account] = await Promise.all([
+    recall('validators', () => learnValidators((path, query) =>
+      proven(path, query, check.validators))),
+    get('staking'), recall('proposals', () => get('gov/proposals', { limit: 20 }), 'gov'),
+    getMine(),
+  ]);
+  const decided = proposals.items.filter(({ tally }) => tally.ballots).slice(0, 5);
+  state.past ??= await learnPast(validators, decided);
+  const rows = validators.map((validator) =>
+    Object.assign(validator, { answers: [] }, state.past.get(validator.operator)));
+  return { rows, staking, free: nativeOf(account) };
+}
+
+/** What it did of what was its turn, over all epochs that are known. */
+function presence({ past, uptime, lastUptime }) {
+  const series = past?.items ?? [lastUptime, uptime].filter(Boolean);
+  const sum = (name) => series.reduce((total, epoch) => total + epoch[name], 0);
+  return { series, done: sum('done'), expected: sum('expected'),
+    value: part(sum('done'), sum('expected')) };
+}
+
+function strip(validator) {
+  const { series, done, expected, value } = presence(validator);
+  if (!expected) return html`<span class="soft">Not yet</span>`;
+  const from = epochsShown - series.length;
+  return html`<span class="strip"><svg viewBox="0 0 149 20" preserveAspectRatio="none"
+    aria-hidden="true">${series.map((epoch, index) => {
+    const share = part(epoch.done, epoch.expected);
+    const height = epoch.expected ? Math.max(3, 20 * share) : 0;
+    return html`<rect x="${5 * (from + index)}" width="4" y="${20 - height}" height="${height}"
+      class="${share < 0.5 ? 'down' : share < 0.95 ? 'part' : ''}"/>`;
+  })}</svg><span class="${value < 0.95 ? 'care' : ''}">${percent(done, expected)}</span></span>`;
+}
+
+const record = (answers) => html`<ul class="record">${answers.map((weights) => {
+  const [tone, letter, text] = weights ? [mainAnswer(weights), mainAnswer(weights)[0].toUpperCase(),
+    answerText(weights)] : ['none', '–', 'did not vote'];
+  return html`<li class="${tone}" title="${text}"><span aria-hidden="true">${letter}</span><span
+    class="hear">${text}</span></li>`;
+})}</ul>`;
+
+const standings = { candidate: 'not elected', jailed: 'barred for now', leaving: 'leaving' };
+
+/** What the table can be sorted by. */
+const measures = {
+  Power: power, 'Stake behind it': ({ bonded }) => Number(bonded),
+  'Keeps of earnings': ({ commission }) => commission, 'Was there': (row) => presence(row).value,
+};
+
+function columns({ state, set }, most) {
+  const sort = (column) => set({ column, isDown: state.column !== column || !state.isDown });
+  const choose = (operator) => {
+    set({ chosen: operator });
+    document.getElementById('amount').focus();
+  };
+  return [
+    ['Name', ({ operator, moniker, status }) => html`${quiet(`validators/${operator}`,
+      bdi(moniker))} <span class="small care">${standings[status]}</span>
+      ${lookalikeWarning(operator)}`],
+    ['Power', (row) => html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
+      width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
+      ? sure(row, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
+    ['Stake behind it', (row) => sure(row, chain.staked(row.bonded)), 'n'],
+    ['Keeps of earnings', ({ commission }) => `${commission / 100}%`, 'n'],
+    ['Was there', strip], ['Last votes', ({ answers }) => record(answers)],
+    ['', ({ operator, moniker }) => button(html`Stake<span class="hear"> with ${moniker}</span>`,
+      () => choose(operator), 'plain slim')],
+  ].map(([name, cell, tone]) => [name, cell, tone,
+    measures[name] && html`<button type="button" @click="${() => sort(name)}">${name}</button>`,
+    state.column === name && (state.isDown ? 'descending' : 'ascending')]);
+}
+
+function consequences({ exit, nextElection }, { moniker, commission }) {
+  const until = ({ atMs }) => Math.max(0, atMs - chainNow());
+  return html`<aside class="panel"><h2 class="small soft">What follows</h2>${times([
+    ['now', 'Now', 'It is staked', `It counts in ${eligibleVotes(chain, { nextElection })}`],
+    ['', duration(until(nextElection.expected)), 'It earns', html`From the next election on.
+      ${bdi(moniker)} takes a commission of ${commission / 100}%`],
+    ['', duration(until(exit.free)), 'To get it back',
+      'From the day you leave; you can leave any day'],
+  ])}${note('care small', 'alert', html`If ${bdi(moniker)} cheats, or
+    did and it is found out now, you lose part or all of it.`)}</aside>`;
+}
+
+function stakeForm({ data: { staking, free }, state, set }, rows) {
+  const chosen = rows.find(({ operator }) => operator === state.chosen)
+    ?? rows.find(({ status }) => status === 'active') ?? rows[0];
+  if (!chosen) return '';
+  const choose = ({ target }) => set({ chosen: target.value });
+  const review = reading((typed) => {
+    parseField(typed, 'amount', parsePositiveAmount, chain);
+    goTo('do/delegate', typed);
+  });
+  return html`<div class="two">${section('stake', html`Stake with
+    ${bdi(chosen.moniker)}`, form(review, 'Review my stake',
+      html`<div class="thirds halves">${select('validator', 'Validator',
+        rows.map(validatorOption), chosen.operator, choose)}
+        ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
+    required: true,
+    hint: me ? `${chain.has(free)} available. Leave a little for fees.`
+      : 'You need a wallet first' })}</div>`),
+  soft(`Your ${chain.symbol} stay yours. Stake earns, and ${stakeVotes(chain)}.`))}
+    ${consequences(staking, chosen)}</div>`;
+}
+
+export function view(page) {
+  const { state, data: { rows } } = page;
+  state.column ??= 'Power';
+  state.isDown ??= true;
+  const value = measures[state.column];
+  const sorted = [...rows].sort((one, other) =>
+    (state.isDown ? 1 : -1) * (value(other) - value(one)));
+  const most = Math.max(...rows.map(power));
+  return html`${heading('Validators',
+    'They make the blocks. Your stake decides who does, and earns with them.')}
+    <section aria-label="Compare">${table(columns(page, most), sorted,
+      html`<caption>${rows.length} validators, and what they did in the last epochs</caption>`)}
+      ${small(`Power: its part of the signatures on blocks. Keeps: the part of your
+        earnings that goes to its operator. Presence and votes are by the word of this
+        node.`)}</section>
+    ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
+}
+
+export async function loadOne({ id }) {
+  const validator = await proven(`validators/${id}`, {}, (answer, state) =>
+    check.validators({ items: [answer] }, state));
+  return Object.assign(validator, await pastOf(validator.operator));
+}
+
+/** Its own site, where that is one that a browser may open. */
+function site(text) {
+  if (!URL.canParse(text) || new URL(text).protocol !== 'https:') return bdi(text);
+  return html`<a href="${text}" rel="noopener noreferrer nofollow">${bdi(text)}</a>`;
+}
+
+const warnings = ({ absence, jail, offences }) => [
+  absence && caution('care', absence.message, absence.advice),
+  jail && caution('care', html`It is barred until ${time(jail.untilMs)} at least.`),
+  offences.length > 0 && caution('bad', 'It has signed two ways.', '', offences.map(
+    ({ height, timeMs }) => small(html`Proven in ${numbered('block', height)},
+      ${instant(timeMs)}`))),
+];
+
+export function viewOne({ data: validator }) {
+  const { moniker, operator, seat, nextSeat, bonded, selfBond, commission, rise, website, contact,
+    publicKey, votes } = validator;
+  return html`${heading(bdi(moniker), lookalikeWarning(operator),
+    link('validators', 'All validators'), html`
+      <p class="row">${link('validators', 'Stake', 'button')}
+        ${link(`accounts/${operator}`, 'Its account', 'button plain')}</p>`)}
+    ${warnings(validator)}
+    ${terms([
+    ['Power', seat ? html`${sure(validator, percent(seat.power, seat.totalPower))} of all`
+      : nextSeat ? 'From the next epoch on' : 'None now'],
+    ['Stake behind it', sure(validator, chain.staked(bonded)),
+      `${chain.staked(selfBond)} are its own.`],
+    ['Keeps of earnings', `${commission / 100}%`,
+      rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)} on`],
+    ['Was there', strip(validator)],
+    ['Run by', [inFull(operator), paragraphs([website && site(website), contact && bdi(contact)])]],
+    ['Signs with', mono(publicKey)],
+  ])}
+    ${ballots('How it voted', votes)}
+    ${terminal(`validator status ${operator}`)}`;
+}

@@ -1,0 +1,247 @@
+// The accounts of this browser: what one has, or the first visit with who could cheat, the words,
+// and the comparison with the paper. Words and seed live in the visit alone and are gone when one
+// leaves the page.
+
+import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded, forgetKey, form,
+  fromHex, hasCrypto, heading, html, icon, keepKey, keyring, link, listed, mayEvictKeys, me,
+  nativeOf, openAccounts, renameKey, save, sealed, section, shell, short, small, soft,
+  unsealed } from '../kit.js';
+import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
+import { keyShown, keysOf, rightsOf } from '../components/rights.js';
+import { among } from '../client/signers.js';
+import * as account from './account.js';
+import { discoveryNotice, findAccounts } from './discover.js';
+
+export const title = () => 'Wallet';
+
+const search = ({ recall }) =>
+  recall(`search${accounts.map(({ id }) => id)}`, () => findAccounts(keyring));
+
+export async function load(page) {
+  const canKeep = hasCrypto && await canKeepKeys();
+  const isMaking = !me || page.query.has('new') || page.state.step;
+  return { canKeep, mayEvict: await mayEvictKeys(), found: await search(page),
+    own: !isMaking && await account.load({ ...page, id: me.address }) };
+}
+
+const cannot = () => html`${heading('This page cannot hold a wallet', hasCrypto
+  ? 'This browser keeps no keys: it is too old, or this is a private window.'
+  : `It came to you without encryption, so that anybody on the way could have changed it. Browsers
+    then let it neither sign nor check.`)}
+  ${section('instead', 'What you can do', html`<p>Open it by an address that begins with
+    <b>https</b>. If the node is yours, a tunnel to its machine does it as well; then the page is at
+    localhost:7070.</p>
+    ${shell(`ssh -L 7070:localhost:7070 ${location.hostname}`)}
+    <p>Everything can be read here all the same.</p>`)}`;
+
+function settings(page) {
+  const change = async (done) => {
+    await done;
+    await openAccounts();
+    page.state.isForgetting = false;
+    await page.reload();
+  };
+  return section('own', 'Wallets in this browser', html`${listed('voices', accounts,
+    ({ id, name, address }) => html`<b>${bdi(name)}</b>
+      <p class="code">${short(address)}</p>
+      ${id === me.id ? html`<span class="soft">In use</span>`
+        : button('Use it', () => change(actAs(id)), 'plain slim')}`)}
+    ${account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
+    <p class="row">${account.links({ 'wallet?new': 'Add another', 'keys/use': 'Act for an account',
+    discover: 'Find my accounts', 'keys/group': 'Make a group', sign: 'Sign a file',
+    book: 'Address book' })}
+      ${button('Remove this one', () => (me.publicKey ? page.set({ isForgetting: true })
+    : change(forgetKey(me.id))), 'plain slim')}</p>
+    ${page.state.isForgetting && caution('care', 'Are its 24 words on paper?',
+      `Without them or a backup file the key of ${me.name} is gone for good, for every account
+        that it signs for.`,
+      button('Remove it from this browser', () => change(forgetKey(me.id)), 'slim'))}
+    <h3>Keys in this browser</h3>${small('They are public. Others can add them to accounts.')}
+    ${keyring.map((key) => keyShown(key,
+    key.credential && button('Forget it', () => change(forgetKey(key.id)), 'plain slim')))}`);
+}
+
+/** @param {{data: {mayEvict: boolean}}} page */
+const evictionWarning = ({ data }) => data.mayEvict && caution('care small',
+  'This browser may delete your wallet.', `It has not granted persistent storage. Safari deletes
+  site data after 7 days without a visit, and other browsers when disk space is low. Keep your
+  recovery phrase and account addresses on paper.`);
+
+export function view(page) {
+  const { canKeep, own, found } = page.data;
+  if (!canKeep) return cannot();
+  if (!own) return newWallet(page);
+  // Third parties can trigger this notice, so it only comes first if the account looks empty.
+  const [notice, isEmpty] = [discoveryNotice(found), nativeOf(own.account) === '0'];
+  return [account.view({ ...page, id: me.address, data: own },
+    [isEmpty && notice, evictionWarning(page)]), !isEmpty && notice, settings(page)];
+}
+
+const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
+const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
+
+function go(page, step, change) {
+  page.set({ step, wrong: {}, ...change });
+  document.getElementById('step')?.focus();
+}
+
+/** Three places of the 24, each from another part. */
+const asked = () => [0, 8, 16].map((from) => from + Math.floor(Math.random() * 8));
+
+/**
+ * Whether the account's keys were changed to ones that this browser does not have.
+ * @param {string} address
+ */
+async function isRotatedAway(address) {
+  const { keys } = await keysOf(await rightsOf(address), keyring);
+  return !keys.some((key) => among(keyring, key));
+}
+
+async function keep(page, name, seed) {
+  await actAs(await keepKey(name, seed));
+  const isReplaced = await isRotatedAway(me.address).catch(() => false);
+  go(page, 'ready', { seed, isReplaced, words: null, found: await search(page) });
+}
+
+const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1">${title}</h2>
+  ${soft(text)}</div>`;
+
+const naming = (value) =>
+  field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.', value });
+
+/** No page protects from the node that serves it, and nobody should find that out too late. */
+function trust(page) {
+  const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
+  return html`${isOwnMachine
+    ? html`<p>${icon('check')} This page comes from a program on this very machine.</p>`
+    : caution('care', `The operator of ${location.host} could change this page and take your
+      words.`,
+      `No page protects from the node that serves it. If you do not know these people, keep your
+      key in a program of your own:`,
+      shell('althing keys new wallet'))}
+    <p class="row">${button('Make a new wallet', start, '')}
+      ${button('I have 24 words already', () => go(page, 'open'))}
+      ${link('keys/use', 'Act for an account', 'button plain')}</p>`;
+}
+
+function write(page) {
+  const { words, isHidden } = page.state;
+  const hide = () => page.set({ isHidden: !isHidden });
+  return html`${head('Write down these 24 words, in this order', `They are your wallet. With them
+    you can open it on any device, with this page or without it.`)}
+    <ol class="${isHidden ? 'words veil' : 'words'}">${words.map((word) =>
+      html`<li>${word}</li>`)}</ol>
+    <p class="row">${button('I wrote them down',
+    () => go(page, 'compare', { isHidden: false }), '')}
+      ${button(isHidden ? 'Show the words' : 'Hide the words', hide)}</p>`;
+}
+
+function compare(page) {
+  const { words, asked: places, wrong } = page.state;
+  const check = async (typed) => {
+    const mistakes = places.map((place) => [place, typed.get(`word${place}`).trim().toLowerCase()])
+      .filter(([place, word]) => word !== words[place])
+      .map(([place, word]) =>
+        [place, word ? 'Not this one. Look at your paper' : 'Type this word']);
+    if (!mistakes.length) {
+      await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
+      return;
+    }
+    page.set({ wrong: Object.fromEntries(mistakes) });
+    document.querySelector('[aria-invalid="true"]').focus();
+  };
+  return html`${head('Compare three of them with your paper',
+    'A wrong letter is found now, not in a year.')}
+    ${form(check, 'Compare', [html`<div class="thirds">${places.map((place) =>
+      field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>`,
+    naming(`wallet${accounts.length ? accounts.length + 1 : ''}`)],
+    '', button('Show the words again', () => go(page, 'write')))}`;
+}
+
+/** A file kept apart from its password is a second paper. */
+function backup(page) {
+  const { seed, wrong } = page.state;
+  const seal = async (typed) => {
+    const password = typed.get('password');
+    page.set({ wrong: password.length < 10
+      ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {} });
+    if (page.state.wrong.password) return;
+    save(`${me.name}.althing-wallet`, await sealed(me.name, seed, password));
+  };
+  return folded('Save an encrypted copy besides', form(seal, 'Save the file', field({
+    label: 'A password for the file', name: 'password', type: 'password', wrong: wrong.password,
+    hint: 'The file opens with it alone, on this page.' }), 'plain'));
+}
+
+function ready(page) {
+  const open = () => {
+    page.state.step = null;
+    location.hash = '#/wallet';
+    page.reload();
+  };
+  if (page.state.isReplaced) {
+    return html`${head('This key no longer controls its account', `The account’s keys were changed.
+      Restore a current key before you receive tokens at this address.`)}
+      <p class="code">${me.address}</p><p>${button('Open the wallet', open)}</p>
+      ${discoveryNotice(page.state.found)}`;
+  }
+  return html`${head('Your wallet is ready', 'Put the paper where you keep your passport.')}
+    <div><p class="soft small">Your address: with it people can send you tokens, and nothing
+      else</p><p class="code">${me.address}</p></div>
+    <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
+    ${discoveryNotice(page.state.found)}${evictionWarning(page)}${backup(page)}`;
+}
+
+/** The words or the seed that somebody typed, or the file with its password. */
+async function secretFrom(typed) {
+  const file = typed.get('file');
+  if (file?.size) {
+    const found = await unsealed(await file.text(), typed.get('filePassword')).catch(() => null);
+    return found ?? { wrong: { file: 'This password does not open it, or it is another file.' } };
+  }
+  const text = typed.get('phrase').trim().toLowerCase();
+  if (/^[0-9a-f]{64}$/.test(text)) return { seed: fromHex(text) };
+  const words = wordsIn(text);
+  const phrase = await complaint(words);
+  return phrase ? { wrong: { phrase } } : { seed: await seedOf(words) };
+}
+
+function reopen(page) {
+  const { wrong } = page.state;
+  const open = async (typed) => {
+    const { seed, name, wrong: mistakes } = await secretFrom(typed);
+    if (seed) await keep(page, typed.get('name').trim() || name || 'wallet', seed);
+    else page.set({ wrong: mistakes });
+  };
+  return [head('Open your wallet'), form(open, 'Open it', html`
+      <div class="field"><label for="phrase">Its 24 words</label><textarea id="phrase" name="phrase"
+        rows="4" autocomplete="off" autocapitalize="none" spellcheck="false"
+        aria-invalid="${Boolean(wrong.phrase)}" aria-describedby="phrase-more"></textarea>
+        <span id="phrase-more" class="${wrong.phrase ? 'wrong' : 'hint'}">${wrong.phrase
+          ?? 'With spaces between them'}</span></div>
+      ${folded('I have a backup file', html`<div class="thirds halves">
+        ${field({ label: 'The file', name: 'file', type: 'file', wrong: wrong.file })}
+        ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div>`)}
+      ${naming()}`, '', button('Back', () => go(page, null)))];
+}
+
+const advice = [
+  ['If this device breaks', 'Type the 24 words on another one. Everything is there.'],
+  ['If the paper is lost',
+    'Make a new wallet and give its key to the account now, before the browser deletes its copy.'],
+  ['If both are lost',
+    'Only guardians whom you named before can bring it back. Two papers in two places help.'],
+  ['If somebody asks for the words', 'They want to steal it. Nobody who helps you needs them.'],
+];
+
+function newWallet(page) {
+  const { step } = page.state;
+  const show = { write, compare, ready, open: reopen }[step] ?? trust;
+  return html`<div class="two"><div class="main">${heading('Make a wallet',
+      'For a new wallet, you need three minutes, paper and a pen.', '', html`
+      <ol class="steps">${Object.entries(steps).map(([id, name]) =>
+        html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol>`)}
+    <section>${show(page)}</section></div>
+    <aside class="stack"><h2 class="small soft">Good to know</h2>${advice.map(([title, text]) =>
+      html`<div><h3>${title}</h3>${small(text)}</div>`)}</aside></div>`;
+}
