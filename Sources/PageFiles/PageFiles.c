@@ -29,6 +29,9 @@ static const struct PageFile files[] = {
     {"js/client/attachments.js", (const unsigned char[]){
 #embed "www/js/client/attachments.js" suffix(, 0)
     }},
+    {"js/client/authority.js", (const unsigned char[]){
+#embed "www/js/client/authority.js" suffix(, 0)
+    }},
     {"js/client/bytes.js", (const unsigned char[]){
 #embed "www/js/client/bytes.js" suffix(, 0)
     }},
@@ -125,11 +128,17 @@ static const struct PageFile files[] = {
     {"js/components/dom.js", (const unsigned char[]){
 #embed "www/js/components/dom.js" suffix(, 0)
     }},
+    {"js/components/file-picker.js", (const unsigned char[]){
+#embed "www/js/components/file-picker.js" suffix(, 0)
+    }},
     {"js/components/forms.js", (const unsigned char[]){
 #embed "www/js/components/forms.js" suffix(, 0)
     }},
     {"js/components/intents.js", (const unsigned char[]){
 #embed "www/js/components/intents.js" suffix(, 0)
+    }},
+    {"js/components/outcome.js", (const unsigned char[]){
+#embed "www/js/components/outcome.js" suffix(, 0)
     }},
     {"js/components/parts.js", (const unsigned char[]){
 #embed "www/js/components/parts.js" suffix(, 0)
@@ -146,8 +155,8 @@ static const struct PageFile files[] = {
     {"js/components/say.js", (const unsigned char[]){
 #embed "www/js/components/say.js" suffix(, 0)
     }},
-    {"js/kit.js", (const unsigned char[]){
-#embed "www/js/kit.js" suffix(, 0)
+    {"js/components/verification.js", (const unsigned char[]){
+#embed "www/js/components/verification.js" suffix(, 0)
     }},
     {"js/screens/account.js", (const unsigned char[]){
 #embed "www/js/screens/account.js" suffix(, 0)

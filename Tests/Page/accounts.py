@@ -30,14 +30,15 @@ return Boolean(found);
 PAY_OFTEN = """
 const [to, count, done] = arguments;
 (async () => {
-  const [kit, tools] = await Promise.all([import('./js/kit.js'), import('./js/client/transaction.js')]);
-  const plan = await tools.plan(kit.me.address, [{ type: 'transfer', to, asset: 0, amount: 1 }]);
+  const [api, { me }, tools] = await Promise.all(
+    ['node', 'session', 'transaction'].map((name) => import(`./js/client/${name}.js`)));
+  const plan = await tools.plan(me.address, [{ type: 'transfer', to, asset: 0, amount: 1 }]);
   const hashes = [];
   for (let index = 1; index <= count; index += 1) {
     const bytes = await tools.signed(plan);
     plan.transaction.sequence = Number(plan.transaction.sequence) + 1;
     // A pool takes 64 of a lane.
-    hashes.push((await (index % 50 ? kit.post('txs', bytes) : tools.send(bytes))).hash);
+    hashes.push((await (index % 50 ? api.post('txs', bytes) : tools.send(bytes))).hash);
   }
   return hashes;
 })().then(done, (error) => done(error.message));
@@ -46,20 +47,21 @@ const [to, count, done] = arguments;
 RESERVE_LANES = """
 const [sender, done] = arguments;
 (async () => {
-  const [kit, lanes] = await Promise.all([import('./js/kit.js'), import('./js/client/lanes.js')]);
-  const [account, head] = [await kit.get(`accounts/${sender}`), await kit.get('status')];
+  const [api, lanes] = await Promise.all(
+    ['node', 'lanes'].map((name) => import(`./js/client/${name}.js`)));
+  const [account, head] = [await api.get(`accounts/${sender}`), await api.get('status')];
   for (let count = 0; count < 63; count += 1) {
     const slot = await lanes.slotForFile(account, head, { validUntil: head.height + 100_000 });
     lanes.reserveLane({ ...slot, sender }, head);
-    await kit.sleep(30);
+    await api.sleep(30);
   }
 })().then(done, (error) => done(error.message));
 """
 # An address of this chain that begins like another one.
 LOOKALIKE = """
 const [address, done] = arguments;
-import('./js/kit.js').then((kit) => done(kit.addressText(
-  kit.addressBytes(address).map((byte, index) => (index < 3 ? byte : byte ^ 1)), kit.chain.prefix)));
+import('./js/client/address.js').then(({ addressBytes, addressText }) => done(addressText(
+  addressBytes(address).map((byte, index) => (index < 3 ? byte : byte ^ 1)), address.split('1')[0])));
 """
 
 

@@ -21,7 +21,7 @@ Object.defineProperty(globalThis, 'localStorage', {
   },
 });
 globalThis.location = new URL('http://node.test/');
-globalThis.document = { baseURI: location.href };
+(await import('../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
 globalThis.fetch = async ({ pathname }) => {
   const body = responses[pathname.slice('/v1/'.length)];
   return Response.json(body ?? { code: 'not_found' }, { status: body ? 200 : 404 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module } from './app.mjs';
 
-const { eventText } = await module('kit');
+const { eventText } = await module('components/say');
 const { argumentBytes, argumentsIn } = await module('client/actions');
 
 const emitted = (fields) =>

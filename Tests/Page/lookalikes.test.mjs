@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module, responses } from './app.mjs';
 
-const { inFull, learnValidators } = await module('kit');
+const { learnValidators } = await module('client/session');
+const { inFull } = await module('components/parts');
 
 async function warnings(...names) {
   const items = names.map((moniker, index) => ({ moniker, operator: `operator${index}` }));

@@ -23,10 +23,11 @@ const responses = {
 Object.defineProperty(globalThis, 'navigator', { value: {} });
 Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null } });
 globalThis.location = new URL('http://node.test/');
-globalThis.document = { baseURI: location.href };
+(await import('../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
-const { begin, read } = await import('../../Sources/PageFiles/www/js/kit.js');
+const { begin } = await import('../../Sources/PageFiles/www/js/client/session.js');
+const { read } = await import('../../Sources/PageFiles/www/js/components/forms.js');
 const deeds = await import('../../Sources/PageFiles/www/js/screens/deeds.js');
 await begin();
 

@@ -4,7 +4,10 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fullText, module, responses } from './app.mjs';
 
-const { addressText, chain, date, earlyVoteText } = await module('kit');
+const { addressText } = await module('client/address');
+const { date } = await module('client/format');
+const { chain } = await module('client/session');
+const { earlyVoteText } = await module('components/proposals');
 const deeds = await module('screens/deeds');
 const { stakeVotes } = await module('client/governance');
 const { safety } = await module('components/rights');

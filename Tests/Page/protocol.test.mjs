@@ -2,55 +2,33 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { module, fullText as text } from './app.mjs';
 
-const parameters = [{ name: 'gov.secondCall', value: '0' }];
-const responses = {
-  '/v1/chain': { asset: { symbol: 'alt', decimals: 6 }, parameters },
-  '/v1/treasury': { address: 'alth1treasury' },
-  '/v1/validators': { items: [] },
-};
-Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null } });
-globalThis.document = { baseURI: 'http://node.test/' };
-globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
+const { addressText } = await module('client/address');
+const { concat, digest, integer, toHex } = await module('client/bytes');
+const { roundedStake } = await module('client/format');
+const { chain } = await module('client/session');
+const { verdict } = await module('client/tally');
+const { read } = await module('components/forms');
+const { secondCallNotice } = await module('components/proposals');
+const { effects, eventText } = await module('components/say');
+const { content, contentBytes } = await module('client/actions');
+const { decoded, encoded } = await module('client/codec');
+const fees = await module('client/fees');
+const answers = await module('client/light/answers');
+const { ProvenState } = await module('client/light/state');
+const protocol = await module('client/protocol');
+const wire = await module('client/wire');
 
-const [
-  kit,
-  { decoded, encoded },
-  wire,
-  { content, contentBytes },
-  protocol,
-  fees,
-  { ProvenState },
-] = await Promise.all(
-  [
-    'kit',
-    'client/codec',
-    'client/wire',
-    'client/actions',
-    'client/protocol',
-    'client/fees',
-    'client/light/state',
-  ].map((name) => import(`../../Sources/PageFiles/www/js/${name}.js`)),
-);
-await kit.begin();
+chain.parameters = [{ name: 'gov.secondCall', value: '0' }];
 
-const account = kit.addressText(new Uint8Array(32).fill(0xaa), 'alth');
+const account = addressText(new Uint8Array(32).fill(0xaa), 'alth');
 const ratio = (numerator, denominator) => ({ numerator, denominator });
 const chainWith = (values) => ({ parameter: (name) => values[name] });
 const versionTwo = chainWith({ 'contracts.byteDeposit': '0' });
 
-function markup(value) {
-  if (Array.isArray(value)) return value.map(markup).join('');
-  if (value?.strings) return String.raw({ raw: value.strings }, ...value.values.map(markup));
-  return value == null || value === false ? '' : String(value);
-}
-const text = (value) =>
-  markup(value)
-    .replace(/<[^>]*>/g, '')
-    .replace(/\s+/g, ' ');
-
 function assertEncoding(type, value, suffix) {
-  const hex = kit.toHex(encoded(type, value));
+  const hex = toHex(encoded(type, value));
   assert.ok(hex.endsWith(suffix.replaceAll(' ', '')), hex);
   assert.deepEqual(decoded(type, hex, 'alth'), value);
   return hex;
@@ -88,10 +66,7 @@ test('a relative schedule has a prefix, and is described without rounding', () =
     tranches,
     'aa 0000000000000000 02 0101 0300000000000000 0400000000000000',
   );
-  assert.match(
-    text(kit.effects({ actions: tranches })),
-    /sets 0.000004 ALT .* 3 milliseconds after/,
-  );
+  assert.match(text(effects({ actions: tranches })), /sets 0.000004 ALT .* 3 milliseconds after/);
   const actions = stream({
     kind: 'relativeLinear',
     amount: 1,
@@ -100,15 +75,15 @@ test('a relative schedule has a prefix, and is described without rounding', () =
     endAfterMs: 60 * 3_600_000,
   });
   assert.match(
-    text(kit.effects({ actions })),
+    text(effects({ actions })),
     /from execution until 2 days 12 hours after execution\./,
   );
 });
 
 test('only version 3 binds changes of rights to a version', () => {
-  assert.deepEqual([chainWith({}), versionTwo, kit.chain].map(protocol.protocolVersion), [1, 2, 3]);
-  assert.ok(protocol.needsRightsVersion(kit.chain, [{ type: 'grantSession' }]));
-  assert.ok(!protocol.needsRightsVersion(kit.chain, [{ type: 'revokeSession' }]));
+  assert.deepEqual([chainWith({}), versionTwo, chain].map(protocol.protocolVersion), [1, 2, 3]);
+  assert.ok(protocol.needsRightsVersion(chain, [{ type: 'grantSession' }]));
+  assert.ok(!protocol.needsRightsVersion(chain, [{ type: 'revokeSession' }]));
   assert.ok(!protocol.needsRightsVersion(versionTwo, [{ type: 'setAuthority' }]));
 });
 
@@ -129,11 +104,11 @@ test('upgrades default to a timed window, which never shows epoch 0', () => {
     type: 'integer',
     required: true,
   }));
-  const read = (chain) => kit.read(protocol.proposalFields(chain, fields), new Map(), '0', []);
-  assert.deepEqual(read(kit.chain), { firstEpoch: 0, lastEpoch: 0 });
-  assert.throws(() => read(versionTwo), /required/);
+  const parse = (chain) => read(protocol.proposalFields(chain, fields), new Map(), '0', []);
+  assert.deepEqual(parse(chain), { firstEpoch: 0, lastEpoch: 0 });
+  assert.throws(() => parse(versionTwo), /required/);
   const event = { type: 'upgradePostponed', proposal: 1, firstEpoch: 7, lastEpoch: 0 };
-  assert.match(text(kit.eventText(event)), /from epoch 7$/);
+  assert.match(text(eventText(event)), /from epoch 7$/);
 });
 
 test('congestion is outbid by an eighth, and never lowers a fee', () => {
@@ -143,22 +118,22 @@ test('congestion is outbid by an eighth, and never lowers a fee', () => {
 });
 
 test('storage costs are labelled and listed once', async () => {
-  const deposits = kit.addressText(await kit.digest('alt.module.v1', [8, 0]), 'alth');
+  const deposits = addressText(await digest('alt.module.v1', [8, 0]), 'alth');
   const transfer = (from, to) => ({ type: 'transferred', from, to, asset: 0, amount: '4' });
-  const events = [transfer(account, deposits), transfer(account, kit.chain.treasury)];
+  const events = [transfer(account, deposits), transfer(account, chain.treasury)];
   const split = (type) =>
-    fees.splitStorageCosts(events, { sender: account, actions: [{ type }] }, kit.chain);
+    fees.splitStorageCosts(events, { sender: account, actions: [{ type }] }, chain);
   assert.deepEqual(split('transfer'), { deposit: 4n, fee: 0n, events: [events[1]] });
   assert.deepEqual(split('setAuthority'), { deposit: 4n, fee: 4n, events: [] });
-  assert.match(text(kit.eventText(events[0])), /paid a storage deposit/);
-  assert.match(text(kit.eventText(transfer(deposits, account))), /was released/);
+  assert.match(text(eventText(events[0])), /paid a storage deposit/);
+  assert.match(text(eventText(transfer(deposits, account))), /was released/);
 });
 
 test('share rounding does not look like a lost token, but a real shortfall does', () => {
-  assert.equal(kit.roundedStake('1999999999', 6), '2,000');
-  assert.equal(kit.roundedStake('4999999', 6), '5');
-  assert.equal(kit.roundedStake('1999800000', 6), '1,999');
-  assert.equal(kit.roundedStake('1999', 0), '1,999');
+  assert.equal(roundedStake('1999999999', 6), '2,000');
+  assert.equal(roundedStake('4999999', 6), '5');
+  assert.equal(roundedStake('1999800000', 6), '1,999');
+  assert.equal(roundedStake('1999', 0), '1,999');
 });
 
 /** A cancellation that passed at its second call, with 101 Yes out of 1,000. */
@@ -200,22 +175,22 @@ const queued = () => ({
 /** Runs the light client on an altered response, against the records of `queued()`. */
 function verify(alter, flags = 6) {
   const zeros = (count) => new Uint8Array(count);
-  const u64s = (...values) => kit.concat(...values.map((value) => kit.integer(value, 8)));
-  const ratios = [3, 10, 1, 2, 1, 5].map((value) => kit.integer(value, 4));
-  const rules = kit.concat(u64s(1, 1000, 1), ...ratios, u64s(1000, 1));
-  const vote = kit.concat(u64s(0, 0, 0, 1000), rules, [0, flags], u64s(0, 0, 101, 0, 0, 0, 1), [1]);
+  const u64s = (...values) => concat(...values.map((value) => integer(value, 8)));
+  const ratios = [3, 10, 1, 2, 1, 5].map((value) => integer(value, 4));
+  const rules = concat(u64s(1, 1000, 1), ...ratios, u64s(1000, 1));
+  const vote = concat(u64s(0, 0, 0, 1000), rules, [0, flags], u64s(0, 0, 101, 0, 0, 0, 1), [1]);
   const records = Object.entries({
-    '050001': kit.concat(zeros(101), [3], u64s(0), [1], vote, zeros(4)),
+    '050001': concat(zeros(101), [3], u64s(0), [1], vote, zeros(4)),
     '050002': contentBytes(queued()),
-    '050020': kit.concat(zeros(59), [1, 4], u64s(7), [2, 8]),
+    '050020': concat(zeros(59), [1, 4], u64s(7), [2, 8]),
   }).map(([kind, bytes]) => ({
     key: `${kind}0000000000000001`,
-    value: kit.toHex(bytes),
+    value: toHex(bytes),
     isRight: true,
   }));
   const response = queued();
   alter(response);
-  return kit.check.proposal(response, new ProvenState('', records));
+  return answers.proposal(response, new ProvenState('', records));
 }
 
 test('the light client verifies a second call, its petitions and a cancellation', async () => {
@@ -228,18 +203,18 @@ test('the light client verifies a second call, its petitions and a cancellation'
     ({ petitions }) => Object.assign(petitions.cancel, { needed: '334' }),
     ({ dryRun }) => Object.assign(dryRun.changes[0], { proposal: 8 }),
   ])
-    await assert.rejects(verify(alter), kit.check.Lie, String(alter));
+    await assert.rejects(verify(alter), answers.Lie, String(alter));
 });
 
 test('only the emergency flag closes the petition to reopen', async () => {
   const close = ({ petitions }) => Object.assign(petitions.reopen, { open: false });
   await verify(close, 14);
-  await assert.rejects(verify(close), kit.check.Lie);
+  await assert.rejects(verify(close), answers.Lie);
 });
 
 test('verdicts follow the reduced test at its boundaries', () => {
   const brief = (yes, no, started) =>
-    kit.verdict({ ...queued(), tally: { yes, no, abstain: 0, veto: 0, secondCall: { started } } })
+    verdict({ ...queued(), tally: { yes, no, abstain: 0, veto: 0, secondCall: { started } } })
       .brief;
   assert.equal(brief(99, 0, false), 'Not passing yet');
   assert.equal(brief(100, 25, false), 'Second call expected');
@@ -248,7 +223,7 @@ test('verdicts follow the reduced test at its boundaries', () => {
   assert.equal(brief(100, 26, true), 'Second call: not passing');
   assert.equal(brief(200, 100, true), 'Second call: passing');
   assert.match(
-    text(kit.secondCallNotice({ ...queued(), status: 'voting' })),
+    text(secondCallNotice({ ...queued(), status: 'voting' })),
     /unless it is opposed.*doubles the timelock to 2 seconds/,
   );
 });

@@ -6,7 +6,10 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { fullText, mainText, module, responses } from './app.mjs';
 
-const kit = await module('kit');
+const { addressText } = await module('client/address');
+const { concat, fromHex, toBase64, toHex, utf8 } = await module('client/bytes');
+const { chain } = await module('client/session');
+const { userText } = await module('components/parts');
 const wire = await module('client/wire');
 const { encoded } = await module('client/codec');
 const { flatten } = await module('components/details');
@@ -16,7 +19,7 @@ const [sign, review, proposal] = await Promise.all(
   ['screens/sign', 'screens/review', 'screens/proposal'].map(module),
 );
 
-const address = (byte) => kit.addressText(new Uint8Array(32).fill(byte), 'alth');
+const address = (byte) => addressText(new Uint8Array(32).fill(byte), 'alth');
 const sender = address(1);
 const envelope = {
   chainID: 'test',
@@ -36,11 +39,11 @@ const FIRST_DECISION_TAG = 32;
 /** Decisions are wrapped in an otherwise empty proposal. */
 const asAction = (bytes) =>
   bytes[0] < FIRST_DECISION_TAG ? bytes : [1, 0, 0, 1, ...bytes, ...Array(9).fill(0)];
-const fileOf = (bytes) => fileText('00', kit.concat(header, [1], asAction(bytes), [0]), []);
+const fileOf = (bytes) => fileText('00', concat(header, [1], asAction(bytes), [0]), []);
 
 function open(file) {
   try {
-    return readFile(file, kit.chain).transaction;
+    return readFile(file, chain).transaction;
   } catch {
     return null;
   }
@@ -87,16 +90,16 @@ const fullProposal = {
   ],
   documents: [{ name: 'plan.pdf', length: 7, root: '11'.repeat(32) }],
 };
-const extra = `fullProposal ${kit.toHex(encoded(wire.actions, [fullProposal]).slice(1))}`;
+const extra = `fullProposal ${toHex(encoded(wire.actions, [fullProposal]).slice(1))}`;
 
 const vectors = readFileSync(new URL('review-vectors.txt', import.meta.url), 'utf8');
 for (const [line, vector] of [...vectors.trim().split('\n'), extra].entries()) {
   const [name, hex] = vector.split(' ');
-  const bytes = kit.fromHex(hex);
+  const bytes = fromHex(hex);
   const original = open(fileOf(bytes));
   if (!original) {
     test(`an undecodable action cannot be signed: ${name}, line ${line + 1}`, async () => {
-      const page = { state: {}, query: new Map([['file', kit.toBase64(kit.utf8(fileOf(bytes)))]]) };
+      const page = { state: {}, query: new Map([['file', toBase64(utf8(fileOf(bytes)))]]) };
       page.data = await sign.load(page);
       assert.equal(page.state.transaction, undefined);
       assert.match(mainText(sign.view(page)), /does not sign it/);
@@ -168,6 +171,6 @@ test('payments to contracts are flagged, and so is a failed check', async () => 
 });
 
 test('user text cannot close its quotation marks or reorder its surroundings', () => {
-  assert.equal(mainText(kit.userText('a”\u202eb\u2069c\u009bd\u200b')), "“a'�b�c�d�”");
-  assert.equal(mainText(kit.userText('Þing می\u200cروم')), '“Þing می\u200cروم”');
+  assert.equal(mainText(userText('a”\u202eb\u2069c\u009bd\u200b')), "“a'�b�c�d�”");
+  assert.equal(mainText(userText('Þing می\u200cروم')), '“Þing می\u200cروم”');
 });

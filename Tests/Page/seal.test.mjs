@@ -33,7 +33,7 @@ const kept = new Map();
 Object.defineProperty(globalThis, 'localStorage', { value: {
   getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value),
 } });
-globalThis.document = { baseURI: 'http://node.test/', addEventListener() {} };
+(await import('../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
 globalThis.fetch = async ({ pathname }) => {
   const answer = node[pathname.slice(1)];
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
@@ -41,6 +41,7 @@ globalThis.fetch = async ({ pathname }) => {
 
 const { addressNamed, begin } = await import('../../Sources/PageFiles/www/js/client/session.js');
 const seal = await import('../../Sources/PageFiles/www/js/client/light/seal.js');
+const { sure } = await import('../../Sources/PageFiles/www/js/components/verification.js');
 const { Lie, account, treasury } = await import('../../Sources/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
@@ -54,7 +55,7 @@ test('a number that the validators have signed has no mark', { timeout: 60_000 }
   await begin();
   const answer = await ask('right');
   await until(() => seal.known);
-  assert.equal(seal.sure(answer, 'number'), 'number');
+  assert.equal(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
   assert.equal(seal.known.height, 11);
 });
@@ -65,14 +66,14 @@ test('a validator cannot take an address as its name', () => {
 
 test('a number without a proof has a mark, and is no lie', async () => {
   const answer = await ask('silent');
-  assert.notEqual(seal.sure(answer, 'number'), 'number');
+  assert.notEqual(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
 });
 
 test('a node that shows another number is caught, with both', { timeout: 60_000 }, async () => {
   const answer = await ask('wrong');
   await until(() => seal.lie);
-  assert.notEqual(seal.sure(answer, 'number'), 'number');
+  assert.notEqual(sure(answer, 'number'), 'number');
   const { said, signed, signers, seats } = seal.lie;
   assert.deepEqual([said, signed], ['999,922.999322 ALT', '999,922.999321 ALT']);
   assert.deepEqual([signers, seats], [3, 4]);

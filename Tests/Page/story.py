@@ -29,7 +29,8 @@ PORTS = int(os.environ.get("PORTS", 20000 + os.getpid() % 60 * 200))
 NAME = "page.test"
 WARM_UP = "votes that open after a warm-up of about 7 days"
 DESCRIPTIONS = """
-import('./js/kit.js').then((kit) => arguments[0](Object.keys(kit.descriptions).length));
+import('./js/client/light/seal.js')
+  .then((seal) => arguments[0](Object.keys(seal.descriptions).length));
 """
 start = time.time()
 

@@ -2,8 +2,13 @@
 // says about itself.
 
 import { chainNow, syncClock } from './client/clock.js';
-import { Problem, bdi, begin, beginSeal, caution, chain, contact, date, draw, duration, follow, get,
-  heading, html, lie, paragraphs, seal, sleep, trouble, warning } from './kit.js';
+import { date, duration } from './client/format.js';
+import { beginSeal, lie } from './client/light/seal.js';
+import { Problem, contact, follow, get, sleep } from './client/node.js';
+import { begin, chain } from './client/session.js';
+import { draw, html } from './components/dom.js';
+import { bdi, caution, heading, paragraphs, trouble } from './components/parts.js';
+import { seal, warning } from './components/verification.js';
 
 /**
  * The first part of the path behind `#/`, with the modules of its page and of the page of one.
@@ -177,7 +182,9 @@ async function pollStatus() {
 }
 
 async function keepFresh() {
-  follow(['block', 'gov', 'view'], hear);
+  // All tabs share six connections to a node, so a hidden tab releases its stream.
+  document.addEventListener('visibilitychange',
+    follow(['block', 'gov', 'view'], hear, () => !document.hidden));
   for (let turn = 0; ; turn += 1) {
     // Without a block the status says why.
     if (turn % 5 === 0 && !document.hidden) await pollStatus();

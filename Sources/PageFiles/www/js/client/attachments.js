@@ -2,8 +2,7 @@
 // contents once the proposal is final.
 
 import { documentTree } from './actions.js';
-import { utf8, Writer } from './bytes.js';
-import { html } from '../components/dom.js';
+import { Writer, utf8 } from './bytes.js';
 import { pageProblem, put, sleep } from './node.js';
 
 /** @typedef {{name: string, length: number, root: string}} Attachment */
@@ -119,24 +118,4 @@ export async function uploadMatching(proposed, files) {
     }
     await upload([loaded]);
   }
-}
-
-/**
- * The input has no name, which keeps it out of a form's saved draft.
- * @param {string} label
- * @param {string} hint
- * @param {(files: File[]) => Promise<void>} onChoose
- */
-export function filePicker(label, hint, onChoose) {
-  /** @param {{target: HTMLInputElement}} event */
-  const choose = async ({ target }) => {
-    // Keeps the form from being submitted without these files.
-    target.setCustomValidity('Wait until the files have been read.');
-    await onChoose(Array.from(target.files ?? []));
-    target.setCustomValidity('');
-    target.value = '';
-  };
-  return html`<div class="field"><label for="files">${label}</label>
-    <input id="files" type="file" multiple aria-describedby="files-more" @change="${choose}">
-    <span id="files-more" class="hint">${hint}</span></div>`;
 }

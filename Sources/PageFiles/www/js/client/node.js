@@ -1,7 +1,12 @@
 // The node that this page came from: questions, answers, and its stream of events.
 
 /** The page works behind any path; the API stands beside it. */
-const base = new URL('v1/', document.baseURI);
+let base = new URL('../../v1/', import.meta.url);
+
+/** @param {string} url the node to query when no node served this module, as in Node.js */
+export function useNode(url) {
+  base = new URL('v1/', url);
+}
 
 /** An answer that is no success (RFC 9457), or none at all: then the code is `node.unreachable`. */
 export class Problem extends Error {
@@ -68,10 +73,10 @@ export const put = (path, body) => get(path, {}, {
 }, 75_000);
 
 /**
- * Calls `tell(event, data)` for all that happens, for as long as somebody looks at the page: a
- * browser has six connections to a node for all of its windows. One that returns is told `gap`.
+ * Calls `tell(event, data)` for each event while `isWanted()`, and with `gap` after reconnecting.
+ * @returns {() => void} call this when `isWanted()` changes
  */
-export function follow(topics, tell) {
+export function follow(topics, tell, isWanted) {
   let source;
   const open = () => {
     source = new EventSource(new URL(`stream?topics=${topics.join()}`, base));
@@ -86,8 +91,8 @@ export function follow(topics, tell) {
   };
   const look = () => {
     source?.close();
-    if (!document.hidden) open();
+    if (isWanted()) open();
   };
-  document.addEventListener('visibilitychange', look);
   look();
+  return look;
 }

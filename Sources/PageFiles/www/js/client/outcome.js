@@ -5,71 +5,30 @@ import { concat } from './bytes.js';
 import { encoded } from './codec.js';
 import { isExpired, lanesOf } from './lanes.js';
 import { get, post } from './node.js';
-import { bold, link, note, paragraphs } from '../components/parts.js';
 import * as wire from './wire.js';
 
-/** @typedef {keyof typeof states} State */
+/** @typedef {(typeof STATES)[number]} State */
 /** @typedef {{state: State, hash?: string | null, detail?: string}} Outcome */
 /** @typedef {import('./lanes.js').Slot & {sender: string}} Transaction */
 
+const STATES = /** @type {const} */ ([
+  'pending',
+  'succeeded',
+  'failed',
+  'expired',
+  'replaced',
+  'unknown',
+]);
+
 /** @type {Outcome} */
 const UNKNOWN = { state: 'unknown' };
-
-/** The tone, icon, label and advice of each state. */
-export const states = {
-  pending: [
-    'care',
-    'clock',
-    'Pending',
-    'This transaction, or another with its sequence number, is waiting for a block. Do not create a new one.',
-  ],
-  succeeded: [
-    '',
-    'check',
-    'Succeeded',
-    'This transaction has already been executed. Do not repeat it.',
-  ],
-  failed: [
-    'bad',
-    'cross',
-    'Failed',
-    'This transaction was included in a block and paid its fee, but its actions failed.',
-  ],
-  expired: [
-    'care',
-    'clock',
-    'Expired',
-    'This transaction was not executed and is no longer valid.',
-  ],
-  replaced: [
-    'care',
-    'alert',
-    'Replaced',
-    'Another transaction used this sequence number. It may have made the same payment, so check it first.',
-  ],
-  unknown: [
-    'care',
-    'alert',
-    'Unknown to this node',
-    'This transaction may have been executed. Do not repeat it until you have checked the account’s history, on an archive node if necessary.',
-  ],
-};
-
-/** @param {Outcome} outcome */
-export function outcomeNotice({ state, hash, detail }) {
-  const [tone, icon, label, advice] = states[state];
-  // The node may add that the transaction was dropped, or can become valid again.
-  const text = (['pending', 'replaced'].includes(state) && detail) || advice;
-  const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
-  return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
-}
 
 /**
  * @param {{status: State, hash: string | null, detail: string}} response
  * @returns {Outcome}
  */
 const fromResponse = ({ status, hash, detail }) =>
-  Object.hasOwn(states, status) ? { state: status, hash, detail } : UNKNOWN;
+  STATES.includes(status) ? { state: status, hash, detail } : UNKNOWN;
 
 /**
  * @param {string} hash

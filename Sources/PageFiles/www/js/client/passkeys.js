@@ -1,9 +1,12 @@
 // Passkeys: keys that a device keeps for this page's domain, and uses after a fingerprint or a PIN.
 
-import { openAccounts, pageProblem, random, renameKey, toHex } from '../kit.js';
+import { random, toHex } from './bytes.js';
+import { renameKey } from './keys.js';
+import { pageProblem } from './node.js';
+import { openAccounts } from './session.js';
 import { fromDER, isGenuine, opening } from './signers.js';
 
-const domain = location.hostname;
+const domain = globalThis.location?.hostname;
 const isAddress = /^[\d.]+$|:/.test(domain);
 export const reach = isAddress
   ? 'Passkeys do not work at an IP address. Open this page at localhost, or by a name.'

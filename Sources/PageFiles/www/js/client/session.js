@@ -127,3 +127,13 @@ export const maturedStake = ({ items }) => items
   .reduce((sum, { value }) => sum + BigInt(value), 0n);
 
 export const isMine = (address) => accounts.some((account) => account.address === address);
+
+export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
+
+/**
+ * An account's name as plain text. Left-to-right marks keep a name that may be in a right-to-left
+ * script from reordering adjacent numbers.
+ * @param {string} address
+ */
+export const whoText = (address) =>
+  nameOf(address)?.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e') ?? short(address);

@@ -1,7 +1,6 @@
 // How a vote stands against the four lines that it has to pass, also with an answer that nobody has
 // given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
 
-import { html } from '../components/dom.js';
 import { part, percent, ratioPercent } from './format.js';
 import { countVote, expectsSecondCall } from './governance.js';
 import { chain } from './session.js';
@@ -112,6 +111,3 @@ export const answerText = (weights) => {
 /** The answer with the greatest part, which gives a ballot its colour. */
 export const mainAnswer = (weights) =>
   answers.reduce((best, answer) => (weights[answer] > weights[best] ? answer : best));
-
-export const answered = (weights) =>
-  html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;

@@ -1,16 +1,19 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
+import { keyOf, keysOf } from './authority.js';
+import { concat, digest, fromHex, toHex, utf8 } from './bytes.js';
 import { encoded } from './codec.js';
 import { atPrice, outbid } from './fees.js';
-import { Problem, chain, concat, digest, duration, fromHex, get, keyring, list, pace, post, sign,
-  sleep, toBase64, toHex, utf8 } from '../kit.js';
+import { duration, pace } from './format.js';
+import { sign } from './keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
+import { Problem, get, list, post, sleep } from './node.js';
 import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from './passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
   from './protocol.js';
-import { keyOf, keysOf } from '../components/rights.js';
-import { alone, among, choose, fileText, weightOf, withSignatures } from './signers.js';
+import { chain, keyring } from './session.js';
+import { alone, among, choose, weightOf, withSignatures } from './signers.js';
 import * as wire from './wire.js';
 
 /** What a signature adds to the gas of a dry run without one, with its bytes. */
@@ -27,9 +30,6 @@ export const bytesOf = (transaction) => encoded(wire.transaction, transaction);
 export const messageOf = (transaction) =>
   digest('alt.tx.v1', fromHex(chain.genesisHash), bytesOf(transaction));
 export const simulate = (transaction) => post('txs/simulate', concat(bytesOf(transaction), [0]));
-
-export const linkTo = (transaction, signatures) => `${location.href.split('#')[0]}#sign=${
-  toBase64(utf8(fileText(chain.genesisHash, bytesOf(transaction), signatures)))}`;
 
 /** All who have to sign, in the order in which a transaction has them. */
 export async function setsOf({ lane, actions }, sender, payer, known) {

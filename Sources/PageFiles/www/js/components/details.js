@@ -4,9 +4,9 @@
 import { content, documents } from '../client/actions.js';
 import { Reader } from '../client/bytes.js';
 import { encoded, struct } from '../client/codec.js';
+import { chain } from '../client/session.js';
 import { html } from './dom.js';
 import { caution, folded, mono, small } from './parts.js';
-import { chain } from '../client/session.js';
 
 /**
  * A JSON literal in which invisible characters are escaped.

@@ -1,9 +1,12 @@
 // The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
 
 import { rootOf } from '../client/actions.js';
-import { filePicker, uploadMatching } from '../client/attachments.js';
-import { bdi, button, caution, get, getBytes, hasCrypto, html, listed, pageProblem, paragraph,
-  save, section, trouble } from '../kit.js';
+import { uploadMatching } from '../client/attachments.js';
+import { hasCrypto } from '../client/bytes.js';
+import { get, getBytes, pageProblem } from '../client/node.js';
+import { html } from './dom.js';
+import { filePicker } from './file-picker.js';
+import { bdi, button, caution, listed, paragraph, save, section, trouble } from './parts.js';
 
 /** What the chain names, with what the node says it has of it. */
 export async function held({ id, documents }) {

@@ -1,10 +1,15 @@
 // Forms made of what the node says about each kind of action: its fields with types and bounds. The
 // path of a field, such as `0.payments.1.amount`, is the name of its input.
 
-import { addressBytes, addressNamed, button, capital, chain, field as line, html, pageProblem,
-  select, utf8 } from '../kit.js';
+import { addressBytes } from '../client/address.js';
+import { utf8 } from '../client/bytes.js';
+import { capital } from '../client/format.js';
+import { pageProblem } from '../client/node.js';
 import { NumberError, inputText, parseAmount, parseDuration, parseInteger, parseRatio }
   from '../client/numbers.js';
+import { addressNamed, chain } from '../client/session.js';
+import { html } from './dom.js';
+import { button, field as line, select } from './parts.js';
 
 export class Mistake extends Error {
   constructor(name, message) {

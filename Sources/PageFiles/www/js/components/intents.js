@@ -1,8 +1,13 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { accounts, amountOf, answerText, book, caution, chain, effects, fill, html,
-  inFull, inUnits, list, mono, paragraph, paragraphs, particulars, topics, userText, written } from '../kit.js';
+import { inUnits } from '../client/format.js';
+import { list } from '../client/node.js';
+import { accounts, book, chain } from '../client/session.js';
+import { answerText } from '../client/tally.js';
+import { html } from './dom.js';
+import { caution, inFull, mono, paragraph, paragraphs, userText, written } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
+import { amountOf, effects, fill, particulars, topics } from './say.js';
 
 const sum = ({ amount, asset }) => (amount === 'all' ? 'all' : amountOf(amount, asset));
 const json = (value) => JSON.stringify(value);

@@ -1,9 +1,10 @@
 // Parts that pages have in common.
 
-import { html } from './dom.js';
 import { date, moment } from '../client/format.js';
 import { sleep } from '../client/node.js';
-import { isMine, lookalikes, nameOf } from '../client/session.js';
+import { isMine, lookalikes, nameOf, short, whoText } from '../client/session.js';
+import { answerText, mainAnswer } from '../client/tally.js';
+import { html } from './dom.js';
 
 const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
 const icons = {
@@ -28,19 +29,9 @@ export const more = (path, { next }, text = 'More', query = {}) =>
 export const asked = (path, query) => `${path}?${new URLSearchParams(query)}`;
 export const goTo = (path, query) => { location.hash = `#/${asked(path, query)}`; };
 
-export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
-
 /** An account by its name, or else by the beginning and the end of its address. */
 export const who = (address) => html`<a class="quiet ${nameOf(address) ? '' : 'code'}"
   href="#/accounts/${address}" title="${address}">${bdi(whoText(address))}</a>`;
-
-/**
- * An account's name as plain text. Left-to-right marks keep a name that may be in a right-to-left
- * script from reordering adjacent numbers.
- * @param {string} address
- */
-export const whoText = (address) =>
-  nameOf(address)?.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e') ?? short(address);
 
 /** @param {string} address */
 export const lookalikeWarning = (address) => lookalikes.has(address)
@@ -197,3 +188,6 @@ export function bar(parts, needed) {
   return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${rects}<rect
     class="gap"/><rect class="mark"/></svg>`;
 }
+
+export const answered = (weights) =>
+  html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;

@@ -1,11 +1,16 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
 import { chainNow } from '../client/clock.js';
+import { date, duration, exact, grouped, left, ratioPercent } from '../client/format.js';
 import { expectsSecondCall, outflowWaitEnd } from '../client/governance.js';
-import { amountOf, answerText, bar, bdi, caution, chain, date, duration, effects, exact, get,
-  grouped, html, icon, left, link, listed, me, paragraph, ratioPercent, small, soft, units,
-  verdict, who, whoText } from '../kit.js';
+import { units } from '../client/light/seal.js';
+import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
+import { chain, me, whoText } from '../client/session.js';
+import { answerText, verdict } from '../client/tally.js';
+import { html } from './dom.js';
+import { bar, bdi, caution, icon, link, listed, paragraph, small, soft, who } from './parts.js';
+import { amountOf, effects } from './say.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {

@@ -1,33 +1,16 @@
 // Who may sign for an account, and what is about to change that.
 
+import { homes } from '../client/authority.js';
 import { chainNow } from '../client/clock.js';
-import { addressOfKey, addressText, amountOf, bdi, bold, button, caution, chain, date,
-  exactDuration, fromHex, handOver, hasCrypto, html, inFull, keyring, link, mono, nameOf, paragraph,
-  paragraphs, proven, series, small, who, whoText } from '../kit.js';
-import { checkAccount } from '../client/light/rights.js';
+import { date, exactDuration } from '../client/format.js';
+import { chain, keyring, nameOf, whoText } from '../client/session.js';
 import { among, keyText, signersOf } from '../client/signers.js';
+import { html } from './dom.js';
+import { handOver } from './forms.js';
+import { bdi, bold, button, caution, inFull, link, mono, paragraph, paragraphs, small, who }
+  from './parts.js';
+import { amountOf, series } from './say.js';
 
-/** The account that each Ed25519 key began with: people know a key by that one's name. */
-export const homes = new Map();
-
-export async function learnKeys(value) {
-  for (const [, hex] of hasCrypto ? JSON.stringify(value).matchAll(/key":"(\w{64})"/gi) : []) {
-    homes.set(hex, addressText(await addressOfKey(fromHex(hex)), chain.prefix));
-  }
-  return value;
-}
-
-export const rightsOf = (address) =>
-  proven(`accounts/${address}`, {}, checkAccount).then(learnKeys);
-
-/** The signers of an account. Before it has signed, its key can only be found among `known`. */
-export async function keysOf({ address, authority }, known) {
-  await learnKeys(known);
-  return signersOf(authority.type !== 'unknown' ? authority
-    : known.find(({ publicKey }) => homes.get(publicKey) === address) ?? {});
-}
-
-export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
 const kinds = { ed25519: 'Ed25519 key', p256: 'P-256 key', passkey: 'Passkey' };
 
 export function keyShown(key, remark) {

@@ -2,9 +2,14 @@
 // does is stated as a fact; what people write stands elsewhere.
 
 import { argumentsIn, contractText } from '../client/actions.js';
-import { addressBytes, bdi, chain, date, descriptions, duration, exactDuration, folded, grouped,
-  html, inFull, inUnits, learnCode, learnUnit, mono, numbered, paragraph, paragraphs, quiet, shell,
-  short, small, soft, sure, units, userText, who } from '../kit.js';
+import { addressBytes } from '../client/address.js';
+import { date, exactDuration, grouped, inUnits } from '../client/format.js';
+import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
+import { chain, short } from '../client/session.js';
+import { html } from './dom.js';
+import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
+  userText, who } from './parts.js';
+import { sure } from './verification.js';
 
 export const topics = {
   treasury: 'Money from the treasury', protocol: 'Rules of the chain',

@@ -1,15 +1,25 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { accounts, amountOf, answered, bdi, button, callIt, chain, check, column, copy, date, field,
-  figures, folded, form, gather, get, happened, heading, html, icon, inUnits, instant, isMine,
-  keyring, lentFor, link, list, listed, maturedStake, me, more, nameOf, nativeOf, paragraph,
-  paragraphs, proven, quiet, reading, section, series, short, small, soft, sure, table, terminal,
-  terms, titled, topics, unused, userText, who } from '../kit.js';
+import { keyOf, keysOf, rightsOf } from '../client/authority.js';
 import { chainNow } from '../client/clock.js';
+import { date, inUnits } from '../client/format.js';
 import { stakeVotes } from '../client/governance.js';
-import { alerts, guardiansShown, keyOf, keyShown, keysOf, review, rightsOf, safety, sessionShown,
-  signersShown } from '../components/rights.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { gather, get, list } from '../client/node.js';
+import { accounts, callIt, chain, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
+  short } from '../client/session.js';
 import { among, keyText } from '../client/signers.js';
+import { html } from '../components/dom.js';
+import { reading, unused } from '../components/forms.js';
+import { answered, bdi, button, column, copy, field, figures, folded, form, heading, icon, instant,
+  link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table, terminal, terms,
+  userText, who } from '../components/parts.js';
+import { titled } from '../components/proposals.js';
+import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
+  from '../components/rights.js';
+import { amountOf, happened, series, topics } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 

@@ -1,7 +1,13 @@
 // Everything that accounts can have here, and one of it.
 
-import { bdi, check, exact, heading, holder, html, link, more, numbered, proven, quiet, sure, table,
-  terminal, terms, who } from '../kit.js';
+import { exact } from '../client/format.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { html } from '../components/dom.js';
+import { bdi, heading, link, more, numbered, quiet, table, terminal, terms, who }
+  from '../components/parts.js';
+import { holder } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 export const load = ({ query }) => proven('assets', { cursor: query.get('cursor') }, check.assets);
 

@@ -1,8 +1,12 @@
 // The newest blocks, with the way to all else that an explorer shows; and one block.
 
-import { bdi, capital, chain, eventText, get, goTo, grouped, heading, html, instant,
-  learnValidators, link, list, listed, mono, more, percent, quiet, section, table, terminal, terms }
-  from '../kit.js';
+import { capital, grouped, percent } from '../client/format.js';
+import { get, list } from '../client/node.js';
+import { chain, learnValidators } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { bdi, goTo, heading, instant, link, listed, mono, more, quiet, section, table, terminal,
+  terms } from '../components/parts.js';
+import { eventText } from '../components/say.js';
 
 export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get('cursor') });
 

@@ -1,7 +1,9 @@
 // One's own names for addresses.
 
-import { bdi, bold, book, button, callIt, form, heading, html, inputs, link, listed, mono, read,
-  reading, unused } from '../kit.js';
+import { book, callIt } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { inputs, read, reading, unused } from '../components/forms.js';
+import { bdi, bold, button, form, heading, link, listed, mono } from '../components/parts.js';
 
 const fields = [{ name: 'address', type: 'account', required: true },
   { name: 'name', type: 'text', bytesMax: 32, required: true }];

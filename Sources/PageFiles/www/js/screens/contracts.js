@@ -1,10 +1,20 @@
 // All contracts; and one, with a form for each method that it describes.
 
-import { Mistake, Reader, addressText, amountOf, chain, check, date, form, fromHex, gather, get,
-  handOver, heading, holder, html, inFull, inUnits, inputs, link, list, me, mono, more,
-  part, post, proven, read, reading, section, select, small, sure, table, terms,
-  trouble, unitOf, valueText, who, whoText } from '../kit.js';
-import { inputText, parseAmount, parseDuration, parseInteger, splitAmount } from '../client/numbers.js';
+import { addressText } from '../client/address.js';
+import { Reader, fromHex } from '../client/bytes.js';
+import { date, inUnits, part } from '../client/format.js';
+import * as check from '../client/light/answers.js';
+import { proven, unitOf } from '../client/light/seal.js';
+import { gather, get, list, post } from '../client/node.js';
+import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
+  from '../client/numbers.js';
+import { chain, me, whoText } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { Mistake, handOver, inputs, read, reading } from '../components/forms.js';
+import { form, heading, inFull, link, mono, more, section, select, small, table, terms, trouble,
+  who } from '../components/parts.js';
+import { amountOf, holder, valueText } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 export const load = ({ query }) => get('contracts', Object.fromEntries(query));
 

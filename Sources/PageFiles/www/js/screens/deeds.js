@@ -2,23 +2,32 @@
 // A link opens the review and signs nothing.
 
 import { argumentBytes, contentHash } from '../client/actions.js';
+import { addressBytes } from '../client/address.js';
 import { requireLoaded } from '../client/attachments.js';
-import { proposalDetails } from '../components/details.js';
-import { caveat, held } from '../components/documents.js';
+import { learnKeys } from '../client/authority.js';
 import { proposalFile } from '../client/draft.js';
+import { asTyped, date, duration, exact, grouped, inUnits, ratioPercent }
+  from '../client/format.js';
 import { eligibleVotes, mayGetSecondCall } from '../client/governance.js';
-import { addressBytes, amountOf, answers, asTyped, ballot, becomesFree, bold,
-  caution, chain, changes, date, draftOf, duration, effects, exact, fill, get, getMine,
-  holder, html, inFull, inUnits, learnCode, lentFor, maturedStake, me, monikers, pageProblem,
-  paragraphs, outflowWarning, quoted, ratioPercent, refund, series, time, titleOf, topics, unitOf,
-  depositLoss, earlyVoteText, grouped, particulars, userText, whileUnbonding, who, whoText,
-  written } from '../kit.js';
-import { intents, likeness } from '../components/intents.js';
+import { learnCode, unitOf } from '../client/light/seal.js';
+import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
-import { contractWarning } from '../components/recipients.js';
-import { learnKeys } from '../components/rights.js';
+import { chain, getMine, lentFor, maturedStake, me, monikers, whoText } from '../client/session.js';
+import { answers, ballot } from '../client/tally.js';
 import { plan } from '../client/transaction.js';
+import { proposalDetails } from '../components/details.js';
+import { caveat, held } from '../components/documents.js';
+import { html } from '../components/dom.js';
+import { draftOf } from '../components/forms.js';
+import { intents, likeness } from '../components/intents.js';
+import { bold, caution, inFull, paragraphs, quoted, time, userText, who, written }
+  from '../components/parts.js';
+import { changes, depositLoss, earlyVoteText, outflowWarning, titleOf }
+  from '../components/proposals.js';
+import { contractWarning } from '../components/recipients.js';
+import { amountOf, becomesFree, effects, fill, holder, particulars, refund, series, topics,
+  whileUnbonding } from '../components/say.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
 

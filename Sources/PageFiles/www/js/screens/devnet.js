@@ -1,8 +1,14 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
-import { addressOfKey, addressText, bdi, button, chain, common, get, heading, html, keyFrom, link,
-  me, mono, nativeOf, section, shell, table, toHex, trouble, who } from '../kit.js';
+import { addressOfKey, addressText } from '../client/address.js';
+import { toHex } from '../client/bytes.js';
+import { keyFrom } from '../client/keys.js';
+import { get } from '../client/node.js';
+import { chain, common, me, nativeOf } from '../client/session.js';
 import { plan, send, signed } from '../client/transaction.js';
+import { html } from '../components/dom.js';
+import { bdi, button, heading, link, mono, section, shell, table, trouble, who }
+  from '../components/parts.js';
 
 /** The faucet of `althing devnet up`, whose key is public; nothing if it cannot pay. */
 export async function load() {

@@ -1,37 +1,28 @@
 // Finds the accounts that list one of this browser's keys as a signer. Anybody can add a public key
 // to an account that they control, so an account is only offered, with everyone who can control it.
 
+import { keyOf, rightsOf } from '../client/authority.js';
+import { date } from '../client/format.js';
+import { get } from '../client/node.js';
+import { chain, isMine, keyring, nativeOf } from '../client/session.js';
+import { among, keyText, signersOf } from '../client/signers.js';
+import { html } from '../components/dom.js';
 import {
   asked,
   caution,
-  chain,
   column,
-  date,
-  get,
   heading,
-  html,
   inFull,
-  isMine,
-  keyring,
   link,
-  nativeOf,
   note,
   paragraph,
   paragraphs,
   soft,
-  sure,
   terms,
   userText,
-} from '../kit.js';
-import {
-  guardiansShown,
-  keyOf,
-  keyShown,
-  rightsOf,
-  sessionShown,
-  signersShown,
-} from '../components/rights.js';
-import { among, keyText, signersOf } from '../client/signers.js';
+} from '../components/parts.js';
+import { guardiansShown, keyShown, sessionShown, signersShown } from '../components/rights.js';
+import { sure } from '../components/verification.js';
 
 /** @typedef {{kind: string, publicKey: string, name: string}} Key */
 /** @typedef {Record<string, any>} Account */

@@ -1,6 +1,8 @@
 // An epoch: a run of blocks with one set of validators.
 
-import { get, heading, html, link, mono, terms } from '../kit.js';
+import { get } from '../client/node.js';
+import { html } from '../components/dom.js';
+import { heading, link, mono, terms } from '../components/parts.js';
 
 export const load = ({ id }) => get(`epochs/${id}`);
 

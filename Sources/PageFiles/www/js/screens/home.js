@@ -1,7 +1,14 @@
 // Is the chain alive, and what can be decided now?
 
-import { bar, chain, check, draw, duration, figures, gather, get, html, learnValidators, link, list,
-  nativeOf, pace, percent, proposalList, proven, quiet, section, sure } from '../kit.js';
+import { duration, pace, percent } from '../client/format.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { gather, get, list } from '../client/node.js';
+import { chain, learnValidators, nativeOf } from '../client/session.js';
+import { draw, html } from '../components/dom.js';
+import { bar, figures, link, quiet, section } from '../components/parts.js';
+import { proposalList } from '../components/proposals.js';
+import { sure } from '../components/verification.js';
 import { load as newest } from './proposals.js';
 
 export function load({ recall, query, state }) {

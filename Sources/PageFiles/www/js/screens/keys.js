@@ -1,15 +1,22 @@
 // Forms for who may sign: keys, guardians, groups, recovery and session keys.
 
-import { Mistake, accounts, actAs, addressBytes, addressNamed, asTyped, asking, button, chain,
-  get, goTo, handOver, html, inputs, keyring, me, nameOf, pageProblem,
-  random, read, reading, renameKey, small, toHex, trouble, unitOf, unused, whoText }
-  from '../kit.js';
+import { addressBytes } from '../client/address.js';
+import { homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/authority.js';
+import { random, toHex } from '../client/bytes.js';
+import { asTyped } from '../client/format.js';
+import { renameKey } from '../client/keys.js';
 import { lanesOf, unusedLane } from '../client/lanes.js';
 import { hashOf } from '../client/light/rights.js';
+import { unitOf } from '../client/light/seal.js';
+import { get, pageProblem } from '../client/node.js';
 import { keepPasskey, makePasskey, reach, signWithPasskey } from '../client/passkeys.js';
-import { authorityActions, homes, keyOf, keysOf, keysTyped, learnKeys, rightsOf, uses }
-  from '../components/rights.js';
+import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
+  from '../client/session.js';
 import { among, idOf, keyText, signersOf } from '../client/signers.js';
+import { html } from '../components/dom.js';
+import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';
+import { asking, button, goTo, small, trouble } from '../components/parts.js';
+import { authorityActions, keysTyped, uses } from '../components/rights.js';
 
 const must = (name, type, description, more) =>
   ({ name, type, description, required: true, ...more });

@@ -1,8 +1,13 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
-import { asking, bdi, chain, field, gather, get, goTo, html, learnValidators, parseField, reading,
-  select, time, times, validatorOption, whileUnbonding, whoText } from '../kit.js';
+import { gather, get } from '../client/node.js';
 import { parsePositiveAmount } from '../client/numbers.js';
+import { chain, learnValidators, whoText } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { parseField, reading } from '../components/forms.js';
+import { asking, bdi, field, goTo, select, time, times, validatorOption }
+  from '../components/parts.js';
+import { whileUnbonding } from '../components/say.js';
 
 export const load = ({ data }) => data ?? gather(
   { validators: learnValidators(), free: get('staking').then(({ exit }) => exit.free.atMs) });

@@ -1,10 +1,15 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { Problem, bdi, caution, chain, date, duration, field, form, gather, get, hasCrypto, heading,
-  html, known, list, mono, numbered, refreshParameters, section, table, terminal, terms, trust }
-  from '../kit.js';
+import { hasCrypto } from '../client/bytes.js';
+import { date, duration } from '../client/format.js';
 import { Refusal } from '../client/light/blocks.js';
+import { known, trust } from '../client/light/seal.js';
+import { Problem, gather, get, list } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
+import { chain, refreshParameters } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { bdi, caution, field, form, heading, mono, numbered, section, table, terminal, terms }
+  from '../components/parts.js';
 
 export async function load({ data: previous }) {
   const data = await gather({

@@ -1,8 +1,13 @@
 // What holders may change, with what each of it does.
 
-import { chain, check, duration, grouped, heading, html, proven, small, sure, table, terminal }
-  from '../kit.js';
+import { duration, grouped } from '../client/format.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
 import { protocolVersion } from '../client/protocol.js';
+import { chain } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { heading, small, table, terminal } from '../components/parts.js';
+import { sure } from '../components/verification.js';
 import { act } from './account.js';
 
 export const load = ({ recall }) => recall('parameters', () =>

@@ -1,16 +1,26 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
+import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
+import { capital, date, duration, left, ratioPercent } from '../client/format.js';
+import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd }
+  from '../client/governance.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { gather, get, list } from '../client/node.js';
+import { chain, me, whoText } from '../client/session.js';
+import { answers, verdict } from '../client/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { documentList, held } from '../components/documents.js';
-import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd } from '../client/governance.js';
-import { answered, answers, asked, bar, bdi, capital, caution, chain, changes, check,
-  depositLoss, earlyVoteText,
-  date, duration, effects, gather, get, goTo, hasCrypto, heading, html, icon, instant, left, link,
-  list, listed, me, numbered, outflowWarning, paragraph, particulars, petitionSizes, phases, proven,
-  ratioPercent, reducedTestText, refund, secondCallNotice, section, small, soft, sure, terminal,
-  times, titleOf, userText, verdict, who, whoText, written } from '../kit.js';
+import { html } from '../components/dom.js';
+import { answered, asked, bar, bdi, caution, goTo, heading, icon, instant, link, listed, numbered,
+  paragraph, section, small, soft, terminal, times, userText, who, written }
+  from '../components/parts.js';
+import { changes, depositLoss, earlyVoteText, outflowWarning, petitionSizes, phases,
+  reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
+import { effects, particulars, refund } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 export function load({ id, recall }) {
   const path = `gov/proposals/${id}`;

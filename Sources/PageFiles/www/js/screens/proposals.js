@@ -1,6 +1,11 @@
 // All proposals.
 
-import { check, heading, html, link, me, more, proposalList, proven } from '../kit.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { me } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { heading, link, more } from '../components/parts.js';
+import { proposalList } from '../components/proposals.js';
 
 export const load = ({ query, recall }) => recall('proposals', () => proven('gov/proposals',
   { limit: 20, cursor: query.get('cursor'), voter: me?.address }, check.proposals), 'gov');

@@ -1,9 +1,16 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { attach, filePicker, isLoaded, requireLoaded } from '../client/attachments.js';
-import { bdi, button, chain, field, get, grouped, handOver, hasCrypto, heading, html, inputs, link,
-  list, listed, paragraph, read, reading, select, small, trouble } from '../kit.js';
+import { attach, isLoaded, requireLoaded } from '../client/attachments.js';
+import { hasCrypto } from '../client/bytes.js';
+import { grouped } from '../client/format.js';
+import { get, list } from '../client/node.js';
 import { proposalFields, protocolVersion } from '../client/protocol.js';
+import { chain } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { filePicker } from '../components/file-picker.js';
+import { handOver, inputs, read, reading } from '../components/forms.js';
+import { bdi, button, field, heading, link, listed, paragraph, select, small, trouble }
+  from '../components/parts.js';
 
 const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
   fields: [] };

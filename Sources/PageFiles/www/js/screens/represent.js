@@ -1,8 +1,11 @@
 // A form to choose who votes with one's stake on a topic.
 
-import { addressNamed, asking, field, getMine, goTo, html, lentFor, nameOf, parseField, reading,
-  small, topics } from '../kit.js';
 import { inputText, parseBasisPoints } from '../client/numbers.js';
+import { addressNamed, getMine, lentFor, nameOf } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { parseField, reading } from '../components/forms.js';
+import { asking, field, goTo, small } from '../components/parts.js';
+import { topics } from '../components/say.js';
 
 export const load = () => getMine('/representatives');
 

@@ -2,16 +2,25 @@
 // not be undone, in this order, every time.
 
 import { upload } from '../client/attachments.js';
-import * as deeds from './deeds.js';
-import { allFields } from '../components/details.js';
+import { hasCrypto, toBase64, utf8 } from '../client/bytes.js';
 import { splitStorageCosts } from '../client/fees.js';
-import { Problem, accounts, actAs, caution, chain, contact, date, eventText, field, folded, goTo,
-  hasCrypto, heading, html, icon, inFull, keyring, lie, link, me, note, numbered, pageProblem,
-  paragraphs, quoted, refreshParameters, select, small, terminal, terms, trouble } from '../kit.js';
+import { date } from '../client/format.js';
 import { reserveLane, withLaneLock } from '../client/lanes.js';
-import { outcomeNotice } from '../client/outcome.js';
-import { linkTo, plan, send, signWith, signed, useful } from '../client/transaction.js';
+import { lie } from '../client/light/seal.js';
+import { Problem, contact, pageProblem } from '../client/node.js';
+import { accounts, actAs, chain, keyring, me, refreshParameters } from '../client/session.js';
+import { fileText } from '../client/signers.js';
+import { bytesOf, plan, send, signWith, signed, useful } from '../client/transaction.js';
 import * as wire from '../client/wire.js';
+import { allFields } from '../components/details.js';
+import { html } from '../components/dom.js';
+import { outcomeNotice } from '../components/outcome.js';
+import { caution, field, folded, goTo, heading, icon, inFull, link, note, numbered, paragraphs,
+  quoted, select, small, terminal, terms, trouble } from '../components/parts.js';
+import { eventText } from '../components/say.js';
+import * as deeds from './deeds.js';
+export const linkTo = (transaction, signatures) => `${location.href.split('#')[0]}#sign=${
+  toBase64(utf8(fileText(chain.genesisHash, bytesOf(transaction), signatures)))}`;
 
 const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVersion }, reason) =>
   plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer, rightsVersion });

@@ -1,6 +1,9 @@
 // What a search found.
 
-import { addressNamed, bdi, get, heading, html, link, listed, paragraph, soft } from '../kit.js';
+import { get } from '../client/node.js';
+import { addressNamed } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { bdi, heading, link, listed, paragraph, soft } from '../components/parts.js';
 
 export const load = async ({ query }) =>
   (await get('search', { q: addressNamed(query.get('q') ?? '') })).items;

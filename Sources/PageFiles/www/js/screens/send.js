@@ -1,8 +1,10 @@
 // A form to send tokens.
 
-import { addressNamed, asking, chain, field, getMine, goTo, inUnits, parseField, reading, select }
-  from '../kit.js';
+import { inUnits } from '../client/format.js';
 import { parsePositiveAmount } from '../client/numbers.js';
+import { addressNamed, chain, getMine } from '../client/session.js';
+import { parseField, reading } from '../components/forms.js';
+import { asking, field, goTo, select } from '../components/parts.js';
 
 export const load = () => getMine();
 

@@ -1,22 +1,30 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
-import { allFields } from '../components/details.js';
+import { learnKeys, rightsOf } from '../client/authority.js';
+import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
 import { atPrice, splitStorageCosts } from '../client/fees.js';
-import { intents, likeness } from '../components/intents.js';
-import { Problem, bold, button, caution, chain, changes, column, contact, copy, date, eventText,
-  field, folded, form, fromBase64, fromHex, get, hasCrypto, heading, html, icon, inFull, keyring,
-  lie, link, pageProblem, paragraphs, save, small, terminal, terms, trouble, userText }
-  from '../kit.js';
+import { date } from '../client/format.js';
 import { reserveLane, withLaneLock } from '../client/lanes.js';
-import { outcomeNotice, outcomeOfFile } from '../client/outcome.js';
-import { contractWarning } from '../components/recipients.js';
-import { keyShown, learnKeys, rightsOf, signersShown } from '../components/rights.js';
+import { lie } from '../client/light/seal.js';
+import { Problem, contact, get, pageProblem } from '../client/node.js';
+import { outcomeOfFile } from '../client/outcome.js';
+import { chain, keyring } from '../client/session.js';
 import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../client/signers.js';
-import { blockTime, bytesOf, linkTo, messageOf, send, setsOf, signWith, simulate, useful }
+import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful }
   from '../client/transaction.js';
 import * as wire from '../client/wire.js';
-import { receipt, storageRows } from './review.js';
+import { allFields } from '../components/details.js';
+import { html } from '../components/dom.js';
+import { intents, likeness } from '../components/intents.js';
+import { outcomeNotice } from '../components/outcome.js';
+import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
+  paragraphs, save, small, terminal, terms, trouble, userText } from '../components/parts.js';
+import { changes } from '../components/proposals.js';
+import { contractWarning } from '../components/recipients.js';
+import { keyShown, signersShown } from '../components/rights.js';
+import { eventText } from '../components/say.js';
+import { linkTo, receipt, storageRows } from './review.js';
 
 /** Adds what a file has to what is there. */
 async function take({ state }, text) {

@@ -1,7 +1,12 @@
 // Payments over time: all of them, and one.
 
-import { amountOf, bold, get, heading, html, isMine, link, list, numbered, percent, table, terminal,
-  terms, time, who } from '../kit.js';
+import { percent } from '../client/format.js';
+import { get, list } from '../client/node.js';
+import { isMine } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { bold, heading, link, numbered, table, terminal, terms, time, who }
+  from '../components/parts.js';
+import { amountOf } from '../components/say.js';
 
 export const load = ({ query }) => list('streams', { recipient: query.get('recipient') });
 

@@ -1,6 +1,7 @@
 // A form for a new token.
 
-import { asking, handOver, inputs, read, reading } from '../kit.js';
+import { handOver, inputs, read, reading } from '../components/forms.js';
+import { asking } from '../components/parts.js';
 
 const fields = [
   { name: 'name', type: 'text', bytesMax: 64 }, { name: 'symbol', type: 'symbol' },

@@ -1,8 +1,14 @@
 // One transaction: what was asked for, and what became of it.
 
-import { chain, column, date, eventText, folded, get, heading, html, icon, link, listed, mono,
-  paragraphs, terminal, terms, trouble, userText, who } from '../kit.js';
-import { outcomeNotice, outcomeOfHash, states } from '../client/outcome.js';
+import { date } from '../client/format.js';
+import { get } from '../client/node.js';
+import { outcomeOfHash } from '../client/outcome.js';
+import { chain } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { outcomeNotice, states } from '../components/outcome.js';
+import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, trouble,
+  userText, who } from '../components/parts.js';
+import { eventText } from '../components/say.js';
 
 export const title = () => 'Transaction';
 

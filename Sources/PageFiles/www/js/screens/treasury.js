@@ -1,7 +1,14 @@
 // What holders own together, and where it goes.
 
-import { bold, check, gather, heading, html, inUnits, instant, link, list, proven, section, sure,
-  table, terminal, terms, titled } from '../kit.js';
+import { inUnits } from '../client/format.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { gather, list } from '../client/node.js';
+import { html } from '../components/dom.js';
+import { bold, heading, instant, link, section, table, terminal, terms }
+  from '../components/parts.js';
+import { titled } from '../components/proposals.js';
+import { sure } from '../components/verification.js';
 import { streamTable } from './streams.js';
 
 export const load = ({ recall }) => gather({

@@ -1,14 +1,21 @@
 // Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
 // it, what it did, and whether stake is safe there.
 
-import { answerText, bdi, button, caution, chain, check, duration, field, form, gather, get,
-  getMine, goTo, heading, html, inFull, instant, learnValidators, link, mainAnswer, me, mono,
-  nativeOf, note, numbered, paragraphs, parseField, part, percent, proven, quiet, reading, section,
-  select, small, soft, sure, table, terminal, terms, time, times, lookalikeWarning,
-  validatorOption } from '../kit.js';
 import { chainNow } from '../client/clock.js';
+import { duration, part, percent } from '../client/format.js';
 import { eligibleVotes, stakeVotes } from '../client/governance.js';
+import * as check from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
+import { gather, get } from '../client/node.js';
 import { parsePositiveAmount } from '../client/numbers.js';
+import { chain, getMine, learnValidators, me, nativeOf } from '../client/session.js';
+import { answerText, mainAnswer } from '../client/tally.js';
+import { html } from '../components/dom.js';
+import { parseField, reading } from '../components/forms.js';
+import { bdi, button, caution, field, form, goTo, heading, inFull, instant, link, lookalikeWarning,
+  mono, note, numbered, paragraphs, quiet, section, select, small, soft, table, terminal, terms,
+  time, times, validatorOption } from '../components/parts.js';
+import { sure } from '../components/verification.js';
 import { ballots } from './account.js';
 
 const epochsShown = 30;

@@ -2,13 +2,17 @@
 // and the comparison with the paper. Words and seed live in the visit alone and are gone when one
 // leaves the page.
 
-import { accounts, actAs, bdi, button, canKeepKeys, caution, copy, field, folded, forgetKey, form,
-  fromHex, hasCrypto, heading, html, icon, keepKey, keyring, link, listed, mayEvictKeys, me,
-  nativeOf, openAccounts, renameKey, save, sealed, section, shell, short, small, soft,
-  unsealed } from '../kit.js';
+import { keysOf, rightsOf } from '../client/authority.js';
+import { fromHex, hasCrypto } from '../client/bytes.js';
+import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsealed }
+  from '../client/keys.js';
 import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
-import { keyShown, keysOf, rightsOf } from '../components/rights.js';
+import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
 import { among } from '../client/signers.js';
+import { html } from '../components/dom.js';
+import { bdi, button, caution, copy, field, folded, form, heading, icon, link, listed, save,
+  section, shell, small, soft } from '../components/parts.js';
+import { keyShown } from '../components/rights.js';
 import * as account from './account.js';
 import { discoveryNotice, findAccounts } from './discover.js';
 

@@ -4,8 +4,7 @@ import { addressBytes, addressOfKey } from '../address.js';
 import { digest, fromHex, toHex } from '../bytes.js';
 import { address, both, bytes, decoded, encoded, list, oneOf, optional, struct, u16, u64, u8 }
   from '../codec.js';
-import { whoText } from '../../components/parts.js';
-import { chain } from '../session.js';
+import { chain, whoText } from '../session.js';
 import { idOf, signersOf } from '../signers.js';
 import { authority, session, signers } from '../wire.js';
 import { Lie, account as balances } from './answers.js';

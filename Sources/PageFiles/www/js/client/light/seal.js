@@ -1,25 +1,28 @@
-// Asks the node for proofs, and says what of the page is checked: one seal for all that is, and a
-// mark on each number that is not.
+// Requests proofs from the node, and records which responses are verified.
 
-import { html } from '../../components/dom.js';
-import { date } from '../format.js';
 import { hasCrypto } from '../bytes.js';
+import { date } from '../format.js';
 import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
-import { caution, icon } from '../../components/parts.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
-import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable,
-  unbondingOf } from './chain.js';
+import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable, unbondingOf }
+  from './chain.js';
 import { readParameters } from './genesis.js';
 import { ProvenState } from './state.js';
 
 /** What is known of the chain. */
 export let known;
-/** What a node said otherwise than the validators; it stands until the page is opened anew. */
+/**
+ * The first value that contradicted its proof. It stays until the tab reloads.
+ * @type {any}
+ */
 export let lie = null;
-/** What the page that is shown has found out: a block, why something is not checked, marks. */
-let found = {};
+/**
+ * The current screen's verified block, and why anything on it is unverified.
+ * @type {Record<string, any>}
+ */
+export let found = {};
 let tell = () => {};
 /** Of answers and their items: `false` for what could not be checked, nothing for all others. */
 const verdicts = new WeakMap();
@@ -154,32 +157,5 @@ export async function unitOf(id) {
   return units.get(id) ?? chain;
 }
 
-/** A number, with a mark if the page could not check the answer that it comes from. */
-export function sure(answer, number) {
-  if (verdicts.get(answer)) return number;
-  found.hasMarks = true;
-  return html`<span class="unsure" title="Not checked">${number}<span class="hear"> (not
-    checked)</span></span>`;
-}
-
-/** One seal for all that the page has checked. */
-export function seal() {
-  const { block, reason, hasMarks } = found;
-  if (!hasCrypto) {
-    return html`${icon('ring')} This page came without encryption. So it can neither check its
-      numbers nor sign.`;
-  }
-  if (lie) return html`${icon('alert', 'bad')} This node does not tell the truth.`;
-  if (block) {
-    return html`${icon('seal', 'good')} This page checked its numbers: enough
-      validators signed block ${block.height}.
-      ${hasMarks && 'A dashed line marks what it could not check.'}
-      ${known?.isForgeable && chain.kind !== 'dev' && html`What it began with is too old to be
-        certain. <a href="#/network">Compare a checkpoint</a>.`}`;
-  }
-  return reason && html`${icon('ring', 'care')} This page could not check its numbers. ${reason}`;
-}
-
-export const warning = () => caution('bad', 'This node does not tell the truth.',
-  `It says that ${lie.what} ${lie.said}. ${lie.signers} of ${lie.seats} validators signed
-    ${lie.signed}. Signing is off. Open the page of another node.`);
+/** @param {object | null} answer a response from `proven`, or one of its items */
+export const isVerified = (answer) => Boolean(verdicts.get(answer));

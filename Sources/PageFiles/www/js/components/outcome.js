@@ -1,0 +1,52 @@
+// Shows a transaction's status with advice on what to do next.
+
+import { bold, link, note, paragraphs } from './parts.js';
+
+/** The tone, icon, label and advice of each state. */
+export const states = {
+  pending: [
+    'care',
+    'clock',
+    'Pending',
+    'This transaction, or another with its sequence number, is waiting for a block. Do not create a new one.',
+  ],
+  succeeded: [
+    '',
+    'check',
+    'Succeeded',
+    'This transaction has already been executed. Do not repeat it.',
+  ],
+  failed: [
+    'bad',
+    'cross',
+    'Failed',
+    'This transaction was included in a block and paid its fee, but its actions failed.',
+  ],
+  expired: [
+    'care',
+    'clock',
+    'Expired',
+    'This transaction was not executed and is no longer valid.',
+  ],
+  replaced: [
+    'care',
+    'alert',
+    'Replaced',
+    'Another transaction used this sequence number. It may have made the same payment, so check it first.',
+  ],
+  unknown: [
+    'care',
+    'alert',
+    'Unknown to this node',
+    'This transaction may have been executed. Do not repeat it until you have checked the account’s history, on an archive node if necessary.',
+  ],
+};
+
+/** @param {import('../client/outcome.js').Outcome} outcome */
+export function outcomeNotice({ state, hash, detail }) {
+  const [tone, icon, label, advice] = states[state];
+  // The node may add that the transaction was dropped, or can become valid again.
+  const text = (['pending', 'replaced'].includes(state) && detail) || advice;
+  const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
+  return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
+}
