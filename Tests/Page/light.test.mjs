@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { fromHex } from '../../Sources/PageFiles/www/js/client/bytes.js';
+import { Refusal } from '../../Sources/PageFiles/www/js/client/light/blocks.js';
 import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable }
   from '../../Sources/PageFiles/www/js/client/light/chain.js';
 import { ProvenState } from '../../Sources/PageFiles/www/js/client/light/state.js';
@@ -123,4 +124,9 @@ test('after two thirds of the unbonding time former validators could have signed
   const late = vectors.nowMs + known.unbonding;
   assert.equal((await check(known, vectors.valid[0], vectors.nowMs)).known.isForgeable, false);
   assert.equal((await check(known, vectors.valid[0], late)).known.isForgeable, true);
+});
+
+test('a node cannot mark its own record as verified', async () => {
+  const forged = { ...vectors.valid[0].records[0], value: 'ff', isRight: true };
+  await assert.rejects(new ProvenState('00'.repeat(32), [forged]).bytes(forged.key), Refusal);
 });

@@ -186,11 +186,12 @@ function verify(alter, flags = 6) {
   }).map(([kind, bytes]) => ({
     key: `${kind}0000000000000001`,
     value: toHex(bytes),
-    isRight: true,
   }));
+  const state = new ProvenState('', records);
+  for (const record of state.records.values()) record.isRight = true;
   const response = queued();
   alter(response);
-  return answers.proposal(response, new ProvenState('', records));
+  return answers.proposal(response, state);
 }
 
 test('the light client verifies a second call, its petitions and a cancellation', async () => {

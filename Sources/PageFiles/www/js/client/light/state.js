@@ -42,7 +42,8 @@ export async function holds(root, { key, value, proof }) {
 export class ProvenState {
   constructor(root, records) {
     this.root = root;
-    this.records = new Map(records.map((record) => [record.key, record]));
+    // Copies only the proof's fields, so that a node cannot preset `isRight`.
+    this.records = new Map(records.map(({ key, value, proof }) => [key, { key, value, proof }]));
   }
 
   /** Keys that begin with some digits. */
