@@ -63,3 +63,8 @@ test('a rejected retry does not prove that the first attempt was not executed', 
   assert.equal((await outcomeOfError('tx.expired', true)).state, 'unknown');
   assert.equal((await outcomeOfError('tx.dropped', false)).state, 'pending');
 });
+
+test('an unused file that follows an unsubmitted one is queued', async () => {
+  responses['txs/status'] = { status: 'unknown', unused: true, queued: true };
+  assert.deepEqual(await outcomeOfFile(file, head), { state: 'queued' });
+});

@@ -49,10 +49,10 @@ function open(file) {
   }
 }
 
-const signingPage = (transaction) =>
+const signingPage = (transaction, outcome) =>
   sign.view({
     state: { transaction, signatures: [], dropped: [] },
-    data: { simulation, sets: [], alike: [], status: { height: 1, timeMs: 0 }, pace: 500 },
+    data: { simulation, outcome, sets: [], alike: [], status: { height: 1, timeMs: 0 }, pace: 500 },
   });
 
 function pages(transaction) {
@@ -173,4 +173,10 @@ test('payments to contracts are flagged, and so is a failed check', async () => 
 test('user text cannot close its quotation marks or reorder its surroundings', () => {
   assert.equal(mainText(userText('a”\u202eb\u2069c\u009bd\u200b')), "“a'�b�c�d�”");
   assert.equal(mainText(userText('Þing می\u200cروم')), '“Þing می\u200cروم”');
+});
+
+test('a queued file says what it waits for, and can still collect signatures', () => {
+  const text = (state) => mainText(signingPage(envelope, { state }));
+  assert.match(text('queued'), /Queued.*must be submitted first.*Copy the link/);
+  assert.doesNotMatch(text('expired'), /Copy the link/);
 });

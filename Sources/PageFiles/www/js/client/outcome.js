@@ -74,11 +74,14 @@ async function outcomeBySequence(transaction, head) {
 /**
  * @param {Transaction} transaction from a shared file
  * @param {import('./lanes.js').Head} head the node's status
- * @returns {Promise<Outcome | null>} null while the transaction can still be submitted
+ * @returns {Promise<Outcome | null>} null while the transaction can be submitted now
  */
 export const outcomeOfFile = (transaction, head) =>
   post('txs/status', concat(encoded(wire.transaction, transaction), [0])).then(
-    (response) => (response.unused ? null : fromResponse(response)),
+    (response) => {
+      if (!response.unused) return fromResponse(response);
+      return response.queued ? { state: 'queued' } : null;
+    },
     (problem) => {
       if (problem.status !== 404 && problem.status !== 405) throw problem;
       return outcomeBySequence(transaction, head);

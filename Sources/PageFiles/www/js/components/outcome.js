@@ -4,6 +4,13 @@ import { bold, link, note, paragraphs } from './parts.js';
 
 /** The tone, icon, label and advice of each state. */
 export const states = {
+  queued: [
+    'care',
+    'clock',
+    'Queued',
+    `An earlier transaction in this lane must be submitted first. You can sign this one now and
+    submit it afterwards.`,
+  ],
   pending: [
     'care',
     'clock',

@@ -133,7 +133,7 @@ function acts(page) {
       : 'Give the file or the link to those who are missing.';
   return [html`<p role="status">${!outcome && progress}</p>
     <p class="row">${chosen ? main('Send it', () => submit(page, withSignatures(bytes, chosen)),
-    simulation.code !== 'ok') : own.length > 0 && main('Sign', async () => {
+    simulation.code !== 'ok' || outcome?.state === 'queued') : own.length > 0 && main('Sign', async () => {
     await withLaneLock(async () => reserveLane(transaction, page.data.status));
     for (const key of own) signatures.push(...await signWith([key], transaction));
   })}${button('Save the file', () =>
@@ -185,14 +185,14 @@ export function view(page) {
   const summary = [['The account', inFull(sender)], ...intents(actions),
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
   const details = allFields(wire.transaction, transaction);
-  const strangers = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
-  const ignored = dropped.length + strangers.length > 0 && caution('care',
+  const nonSigners = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
+  const ignored = dropped.length + nonSigners.length > 0 && caution('care',
     'Some signatures are left out.', '',
     [dropped.map((each) => (each ? keyShown(each, 'is not valid') : small('One cannot be read.'))),
-      strangers.map((each) => keyShown(each, 'has no say in this'))]);
+      nonSigners.map((each) => keyShown(each, 'has no say in this'))]);
   const notice = outcome && !result && outcomeNotice(outcome);
   // A pending transaction can still be replaced, and a sequence number executes only once.
-  if (notice && outcome.state !== 'pending') {
+  if (notice && !['pending', 'queued'].includes(outcome.state)) {
     return column(heading('Shared transaction'),
       html`<div id="result" tabindex="-1">${notice}</div>`, terms(summary),
       dropped.length > 0 && ignored, details);
