@@ -12,6 +12,7 @@ import * as wire from './wire.js';
 /** @typedef {import('./lanes.js').Slot & {sender: string}} Transaction */
 
 const STATES = /** @type {const} */ ([
+  'queued',
   'pending',
   'succeeded',
   'failed',
