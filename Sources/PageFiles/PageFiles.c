@@ -83,6 +83,9 @@ static const struct PageFile files[] = {
     {"js/client/lookalikes.js", (const unsigned char[]){
 #embed "www/js/client/lookalikes.js" suffix(, 0)
     }},
+    {"js/client/markdown.js", (const unsigned char[]){
+#embed "www/js/client/markdown.js" suffix(, 0)
+    }},
     {"js/client/mnemonic.js", (const unsigned char[]){
 #embed "www/js/client/mnemonic.js" suffix(, 0)
     }},
@@ -136,6 +139,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/intents.js", (const unsigned char[]){
 #embed "www/js/components/intents.js" suffix(, 0)
+    }},
+    {"js/components/markdown.js", (const unsigned char[]){
+#embed "www/js/components/markdown.js" suffix(, 0)
     }},
     {"js/components/outcome.js", (const unsigned char[]){
 #embed "www/js/components/outcome.js" suffix(, 0)

@@ -5,7 +5,8 @@ import { list } from '../client/node.js';
 import { accounts, book, chain } from '../client/session.js';
 import { answerText } from '../client/tally.js';
 import { html } from './dom.js';
-import { caution, inFull, mono, paragraph, paragraphs, userText, written } from './parts.js';
+import { proposalText } from './markdown.js';
+import { caution, inFull, mono, paragraph, paragraphs, userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { amountOf, effects, fill, particulars, topics } from './say.js';
 
@@ -21,7 +22,7 @@ const proposal = ({ title, body, actions, conditions, deposit, documents = [] })
   paragraph(html`${userText(title)}, with a deposit of ${chain.exact(deposit)}. If it passes:`),
   paragraphs(effects({ actions: actions.map(decided) })), particulars({ actions, conditions }),
   paragraphs(documents.map(({ name, root }) => [userText(name), ' ', mono(root)])),
-]], body && ['Says', written(body)]];
+]], body && ['Description', proposalText(body)]];
 
 const authority = (name, remark) => ({ signers, guardians }) =>
   [[name, signersShown(signers), remark], ['Its guardians', guardiansShown(guardians)]];

@@ -86,10 +86,6 @@ export const caution = (tone, head, text, rest) =>
 export const trouble = ({ message, hint, code }, consequence = '') =>
   caution('bad', message, `${consequence} ${hint ?? ''}`.trim(), small(code));
 
-/** What people write: as text, in its own direction, never as markup. */
-export const written = (text) =>
-  text.split(/\n{2,}/).map((lines) => html`<p class="written" dir="auto">${lines}</p>`);
-
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
 

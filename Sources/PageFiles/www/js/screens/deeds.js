@@ -21,7 +21,8 @@ import { caveat, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
 import { intents, likeness } from '../components/intents.js';
-import { bold, caution, inFull, paragraphs, quoted, time, userText, who, written }
+import { proposalText } from '../components/markdown.js';
+import { bold, caution, inFull, paragraphs, quoted, time, userText, who }
   from '../components/parts.js';
 import { changes, depositLoss, earlyVoteText, outflowWarning, titleOf }
   from '../components/proposals.js';
@@ -368,7 +369,7 @@ export async function propose() {
     warning: [outflowWarning(proposal), await contractWarning(proposal.actions)],
     terms: [
       ['If it passes', [sentences(proposal), changes(dryRun)]],
-      body && ['You say', written(body)],
+      body && ['Description', proposalText(body)],
       documents.length > 0 && ['Attachments', paragraphs(documents.map(({ name, length }) =>
         [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
         final. If others must sign too, upload them yourself on the proposal’s page.`],

@@ -13,9 +13,9 @@ import { answers, verdict } from '../client/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { documentList, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
+import { proposalText } from '../components/markdown.js';
 import { answered, asked, bar, bdi, caution, goTo, heading, icon, instant, link, listed, numbered,
-  paragraph, section, small, soft, terminal, times, userText, who, written }
-  from '../components/parts.js';
+  paragraph, section, small, soft, terminal, times, userText, who } from '../components/parts.js';
 import { changes, depositLoss, earlyVoteText, outflowWarning, petitionSizes, phases,
   reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
@@ -128,10 +128,6 @@ function when({ proposal, canReopen }) {
   });
   return section('when', 'When', times([...past, ...next(proposal, canReopen)]));
 }
-
-const why = ({ proposal: { proposer, body } }) => (body ? section('why', 'Why', html`
-  <figure class="said"><figcaption>${who(proposer)} writes. Nobody has checked it.</figcaption>
-    <blockquote>${written(body)}</blockquote></figure>`) : '');
 
 function voice(vote) {
   const { voter, weights, reason, power } = vote;
@@ -289,10 +285,11 @@ export function view(page) {
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
     <div class="main">${top(data)}${secondCallNotice(proposal)}${outflowWarning(proposal)}
-      ${effect(data)}${outcome(page)}
+      ${effect(data)}${proposal.body && proposalText(proposal.body)}${documentList(page)}
+      ${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.staked(weight.power)}</a></p>`}</div>
     <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>
-    <div class="main">${when(data)}${why(data)}${documentList(page)}${votes.length > 0
+    <div class="main">${when(data)}${votes.length > 0
       && section('voices', 'Who has voted', listed('voices', votes, voice))}</div></div>`;
 }

@@ -9,6 +9,7 @@ import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { filePicker } from '../components/file-picker.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';
+import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, heading, link, listed, paragraph, select, small, trouble }
   from '../components/parts.js';
 
@@ -95,6 +96,7 @@ export function view(page) {
     state.typed[target.name] = target.value;
     if (target instanceof HTMLSelectElement) page.redraw();
   };
+  const edit = ({ target }) => page.set({ body: target.value });
   const submit = (typed, element) => {
     saveDraft(page, element);
     try {
@@ -111,9 +113,14 @@ export function view(page) {
       ${inputs(kind.fields, '0', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
-      <div class="field"><label for="body">Why</label><textarea id="body" name="body" rows="8"
-        .value="${state.typed.body ?? ''}"></textarea>
-        <span class="hint">Everybody reads it before they vote.</span></div>
+      <div class="field"><label for="body">Description</label><textarea id="body" name="body"
+        rows="8" aria-describedby="body-more" .value="${state.typed.body ?? ''}"
+        @input="${edit}"></textarea><span id="body-more" class="hint">Supports Markdown headings,
+        emphasis, lists, tables, code and HTTPS links.</span></div>
+      <details class="terminal" .open="${Boolean(state.isPreviewing)}"
+        @toggle="${({ target }) => page.set({ isPreviewing: target.open })}">
+        <summary>Preview</summary>
+        ${state.isPreviewing && proposalText(state.body ?? state.typed.body ?? '')}</details>
       ${attachments(page)}${conditions(page, form)}
       <button class="button">Review my proposal</button></form>
     ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a
