@@ -101,6 +101,12 @@ static const struct PageFile files[] = {
     {"js/client/passkeys.js", (const unsigned char[]){
 #embed "www/js/client/passkeys.js" suffix(, 0)
     }},
+    {"js/client/pending.js", (const unsigned char[]){
+#embed "www/js/client/pending.js" suffix(, 0)
+    }},
+    {"js/client/proposals.js", (const unsigned char[]){
+#embed "www/js/client/proposals.js" suffix(, 0)
+    }},
     {"js/client/protocol.js", (const unsigned char[]){
 #embed "www/js/client/protocol.js" suffix(, 0)
     }},
@@ -149,17 +155,26 @@ static const struct PageFile files[] = {
     {"js/components/parts.js", (const unsigned char[]){
 #embed "www/js/components/parts.js" suffix(, 0)
     }},
+    {"js/components/proposal-types.js", (const unsigned char[]){
+#embed "www/js/components/proposal-types.js" suffix(, 0)
+    }},
     {"js/components/proposals.js", (const unsigned char[]){
 #embed "www/js/components/proposals.js" suffix(, 0)
     }},
     {"js/components/recipients.js", (const unsigned char[]){
 #embed "www/js/components/recipients.js" suffix(, 0)
     }},
+    {"js/components/results.js", (const unsigned char[]){
+#embed "www/js/components/results.js" suffix(, 0)
+    }},
     {"js/components/rights.js", (const unsigned char[]){
 #embed "www/js/components/rights.js" suffix(, 0)
     }},
     {"js/components/say.js", (const unsigned char[]){
 #embed "www/js/components/say.js" suffix(, 0)
+    }},
+    {"js/components/tasks.js", (const unsigned char[]){
+#embed "www/js/components/tasks.js" suffix(, 0)
     }},
     {"js/components/verification.js", (const unsigned char[]){
 #embed "www/js/components/verification.js" suffix(, 0)

@@ -257,7 +257,7 @@ def vote_together(world, group):
     world.press("Review my proposal")
     agree("“Wait less”, with a deposit of")
     world.on("laptop", "/do/vote?id=1&answer=abstain")
-    agree("abstain on proposal 1")
+    agree("Abstain on proposal 1")
     assert ask(world.net.node, f"gov/proposals/1/votes/{group}")["ballot"]["weights"]["abstain"]
 
 

@@ -1,6 +1,6 @@
 // Loads the web app's modules without a browser, against canned API responses.
 
-/** Responses by path below `/v1/`. Other paths return 404. */
+/** Responses, or functions of the query, by path below `/v1/`. Other paths return 404. */
 export const responses = {
   chain: {
     chainID: 'test',
@@ -22,8 +22,9 @@ Object.defineProperty(globalThis, 'localStorage', {
 });
 globalThis.location = new URL('http://node.test/');
 (await import('../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
-globalThis.fetch = async ({ pathname }) => {
-  const body = responses[pathname.slice('/v1/'.length)];
+globalThis.fetch = async ({ pathname, searchParams }) => {
+  const entry = responses[pathname.slice('/v1/'.length)];
+  const body = typeof entry === 'function' ? entry(Object.fromEntries(searchParams)) : entry;
   return Response.json(body ?? { code: 'not_found' }, { status: body ? 200 : 404 });
 };
 

@@ -103,7 +103,7 @@ def sign(browser, result):
 
 
 def make_wallet(browser, net):
-    browser.open(net.page, "The chain is alive")
+    browser.open(net.page, "Open votes")
     browser.wait("enough validators signed", "footer")
     assert "of 4 validators" not in browser.text("body")
     errors = browser.driver.execute_cdp_cmd("Page.getInstallabilityErrors", {})
@@ -194,29 +194,31 @@ def decide(browser, net, name, value, period, timelock):
     """A parameter is changed: from the form to its execution."""
     before = net.run("query", "params", name, "-q")
     browser.go(f"#/propose/param?name={name}", "Change a parameter")
-    browser.fill("The new value", value)
+    browser.fill("New value", value)
     browser.fill("Title", f"Use {value}")
     browser.press("Review my proposal")
     browser.wait("You propose")
     browser.wait("Yes also needs")
     sign(browser, "Your proposal is there")
     browser.press("See all proposals")
-    browser.wait("Holders with stake decide")
+    browser.wait("Stakers vote")
     browser.wait(f"Use {value}")
     browser.press(f"Use {value}")
-    browser.wait("Not yet: nobody has voted")
+    browser.wait("No votes yet.")
+    browser.press("All thresholds")
+    browser.wait("Minimum support: 0%")
     # Changing a timelock is a constitution vote, which gets no second call.
     assert ("can get a second call" in browser.text()) != name.startswith("gov."), browser.text()
     browser.focus("Yes", "input")
     browser.type(Keys.SPACE)
-    browser.wait("With your yes it would")
+    browser.wait("With your Yes vote, it would")
     browser.press("Review my vote")
     browser.wait("You vote yes")
     sign(browser, "Your vote counts")
     proposal = browser.run("return location.hash").split("id=")[1].split("&")[0]
     net.run("gov", "vote", proposal, "yes", "--from", "@validators", "-y")
     browser.press("See the proposal")
-    browser.wait("Yes, as it stands")
+    browser.wait("Currently passing")
     net.run("devnet", "warp", period)
     browser.wait("It happens in")
     assert net.run("query", "params", name, "-q") == before
@@ -474,7 +476,7 @@ def meet_liar(browser, net, address):
 
 def follow_link(browser, net):
     """The checkpoint of a link counts only if the person says so, and if the chain has it."""
-    browser.open(f"{net.page}/", "The chain is alive")
+    browser.open(f"{net.page}/", "Open votes")
     browser.wait("validators signed block", "footer")
     browser.leave()
     checkpoint = until(lambda: json.loads(net.run("node", "status", "-o", "json"))["checkpoint"],
@@ -531,10 +533,12 @@ def come_by_name(browser, net, folder):
         until(lambda: listens(secure) and listens(plain), lambda: "nginx does not listen")
         browser.allowed |= {f"{NAME}:{secure}", f"{NAME}:{plain}"}
         browser.open(f"https://{NAME}:{secure}/#/wallet", f"The operator of {NAME}")
-        browser.go("#/", "The chain is alive")
+        browser.go("#/", "Open votes")
         browser.wait("validators signed block", "footer")
-        browser.open(f"http://{NAME}:{plain}/#/wallet", "This page cannot hold a wallet")
-        browser.go("#/", "The chain is alive")
+        browser.open(f"http://{NAME}:{plain}/#/wallet", "The wallet needs HTTPS")
+        browser.press("If you run this node")
+        browser.wait(f"ssh -L {plain}:localhost:{plain} {NAME}")
+        browser.go("#/", "Open votes")
         browser.wait("without encryption", "footer")
         browser.leave()
         browser.check()

@@ -32,7 +32,7 @@ for (const [name, hex] of recorded) {
 test('the words have the numbers of the bytes, and addresses in full', () => {
   const words = (name) => said(proposed(recorded.get(name)));
   assert.equal(words('transfer'), 'Sends 1 ALT to ADDRESS');
-  assert.equal(words('castBallot'), 'Votes 60% yes, 40% no on proposal 7“fair”');
+  assert.equal(words('castBallot'), 'Votes 60% Yes, 40% No on proposal 7“fair”');
   assert.equal(words('redelegate'), 'Moves all from ADDRESS to ADDRESS');
   assert.match(words('callContract'), /“swap” of ADDRESS with the bytes 0102, and pays 9 units/);
   assert.match(words('streamTranches'), /The treasury sets 11 units of asset 3 aside/);

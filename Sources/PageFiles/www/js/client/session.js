@@ -14,8 +14,10 @@ import { protocolVersion } from './protocol.js';
 const DEPOSIT_ACCOUNT = fromHex('455e7ad465c2eef7739319ce37dc4ff2e367bf141ed2c8f0187dc6a37f7cae70');
 
 export let chain;
-/** The accounts of this browser, the one that acts, and all keys that can sign for any. */
+// The accounts of this browser, the one that acts, and all keys that can sign for any.
+/** @type {any[]} */
 export let accounts = [];
+/** @type {any} */
 export let me = null;
 export let keyring = [];
 

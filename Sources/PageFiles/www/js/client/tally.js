@@ -1,7 +1,7 @@
 // How a vote stands against the four lines that it has to pass, also with an answer that nobody has
 // given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
 
-import { part, percent, ratioPercent } from './format.js';
+import { capital, percent, ratioPercent } from './format.js';
 import { countVote, expectsSecondCall } from './governance.js';
 import { chain } from './session.js';
 
@@ -33,39 +33,37 @@ function tallyWith({ tally }, weight, answer) {
 function linesOf({ totalPower, rules }, votes, isReduced) {
   const total = BigInt(totalPower ?? 0);
   const voiced = votes.yes + votes.no + votes.veto;
-  const line = (id, name, value, whole, parts, ratio = rules[id]) => {
+  const line = (id, name, value, whole, ratio = rules[id]) => {
     const { numerator, denominator } = ratio;
     const [n, d] = [BigInt(numerator), BigInt(denominator)];
     const isApproval = id === 'approve' || id === 'support';
     const isMet = id === 'approve' ? value * d > whole * n : whole > 0n && value * d >= whole * n;
-    const lacks = () => `${chain.lacks((whole * n + d - 1n) / d - value)} missing`;
+    const lacks = () => `${chain.lacks((whole * n + d - 1n) / d - value)} short`;
     return {
       id, name, isMet, needed: numerator / denominator,
-      parts: parts.map((answer) => [answer, part(votes[answer], whole)]),
-      text: `${percent(value, whole)} of ${isApproval ? 'answers' : 'eligible stake'}, ${
-        id === 'approve' ? 'over ' : ''}${ratioPercent(ratio)} needed`,
-      state: isMet ? '' : !isApproval ? lacks()
-        : voiced ? 'Too few say yes' : 'Nobody has answered',
+      share: percent(value, whole), of: isApproval ? 'non-abstaining votes' : 'eligible stake',
+      threshold: `${id === 'approve' ? 'more than ' : ''}${ratioPercent(ratio)} required`,
+      state: isMet ? '' : !isApproval ? lacks() : 'Too few Yes votes',
     };
   };
   if (isReduced) {
     const { quorum, approve } = rules;
     return [
-      line('minYes', 'Reduced quorum', votes.yes, total, ['yes'],
+      line('minYes', 'Reduced quorum', votes.yes, total,
         { ...quorum, denominator: 3 * quorum.denominator }),
       5 * approve.numerator >= 4 * approve.denominator
-        ? line('approve', 'Approval', votes.yes, voiced, ['yes'])
-        : line('support', 'Approval', votes.yes, voiced, ['yes'], { numerator: 4, denominator: 5 }),
+        ? line('approve', 'Approval', votes.yes, voiced)
+        : line('support', 'Approval', votes.yes, voiced, { numerator: 4, denominator: 5 }),
     ];
   }
   return [
-    line('quorum', 'Enough take part', voiced + votes.abstain, total, answers),
-    line('approve', 'Most say yes', votes.yes, voiced, ['yes']),
-    line('minYes', 'Yes has real weight', votes.yes, total, ['yes']),
+    line('quorum', 'Quorum', voiced + votes.abstain, total),
+    line('approve', 'Approval', votes.yes, voiced),
+    line('minYes', 'Minimum support', votes.yes, total),
     {
-      id: 'veto', name: 'Few say veto', isMet: 3n * votes.veto <= voiced, needed: 2 / 3,
-      parts: [['soft', 1 - part(votes.veto, voiced)]], metState: 'Not stopped',
-      text: `${percent(votes.veto, voiced)} veto; above 33.3% it fails`, state: 'Stopped',
+      id: 'veto', name: 'Veto limit', isMet: 3n * votes.veto <= voiced,
+      share: percent(votes.veto, voiced), of: 'non-abstaining votes',
+      threshold: 'at most a third allowed', state: 'Exceeded',
     },
   ];
 }
@@ -81,20 +79,20 @@ export function verdict(proposal, weight, given) {
   const failing = lines.find(({ isMet }) => !isMet);
   if (expectsSecondCall(count)) {
     return { votes, lines, failing, brief: 'Second call expected', fact: given
-      ? `With your ${given} it would get a second call, and pass then unless opposed.`
-      : 'Yes, after a second call, unless it is opposed.' };
+      ? `With your ${capital(given)} vote, it would pass at a second call unless opposed.`
+      : 'Will pass at a second call unless opposed.' };
   }
   const hasVotes = answers.some((answer) => votes[answer]);
   const facts = {
-    quorum: hasVotes ? 'Not yet: too few have voted.' : 'Not yet: nobody has voted.',
-    approve: 'No: too few say yes.',
-    support: 'No: too few say yes.',
-    minYes: 'Not yet: too little stake says yes.',
-    veto: 'No: too many say veto.',
+    quorum: hasVotes ? 'Quorum not reached yet.' : 'No votes yet.',
+    approve: 'Not passing: approval is too low.',
+    support: 'Not passing: approval is too low.',
+    minYes: 'Not passing yet: too little stake has voted Yes.',
+    veto: 'Not passing: more than a third voted Veto.',
   };
-  const fact = given ? `With your ${given} it would ${failing ? 'not ' : ''}pass.`
-    : facts[failing?.id] ?? 'Yes, as it stands.';
-  const brief = !failing ? 'Passing' : hasVotes ? 'Not passing yet' : 'Nobody has voted';
+  const fact = given ? `With your ${capital(given)} vote, it would ${failing ? 'not ' : ''}pass.`
+    : facts[failing?.id] ?? 'Currently passing.';
+  const brief = !failing ? 'Passing' : hasVotes ? 'Not passing yet' : 'No votes yet';
   return { votes, lines, fact, failing, isReduced,
     brief: secondCall?.started ? `Second call: ${failing ? 'not ' : ''}passing` : brief };
 }
@@ -104,8 +102,8 @@ export const ballot = (answer) => byAnswer((each) => (each === answer ? 10_000 :
 /** `yes`, or `60% yes, 40% no` of a ballot that is split. */
 export const answerText = (weights) => {
   const given = answers.filter((answer) => weights[answer]);
-  return given.length === 1 ? given[0]
-    : given.map((answer) => `${weights[answer] / 100}% ${answer}`).join(', ');
+  return given.length === 1 ? capital(given[0])
+    : given.map((answer) => `${weights[answer] / 100}% ${capital(answer)}`).join(', ');
 };
 
 /** The answer with the greatest part, which gives a ballot its colour. */

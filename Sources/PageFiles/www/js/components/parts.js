@@ -89,14 +89,14 @@ export const trouble = ({ message, hint, code }, consequence = '') =>
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
 
-export const copy = (text, name = 'Copy address', tone = 'plain slim') => button(
-  html`<span role="status">${name}</span>`,
-  async ({ currentTarget: { firstElementChild: label } }) => {
-    await navigator.clipboard.writeText(text);
-    label.textContent = 'Copied';
-    await sleep(2_000);
-    label.textContent = name;
-  }, tone);
+/** The live region is outside the button, where it would hide the button's name. */
+export const copy = (text, name = 'Copy address', tone = 'plain slim') => [
+  button(name, async ({ currentTarget: { nextElementSibling: status } }) => {
+    const copying = navigator.clipboard?.writeText(text) ?? Promise.reject();
+    status.textContent = await copying.then(() => 'Copied', () => 'Cannot copy. Copy it manually.');
+    await sleep(3_000);
+    status.textContent = '';
+  }, tone), html`<span class="small soft" role="status"></span>`];
 
 export function save(download, content) {
   const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
@@ -169,21 +169,24 @@ export const asking = (title, lead, review, content, text = 'Review it', beside)
   heading(title, lead, link('wallet', 'Back to the wallet')),
   form(review, text, content, '', beside));
 
-/** What is needed lies at 60 % of every bar, so that nobody has to read a scale. */
-const place = (value, needed) => (value <= needed ? (60 * value) / (needed || 1)
-  : 60 + (40 * (value - needed)) / (1 - needed || 1));
-
-/** Parts of a whole beside each other: `[tone, value]`, where 1 is all. */
-export function bar(parts, needed) {
-  let from = 0;
-  const rects = parts.map(([tone, value]) => {
-    const [x, end] = [place(from, needed), place(Math.min(1, from + value), needed)];
-    from += value;
-    return html`<rect class="${tone}" x="${x}%" width="${Math.max(0, end - x)}%"/>`;
-  });
-  return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${rects}<rect
-    class="gap"/><rect class="mark"/></svg>`;
-}
-
 export const answered = (weights) =>
   html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;
+
+/**
+ * A stacked bar with a threshold mark. All values are fractions of its width.
+ * @param {[tone: string, value: number][]} parts
+ * @param {number} [threshold]
+ */
+export function bar(parts, threshold) {
+  let end = 0;
+  const rects = parts.map(([tone, value]) => {
+    const x = end;
+    end += 100 * Math.max(0, value);
+    return html`<rect class="${tone}" x="${x}%" width="${end - x}%"/>`;
+  });
+  return html`<svg class="bar" aria-hidden="true"><rect class="bed"/>${rects}${threshold > 0
+    && html`<rect class="mark" x="${100 * threshold}%"/>`}</svg>`;
+}
+
+export const act = (text, path, about) =>
+  link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');

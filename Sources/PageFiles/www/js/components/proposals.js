@@ -9,24 +9,26 @@ import { protocolVersion } from '../client/protocol.js';
 import { chain, me, whoText } from '../client/session.js';
 import { answerText, verdict } from '../client/tally.js';
 import { html } from './dom.js';
-import { bar, bdi, caution, icon, link, listed, paragraph, small, soft, who } from './parts.js';
+import { bdi, caution, icon, link, listed, paragraph, small, soft, who } from './parts.js';
+import { voteBar } from './results.js';
 import { amountOf, effects } from './say.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
-  deposit: { name: 'Before the vote', icon: 'ring', past: 'Proposed',
-    remark: 'It needs a deposit before anybody can vote.' },
-  voting: { name: 'Vote open', past: 'Vote opened',
+  voting: { name: 'Voting', past: 'Voting opened',
     remark: 'Only stake that had completed any warm-up by then counts.' },
-  queued: { name: 'Passed, waiting', icon: 'clock', past: 'It passed' },
-  executed: { name: 'Done', icon: 'check', tone: 'good', past: 'It happened' },
-  failed: { name: 'Could not be done', icon: 'alert', tone: 'bad', past: 'Given up' },
-  rejected: { name: 'Refused', icon: 'cross' },
-  vetoed: { name: 'Stopped by veto', icon: 'cross' },
-  cancelled: { name: 'Dropped', icon: 'cross' },
-  expired: { name: 'Ended without effect', icon: 'clock' },
+  deposit: { name: 'Deposit period', icon: 'ring', past: 'Submitted',
+    remark: 'Voting requires a full deposit.' },
+  queued: { name: 'Queued', icon: 'clock', past: 'Passed' },
+  executed: { name: 'Executed', icon: 'check', tone: 'good' },
+  rejected: { name: 'Rejected', icon: 'cross' },
+  vetoed: { name: 'Vetoed', icon: 'cross' },
+  failed: { name: 'Execution failed', icon: 'alert', tone: 'bad' },
+  cancelled: { name: 'Cancelled', icon: 'cross' },
+  expired: { name: 'Expired', icon: 'clock' },
 };
 
+/** @param {{title?: string, id?: number}} proposal */
 export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
 
 export const titled = (proposal, tone = 'quiet') =>
@@ -113,9 +115,6 @@ export function secondCallNotice(proposal) {
     isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
 }
 
-const glyph = (lines) => html`<div class="glyph">${lines.map(({ parts, needed, isMet }) =>
-  bar([[isMet && 'soft', parts.reduce((sum, [, value]) => sum + value, 0)]], needed))}</div>`;
-
 /** What the reader's own stake does in a vote. */
 function mine({ mine: weight }) {
   if (!weight || !me) return '';
@@ -143,10 +142,12 @@ function standing(proposal) {
     return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }
-  const { lines, brief, failing } = verdict(proposal);
+  const { votes, lines, brief, failing } = verdict(proposal);
   const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
-  return html`${glyph(lines)}<div class="verdict small"><b>${brief}</b>
-      ${soft(isUnopposed ? 'Passes unless opposed' : failing?.state ?? 'All four reached')}</div>
+  const detail = failing ? `${failing.name}: ${failing.state}` : 'Meets all thresholds';
+  return html`<div class="glyph">${voteBar(votes, lines)}${small(`${lines[1].share} Yes`)}</div>
+    <div class="verdict small"><b>${brief}</b>
+      ${soft(isUnopposed ? 'Passes unless opposed' : detail)}</div>
     <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
 }
 

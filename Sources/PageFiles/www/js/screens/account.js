@@ -7,14 +7,15 @@ import { stakeVotes } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { accounts, callIt, chain, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
-  short } from '../client/session.js';
+import { claimsOf, watched } from '../client/pending.js';
+import { callIt, chain, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf, short }
+  from '../client/session.js';
 import { among, keyText } from '../client/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
-import { answered, bdi, button, column, copy, field, figures, folded, form, heading, icon, instant,
-  link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table, terminal, terms,
-  userText, who } from '../components/parts.js';
+import { act, answered, bdi, button, column, copy, field, figures, folded, form, heading, icon,
+  instant, link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table, terminal,
+  terms, userText, who } from '../components/parts.js';
 import { titled } from '../components/proposals.js';
 import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
   from '../components/rights.js';
@@ -23,45 +24,7 @@ import { sure } from '../components/verification.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
 
-/** The other accounts of this browser, and those of which a guardian's history has news. */
-async function watched(id, recent) {
-  const wards = (await recent).flatMap(({ events }) => events)
-    .filter(({ type }) => /^(recovery|authorityP)/.test(type)).map(({ account }) => account);
-  const all = new Set([...accounts.map(({ address }) => address), ...wards]);
-  return Promise.all([...all].filter((each) => each !== id).slice(0, 12).map(async (each) =>
-    Object.assign(await rightsOf(each), { isWard: !isMine(each) })));
-}
-
-/** @typedef {{text: string, path: string, amount?: string, asset?: number}} Claim */
-
-/**
- * Vested stream payments, and refundable deposits for the proposals in the recent history.
- * @param {string} address
- * @param {Promise<{events: Record<string, any>[]}[]>} recent
- * @returns {Promise<Claim[]>}
- */
-async function claimsOf(address, recent) {
-  const events = (await recent).flatMap((item) => item.events)
-    .filter(({ account, proposer }) => (account ?? proposer) === address);
-  const proposals = (...types) =>
-    new Set(events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal));
-  const claimed = proposals('depositClaimed');
-  const streams = await list('streams', { recipient: address });
-  const claims = streams.filter(({ claimable }) => claimable !== '0').map((each) => ({
-    text: `Stream ${each.id}`, path: `do/claim-stream?id=${each.id}`, amount: each.claimable,
-    asset: each.asset }));
-  for (const id of proposals('deposited', 'proposalSubmitted')) {
-    if (claimed.has(id)) continue;
-    const { deposit } = await get(`gov/proposals/${id}`);
-    if (['held', 'none'].includes(deposit.refund)) continue;
-    if ((await list(`gov/proposals/${id}/deposits`)).some(({ account }) => account === address)) {
-      claims.push({ text: `Proposal ${id}`, path: `do/claim-deposit?id=${id}` });
-    }
-  }
-  return claims;
-}
-
-/** @param {Claim[] | null} claims null if they could not be loaded */
+/** @param {import('../client/pending.js').Claim[] | null} claims null if loading failed */
 function claimList(claims) {
   if (!claims) return soft('Could not check for stream payments and deposit refunds.');
   return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,
@@ -87,9 +50,6 @@ export function load({ id, query, recall }) {
     history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,
   });
 }
-
-export const act = (text, path, about) =>
-  link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
 
 export const links = (all) =>
   Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
@@ -209,8 +169,8 @@ function past({ history, kind }, address) {
   const path = `accounts/${address}`;
   return section('history', 'History', [items.length ? entries(items) : soft('Nothing yet.'),
   more(path, history, 'Older', { kind })],
-  html`<p class="meta">${Object.entries(kinds).map(([id, name]) =>
-    html`<a aria-current="${id === kind}" href="#/${path}?kind=${id}">${name}</a>`)}</p>
+  html`<p class="filters">${Object.entries(kinds).map(([id, name]) =>
+    html`<a aria-current="${id === kind && 'true'}" href="#/${path}?kind=${id}">${name}</a>`)}</p>
     ${small(`By the word of this node, since block ${completeFrom}. The validators sign
       no lists.`)}`);
 }

@@ -348,11 +348,14 @@ const thresholdText = ({ quorum, approve, minYes }) =>
   of the non-abstaining votes must be Yes.${
     minYes.numerator > 0 ? ` Yes also needs ${ratioPercent(minYes)} of eligible stake.` : ''}`;
 
-function trackReason({ track, actions }, { rule }) {
+function trackReason({ track, actions }) {
   if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
     return ': with fewer validator seats, less stake can halt or control the chain';
   }
-  return /^by|own/.test(rule) ? `: ${rule}` : '';
+  if (actions.some(({ type }) => type === 'setParameter')) return ', which governs this parameter';
+  return actions.some(({ type }) => ['spend', 'stream', 'mint'].includes(type))
+    ? `. The amount’s share of the treasury sets the track: spend-S up to 0.1%, spend-M up to 1%,
+      spend-L up to 10%, and constitution above that` : '';
 }
 
 export async function propose() {
@@ -377,7 +380,7 @@ export async function propose() {
       ['The vote', html`lasts <b>${duration(rules.period)}</b>${rules.delay > 0
         && `, then holders can object for ${duration(rules.delay)}`}.`,
         `${thresholdText(rules)} These are the rules of
-          “${track}”${trackReason(proposal, draft)}.`],
+          “${track}”${trackReason(proposal)}.`],
       mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
         second call: one more period, with a reduced quorum${
         rules.delay > 0 ? ' and a doubled timelock' : ''}.`],

@@ -1,29 +1,32 @@
-// Is the chain alive, and what can be decided now?
+// The visitor's tasks and the open votes, then the state of the DAO and the network.
 
 import { duration, pace, percent } from '../client/format.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { chain, learnValidators, nativeOf } from '../client/session.js';
+import { listProposals } from '../client/proposals.js';
+import { chain, learnValidators, me, nativeOf } from '../client/session.js';
 import { draw, html } from '../components/dom.js';
-import { bar, figures, link, quiet, section } from '../components/parts.js';
+import { bar, bdi, figures, heading, link, more, paragraph, quiet, section, soft }
+  from '../components/parts.js';
 import { proposalList } from '../components/proposals.js';
+import { loadTasks, taskList } from '../components/tasks.js';
 import { sure } from '../components/verification.js';
-import { load as newest } from './proposals.js';
 
-export function load({ recall, query, state }) {
+export function load({ recall, state }) {
+  const proposals = (status, limit) =>
+    recall(`proposals.${status}`, () => listProposals({ status, limit }), 'gov');
   state.beat ??= document.createElement('div');
   return gather({
     status: get('status'), latest: get('blocks/latest').catch(() => null),
     blocks: recall('blocks', () => list('blocks', {}, 20)),
-    validators: recall('validators', learnValidators), proposals: newest({ recall, query }),
+    validators: recall('validators', learnValidators),
+    voting: proposals('voting', 100), queued: proposals('queued', 20), newest: proposals(null, 10),
+    wallet: me && recall('wallet', () => loadTasks(me.address).catch(() => null)),
     staking: recall('staking', () => proven('staking', {}, check.staking)),
     treasury: recall('treasury', () => proven('treasury', {}, check.treasury)),
   });
 }
-
-/** At this need a bar is true to scale; the style sheet moves its line to two thirds. */
-const toScale = 0.6;
 
 /** The validators by power, those first who signed the newest block. */
 function signed({ latest, validators }) {
@@ -33,7 +36,7 @@ function signed({ latest, validators }) {
   const rank = ({ index, power }) => (signers.has(index) ? 2 ** 64 : 0) + Number(power);
   seats.sort((one, other) => rank(other) - rank(one));
   return {
-    text: `Block ${latest.height}: enough validators signed`,
+    text: `Block ${latest.height}: signed by a quorum`,
     parts: seats.map(({ index, power, totalPower }) =>
       [signers.has(index) ? 'seat' : 'seat off', Number(power) / Number(totalPower)]),
   };
@@ -45,7 +48,7 @@ function arriving({ latest }, view) {
     Number(power) / Number(view.totalPower));
   if (!agreed || !latest) return null;
   return {
-    text: `Block ${latest.height + 1}: ${Math.round(100 * agreed)}% of the power agrees`,
+    text: `Block ${latest.height + 1}: ${Math.round(100 * agreed)}% of voting power agrees`,
     parts: [['seat', Math.min(agreed, final)], ['seat off', Math.max(0, agreed - final)]],
   };
 }
@@ -55,10 +58,10 @@ function drawBeat({ state, data }, view) {
   if (!beat) return;
   const { finalityMs } = data.status;
   draw(state.beat, html`<figure class="beat"><p class="legend"><span>${beat.text}</span>
-    ${finalityMs != null && html`<span>Final after ${duration(finalityMs)}</span>`}</p>
-    ${bar(beat.parts, toScale)}
-    <figcaption class="legend"><span>Past the line, two thirds of the power, a block can never be
-      undone. It waits for no more signatures.</span></figcaption></figure>`);
+    ${finalityMs != null && html`<span>Finalized in ${duration(finalityMs)}</span>`}</p>
+    ${bar(beat.parts, 2 / 3)}
+    <figcaption class="legend"><span>A block is final once more than two thirds of the voting power
+      has signed it. Later signatures are not shown.</span></figcaption></figure>`);
 }
 
 const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -71,36 +74,43 @@ function alive(page) {
   const { status, blocks } = page.data;
   drawBeat(page);
   return html`<section class="alive" aria-labelledby="alive"><div class="head">
-      <h1 id="alive">${status.standstill ? 'The chain stands still' : 'The chain is alive'}</h1>
-      <p class="lead">Block <b>${status.height}</b> is final.
-        ${blocks.length > 1 ? `A new one comes every ${duration(pace(blocks)).replace(/^1 /, '')}.`
-          : ''}</p>
+      <h2 id="alive">${status.standstill ? 'The chain has stalled' : 'Network status'}</h2>
+      <p>Block <b>${status.height}</b> is final.
+        ${blocks.length > 1 ? `A new block arrives every ${duration(pace(blocks)).replace(/^1 /, '')}.`
+          : ''}</p><p>${link('blocks', 'Open the explorer')}</p>
     </div>${page.state.beat}</section>`;
 }
 
 function common({ staking, treasury, validators }) {
   const { bonded, supply, inflationRate } = staking;
-  return section('common', 'What holders own together', figures([
+  return section('common', 'DAO overview', figures([
     ['Treasury', quiet('treasury', sure(treasury, chain.has(nativeOf(treasury)))),
-      'Only a vote can spend it'],
+      'Controlled by governance'],
     ['Staked', sure(staking, chain.has(bonded)),
       `${percent(bonded, supply)} of all ${chain.symbol}`],
-    [`New ${chain.symbol} a year`, sure(staking, percent(inflationRate, 10n ** 12n)),
-      'For those who stake, a part for the treasury'],
+    ['Annual inflation', sure(staking, percent(inflationRate, 10n ** 12n)),
+      'Paid to stakers and the treasury'],
     ['Validators', validators.filter(({ seat }) => seat).length,
-      link('validators', 'Compare them')],
+      link('validators', 'Compare validators')],
   ]));
 }
 
 export function view(page) {
-  const proposals = page.data.proposals.items;
-  const open = proposals.filter(({ status }) => ['voting', 'deposit'].includes(status));
-  const decided = proposals.filter((proposal) => !open.includes(proposal)).slice(0, 5);
-  return html`${alive(page)}
-    ${section('open', open.length ? 'Open proposals' : 'Nothing to decide now', html`
-      ${open.length ? proposalList(open) : html`<p>Anybody can propose something. The deposit comes
-        back if enough people vote and do not refuse it by far.</p>`}
-      <p>${link('propose', 'Propose something', 'button plain slim')}</p>`)}
-    ${common(page.data)}
-    ${decided.length ? section('decided', 'Decided', proposalList(decided)) : ''}`;
+  const { voting, queued, newest, wallet } = page.data;
+  const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
+  const recent = newest.items.filter(({ status }) => !['voting', 'queued'].includes(status));
+  return [
+    heading([bdi(chain.chainID), ' governance'],
+      !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.']),
+    me && taskList(wallet, open),
+    section('open', 'Open votes', [open.length ? proposalList(open) : soft('No votes are open.'),
+      more('proposals', voting, 'More open votes', { status: 'voting' }),
+      paragraph([link('propose', 'New proposal', 'button plain slim'),
+        link('proposals', 'All proposals')], 'row')]),
+    queued.items.length > 0 && section('queued', 'Queued for execution',
+      [proposalList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
+    common(page.data),
+    recent.length > 0 && section('recent', 'Recent proposals', proposalList(recent.slice(0, 5))),
+    alive(page),
+  ];
 }

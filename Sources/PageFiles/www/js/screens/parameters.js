@@ -6,9 +6,8 @@ import { proven } from '../client/light/seal.js';
 import { protocolVersion } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { heading, small, table, terminal } from '../components/parts.js';
+import { act, heading, small, table, terminal } from '../components/parts.js';
 import { sure } from '../components/verification.js';
-import { act } from './account.js';
 
 export const load = ({ recall }) => recall('parameters', () =>
   proven('gov/params', {}, check.parameters), 'gov');

@@ -14,11 +14,12 @@ import { proposalDetails } from '../components/details.js';
 import { documentList, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
-import { answered, asked, bar, bdi, caution, goTo, heading, icon, instant, link, listed, numbered,
+import { answered, asked, bdi, caution, goTo, heading, icon, instant, link, listed, numbered,
   paragraph, section, small, soft, terminal, times, userText, who } from '../components/parts.js';
 import { changes, depositLoss, earlyVoteText, outflowWarning, petitionSizes, phases,
   reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
+import { results } from '../components/results.js';
 import { effects, particulars, refund } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
@@ -136,16 +137,6 @@ function voice(vote) {
     <span>${sure(vote, chain.staked(power))}</span>`;
 }
 
-const gauges = (proposal, lines, votes) => html`${lines.length > 0 && html`<ol class="gauges">
-    <li class="needed" aria-hidden="true"><span>needed</span></li>
-    ${lines.map(({ name, text, parts, needed, isMet, metState = 'Reached', state }) =>
-    html`<li data-met="${isMet ? 'yes' : 'no'}"><div><h3>${name}</h3><p>${text}</p></div>
-      ${bar(parts, needed)}<p class="state">${icon(isMet ? 'check' : 'ring')}
-      <span>${isMet ? metState : state}</span></p></li>`)}</ol>`}
-  <dl class="shares">${answers.map((answer) => html`<div class="${answer}">
-    <dt>${capital(answer)}</dt>
-    <dd>${sure(proposal, chain.staked(votes[answer]))}</dd></div>`)}</dl>`;
-
 function waits({ deposit, depositUntilMs }, earlyVote) {
   if (deposit.missing === '0') return ['Its vote has not opened yet', earlyVote ??
     `Each track has a limited number of open votes, and the largest deposit goes first. On a new
@@ -182,16 +173,15 @@ function requirement(proposal, { failing, isReduced }) {
 }
 
 function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
-  const { status, totalPower, isReceipt } = proposal;
+  const { status, totalPower } = proposal;
   const isVoting = status === 'voting';
   const result = verdict(proposal, weight, isVoting && state.answer);
-  const [head, text] = isVoting ? [result.fact, requirement(proposal, result)]
+  const [head, text] = isVoting ? [result.fact, state.answer && 'Preview: this vote is not cast yet.']
     : story(proposal, canReopen, earlyVote);
-  // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
-  const lines = isReceipt ? [] : result.lines;
-  return section('passing', isVoting ? 'Will it pass?' : phases[status].name,
-    status !== 'deposit' && totalPower && gauges(proposal, lines, result.votes),
-    [paragraph(head, 'fact'), paragraph(text)], 'asks');
+  return section('passing', isVoting ? 'Current results' : phases[status].name,
+    status !== 'deposit' && totalPower
+      && results(proposal, result, isVoting && requirement(proposal, result)),
+    [paragraph(head, 'lead'), soft(text)]);
 }
 
 const remarks = {

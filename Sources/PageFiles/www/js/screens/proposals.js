@@ -1,18 +1,43 @@
-// All proposals.
+// The proposal list. Its search text and status filter are kept in the URL.
 
-import * as check from '../client/light/answers.js';
-import { proven } from '../client/light/seal.js';
-import { me } from '../client/session.js';
+import { searchProposals } from '../client/proposals.js';
 import { html } from '../components/dom.js';
-import { heading, link, more } from '../components/parts.js';
-import { proposalList } from '../components/proposals.js';
+import { asked, goTo, heading, link, more, paragraph } from '../components/parts.js';
+import { phases, proposalList } from '../components/proposals.js';
 
-export const load = ({ query, recall }) => recall('proposals', () => proven('gov/proposals',
-  { limit: 20, cursor: query.get('cursor'), voter: me?.address }, check.proposals), 'gov');
+const withoutEmpty = (query) => Object.fromEntries(Object.entries(query).filter(([, text]) => text));
 
-export const view = ({ data }) => html`${heading('Proposals',
-  'Holders with stake decide. What passes happens by itself.')}
-  <p>${link('propose', 'Propose something', 'button')}</p>
-  <section aria-label="All proposals">${data.items.length ? proposalList(data.items)
-    : html`<p>There are none yet.</p>`}
-    ${more('proposals', data, 'Older ones')}</section>`;
+const filterOf = (query) => withoutEmpty({ q: query.get('q')?.trim(),
+  status: Object.hasOwn(phases, query.get('status')) && query.get('status') });
+
+export function load({ query, recall }) {
+  const { q = '', status } = filterOf(query);
+  // A search takes many requests, so it does not run again for every ballot.
+  return recall('proposals', () => searchProposals(q, { status, cursor: query.get('cursor') }),
+    q ? null : 'gov');
+}
+
+function controls({ q = '', status = '' }) {
+  const search = (typed) => goTo('proposals', withoutEmpty({ q: typed.get('q').trim(), status }));
+  const filters = Object.entries({ '': { name: 'All' }, ...phases }).map(([id, { name }]) =>
+    html`<a aria-current="${id === status && 'true'}"
+      href="#/${asked('proposals', withoutEmpty({ q, status: id }))}">${name}</a>`);
+  return html`<form class="row" role="search" @submit="${search}">
+      <label for="q" class="hear">Search proposals</label>
+      <span class="field wide"><input id="q" name="q" type="search" .value="${q}"
+        placeholder="Title, number or proposer" autocomplete="off"></span>
+      <button class="button plain">Search</button></form>
+    <div class="filters" role="group" aria-label="Filter by status">${filters}</div>`;
+}
+
+export function view({ data, query }) {
+  const filter = filterOf(query);
+  const empty = filter.q || filter.status ? 'No matching proposals.' : 'No proposals yet.';
+  return html`${heading('Proposals', 'Stakers vote, and approved proposals execute automatically.',
+    '', paragraph(link('propose', 'New proposal', 'button')))}
+    <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>${controls(filter)}
+      ${data.items.length ? proposalList(data.items)
+    : paragraph(data.next ? 'No matches so far.' : empty)}
+      ${more('proposals', data, filter.q ? 'Search older proposals' : 'Older proposals', filter)}
+    </section>`;
+}

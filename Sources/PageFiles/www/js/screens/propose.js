@@ -4,17 +4,15 @@ import { attach, isLoaded, requireLoaded } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
 import { grouped } from '../client/format.js';
 import { get, list } from '../client/node.js';
-import { proposalFields, protocolVersion } from '../client/protocol.js';
+import { protocolVersion } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { filePicker } from '../components/file-picker.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
-import { bdi, button, field, heading, link, listed, paragraph, select, small, trouble }
-  from '../components/parts.js';
-
-const opinion = { kind: 'text', summary: 'Ask for an opinion. Nothing happens by itself.',
-  fields: [] };
+import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,
+  trouble } from '../components/parts.js';
+import { conditionType, proposalTypes } from '../components/proposal-types.js';
 
 export async function load(page) {
   if (page.data) return page.data;
@@ -27,14 +25,17 @@ export async function load(page) {
   const { typed, counts, documents = [] } = isResumed ? before
     : { typed: { '0.name': name }, counts: {} };
   Object.assign(page.state, { typed, counts, documents });
-  const all = kinds.items.map((kind) => ({ ...kind, fields: proposalFields(chain, kind.fields) }));
-  return { kinds, assets, all: [...all, opinion] };
+  return { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
+    all: proposalTypes(kinds.items) };
 }
 
-const choose = ({ all }) => html`${heading('What should happen?',
-  'If enough holders say yes it happens by itself, exactly as you write it.')}
-  <section aria-label="Kinds">${listed('list', all, ({ kind, summary }) =>
-    html`<h3>${link(`propose/${kind}`, summary)}</h3>`)}</section>`;
+function choose({ all }) {
+  const groups = [...new Set(all.map(({ group }) => group))].map((name, index) =>
+    section(`group${index}`, name, listed('list types', all.filter(({ group }) => group === name),
+      ({ kind, title, help }) => html`<h3>${link(`propose/${kind}`, title)}</h3>${soft(help)}`)));
+  return [heading('New proposal', 'Choose a proposal type.'),
+    html`<div class="thirds groups">${groups}</div>`];
+}
 
 function conditionsFrom(typed, { kinds, assets }) {
   const name = typed.get('c.kind');
@@ -47,7 +48,7 @@ const review = ({ data, state }, kind) => reading((typed) => handOver('propose',
   actions: kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }]
     : [],
   title: typed.get('title').trim(), body: typed.get('body').trim(),
-  conditions: conditionsFrom(typed, data), rule: kind.trackRule, documents: state.documents,
+  conditions: conditionsFrom(typed, data), documents: state.documents,
 }));
 
 /**
@@ -106,8 +107,8 @@ export function view(page) {
     }
     return review(page, kind)(typed, element);
   };
-  return html`<div class="narrow stack">${heading(kind.summary.replace(/[.;:].*/, ''), '',
-    link('propose', 'Something else'))}
+  return html`<div class="narrow stack">${heading(kind.title, kind.help,
+    link('propose', 'All proposal types'))}
     <form class="stack" @submit="${submit}" @change="${change}"
       @input="${({ target }) => saveDraft(page, target.form)}">
       ${inputs(kind.fields, '0', form)}

@@ -3,7 +3,7 @@
 import { get } from '../client/node.js';
 import { addressNamed } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { bdi, heading, link, listed, paragraph, soft } from '../components/parts.js';
+import { bdi, heading, link, listed, paragraph, section, soft } from '../components/parts.js';
 
 export const load = async ({ query }) =>
   (await get('search', { q: addressNamed(query.get('q') ?? '') })).items;
@@ -19,5 +19,5 @@ const item = ({ type, id, title }) => html`<div><h3>${places[type]
 
 export const view = ({ data, query }) => [
   heading('Search', html`for “${bdi(query.get('q'))}”`, link('blocks', 'Search again')),
-  data.length ? listed('list', data, item) : paragraph(
+  data.length ? section('found', 'Results', listed('list', data, item)) : paragraph(
     'Nothing was found. Try a height, a hash, an address, or the beginning of a name.')];

@@ -10,8 +10,8 @@ import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
 import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
 import { among } from '../client/signers.js';
 import { html } from '../components/dom.js';
-import { bdi, button, caution, copy, field, folded, form, heading, icon, link, listed, save,
-  section, shell, small, soft } from '../components/parts.js';
+import { bdi, button, caution, copy, field, folded, form, heading, icon, link, listed, paragraph,
+  save, section, shell, small, soft } from '../components/parts.js';
 import { keyShown } from '../components/rights.js';
 import * as account from './account.js';
 import { discoveryNotice, findAccounts } from './discover.js';
@@ -28,15 +28,17 @@ export async function load(page) {
     own: !isMaking && await account.load({ ...page, id: me.address }) };
 }
 
-const cannot = () => html`${heading('This page cannot hold a wallet', hasCrypto
-  ? 'This browser keeps no keys: it is too old, or this is a private window.'
-  : `It came to you without encryption, so that anybody on the way could have changed it. Browsers
-    then let it neither sign nor check.`)}
-  ${section('instead', 'What you can do', html`<p>Open it by an address that begins with
-    <b>https</b>. If the node is yours, a tunnel to its machine does it as well; then the page is at
-    localhost:7070.</p>
-    ${shell(`ssh -L 7070:localhost:7070 ${location.hostname}`)}
-    <p>Everything can be read here all the same.</p>`)}`;
+/** Without a port in the URL, a proxy is probably in front of the node's default port. */
+const apiPort = location.port || 7070;
+
+const cannot = () => (hasCrypto
+  ? heading('Wallet unavailable', `This browser cannot store keys. Update it, or leave private
+    browsing.`)
+  : [heading('The wallet needs HTTPS', `Browsers disable signing and verification over plain HTTP,
+    because anyone on the network could alter the app. You can still browse the chain.`),
+  section('instead', 'What you can do', [paragraph('Ask the node’s operator for an HTTPS address.'),
+    folded('If you run this node', paragraph(`Open an SSH tunnel to its API port, then visit
+      localhost:${apiPort}.`), shell(`ssh -L ${apiPort}:localhost:${apiPort} ${location.hostname}`))])]);
 
 function settings(page) {
   const change = async (done) => {

@@ -1,0 +1,121 @@
+// Groups and labels the proposal types. The node defines their fields, but describes them for API
+// users. A type or field that is not listed here keeps the node's description.
+
+import { proposalFields } from '../client/protocol.js';
+import { chain } from '../client/session.js';
+
+/** @typedef {import('../client/protocol.js').Field} Field */
+/** @typedef {{kind: string, action?: string, summary?: string, fields: Field[]}} Kind */
+
+const GROUPS = {
+  Community: { text: ['Poll', 'Ask a Yes/No question. Nothing is executed.'] },
+  Treasury: {
+    spend: ['Treasury payment', 'Pay one or more recipients.'],
+    stream: ['Payment stream', 'Fund a grant or salary that vests over time.'],
+    'recall-stream': ['Cancel a stream', 'Pay what has vested and return the rest.'],
+  },
+  Protocol: {
+    param: ['Change a parameter', 'Adjust fees, staking or governance rules.'],
+    upgrade: ['Protocol upgrade', 'Activates once 80% of validator power is ready.'],
+    'cancel-upgrade': ['Cancel an upgrade', 'Stop a scheduled upgrade before it activates.'],
+  },
+  'Assets and stake': {
+    'create-asset': ['Create an asset', 'Issue a new asset with an initial supply.'],
+    mint: ['Mint tokens', 'Increase the supply of an asset that governance controls.'],
+    'return-stake': ['Return slashed stake', 'Let affected holders claim their stake back.'],
+  },
+  'Smart contracts': {
+    deploy: ['Deploy a contract', 'Create a contract from stored code.'],
+    call: ['Call a contract', 'Call a method as the treasury, with optional payments.'],
+    migrate: ['Migrate a contract', 'Replace the code of a contract whose admin is the treasury.'],
+    'set-keeper': ['Change a contract admin', 'Transfer or renounce the treasury’s admin role.'],
+  },
+  Emergency: {
+    pause: ['Pause a module', 'Suspend a feature, such as transfers, for up to 7 days.'],
+    resume: ['Resume a module', 'End a module’s pause early.'],
+    'pause-contract': ['Pause a contract', 'Suspend one contract for up to 7 days.'],
+    'resume-contract': ['Resume a contract', 'End a contract’s pause early.'],
+    cancel: ['Cancel a queued proposal', 'Stop a passed proposal before it executes.'],
+  },
+};
+
+/** @type {Record<string, string>} */
+const CONDITIONS = {
+  treasuryAtLeast: 'Minimum treasury balance',
+  heightAtMost: 'Maximum block height',
+  executed: 'Another proposal has executed',
+};
+
+/**
+ * Labels and hints, by field name or `parent.name`.
+ * @type {Record<string, string[]>}
+ */
+const FIELDS = {
+  'param.name': ['Parameter'],
+  'schedule.amount': ['Total amount'],
+  amount: ['Amount'],
+  arguments: ['Arguments', 'Encoded as hexadecimal bytes.'],
+  asset: ['Asset'],
+  cliff: ['Cliff date', 'Optional. Nothing can be claimed before this date.'],
+  code: ['Code hash'],
+  contract: ['Contract'],
+  decimals: ['Decimals'],
+  depositMax: ['Maximum storage deposit'],
+  duration: ['Duration', 'For example, 12h or 3d.'],
+  end: ['End date'],
+  escrow: ['Slashing escrow number'],
+  firstEpoch: ['First epoch'],
+  height: ['Block height'],
+  keeper: ['Contract admin', 'Can replace the code. Leave empty to make the contract immutable.'],
+  lastEpoch: ['Last epoch', 'The window can span up to 1,000 epochs.'],
+  method: ['Method'],
+  mintAuthority: ['Mint authority'],
+  module: ['Module'],
+  name: ['Name'],
+  payments: ['Payments'],
+  proposal: ['Proposal number'],
+  recipient: ['Recipient'],
+  schedule: ['Vesting'],
+  start: ['Start date'],
+  stream: ['Stream number'],
+  supply: ['Initial supply'],
+  symbol: ['Symbol', '2 to 12 letters or digits, starting with a letter.'],
+  time: ['Date'],
+  tranches: ['Tranches, earliest first'],
+  value: ['New value'],
+  version: ['Version hash'],
+};
+
+/** @type {(fields: Field[], parent: string) => Field[]} */
+const labelled = (fields, parent) =>
+  fields.map((field) => {
+    const [description = field.description, hint] =
+      FIELDS[`${parent}.${field.name}`] ?? FIELDS[field.name] ?? [];
+    return { ...field, description, hint, fields: labelled(field.fields ?? [], field.name) };
+  });
+
+/**
+ * The types that the node offers, in display order.
+ * @param {Kind[]} kinds
+ */
+export function proposalTypes(kinds) {
+  const known = Object.entries(GROUPS).flatMap(([group, types]) =>
+    Object.entries(types).map(([kind, [title, help]]) => ({ kind, group, title, help })),
+  );
+  const unknown = kinds
+    .filter(({ kind }) => !known.some((each) => each.kind === kind))
+    .map(({ kind, summary }) => ({ kind, group: 'Other', title: kind, help: summary }));
+  const offered = [{ kind: 'text', fields: [] }, ...kinds];
+  return [...known, ...unknown].flatMap((type) => {
+    const kind = offered.find((each) => each.kind === type.kind);
+    if (!kind) return [];
+    return { ...kind, ...type, fields: proposalFields(chain, labelled(kind.fields, kind.kind)) };
+  });
+}
+
+/** @param {Kind} condition */
+export const conditionType = ({ kind, action = '', summary, fields }) => ({
+  action,
+  summary: CONDITIONS[action] ?? summary,
+  fields: labelled(fields, kind),
+});
