@@ -5,8 +5,8 @@ import Testing
 
 /// Nodes whose threads overtake each other.
 @Suite struct StallTests {
-    private static func brokenRules() throws -> [String] {
-        try #require(Trial.named("stalled")).run(1).map(\.rule)
+    private static func brokenRules(seed: UInt64 = 1) throws -> [String] {
+        try #require(Trial.named("stalled")).run(seed).map(\.rule)
     }
 
     @Test func `nodes whose threads stand still one by one keep all rules`() throws {
@@ -17,8 +17,10 @@ import Testing
         @Test func `stalls let a range overtake what the engine tells`() async {
             await #expect(processExitsWith: .success) {
                 Mutant.active = .takesFinalityTwice
-                let rules = try StallTests.brokenRules()
-                #expect(rules.first == "I18")
+                let isCaught = try (1...24).contains {
+                    try StallTests.brokenRules(seed: $0).first == "I18"
+                }
+                #expect(isCaught)
             }
         }
     #endif

@@ -93,11 +93,9 @@ public struct Trial: Sendable {
         return World(plan).run().violations
     }
 
-    /// A range overtakes the engine in about one seed of four. These begin with such a seed, since
-    /// each takes seconds.
-    private static let stalled = Trial("stalled", seeds: 4) { seed, revision in
-        named("stalled", seeds: 1).run(14 + seed, revision: revision)
-    }
+    /// A range overtakes the engine in about one seed of six, and which seeds those are changes
+    /// with the protocol.
+    private static let stalled = named("stalled", seeds: 24)
 
     /// Whole nodes in situations of one kind each: most take a second or less.
     static let directed: [Trial] = [
