@@ -25,7 +25,7 @@ extension NumberForm {
             self.init(digits.value)
         } else {
             throw DecodingError.dataCorruptedError(
-                in: container, debugDescription: "a whole number is expected")
+                in: container, debugDescription: "expected an integer")
         }
     }
 
@@ -58,7 +58,7 @@ extension TextForm {
             throw DecodingError.dataCorruptedError(
                 in: container,
                 debugDescription: text.map { "`\($0.prefix(100))` is not \(Self.form)" }
-                    ?? "a text is expected: \(Self.form)")
+                    ?? "expected a string: \(Self.form)")
         }
         self = value
     }

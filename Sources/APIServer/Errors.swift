@@ -13,7 +13,7 @@ public enum ServerError: Error, Equatable, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .portInUse(let host, let port):
-            "The port \(port) of \(host) is in use by another program."
+            "Port \(port) on \(host) is in use by another process."
         case .cannotListen(let host, let port, let reason):
             "Cannot listen on port \(port) of \(host): \(reason)"
         }
@@ -65,7 +65,7 @@ struct Problem: Error, Equatable {
         Problem(.badParameter, detail, details: ["parameter": name])
     }
 
-    static let badCursor = badParameter("cursor", "The cursor is not one that this list gave.")
+    static let badCursor = badParameter("cursor", "The cursor is not valid for this list.")
 
     static let unknownRoute = Problem(
         .unknownRoute, unknownDetail,
@@ -73,7 +73,7 @@ struct Problem: Error, Equatable {
 
     static let unknownMethod = Problem(.unknownMethod, unknownDetail)
 
-    private static let unknownDetail = "There is nothing at this path for this method."
+    private static let unknownDetail = "No route matches this path and method."
 
     var document: ProblemJSON {
         let status = HTTPResponse.Status(named: kind.status)

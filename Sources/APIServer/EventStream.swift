@@ -108,7 +108,7 @@ extension Handlers {
     private static func lastSeen(_ request: Request) throws(Problem) -> Cursor? {
         guard let text = request.headers.values(of: "Last-Event-ID").first else { return nil }
         guard let cursor = Cursor(text: text) else {
-            throw .badParameter("Last-Event-ID", "It is not an id of this stream.")
+            throw .badParameter("Last-Event-ID", "This is not a valid event ID.")
         }
         return cursor
     }

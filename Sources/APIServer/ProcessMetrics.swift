@@ -17,17 +17,17 @@ struct ProcessMetrics: Sendable {
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files)
         return [
             .counter(
-                "process_cpu_seconds_total", "Time of all cores.",
+                "process_cpu_seconds_total", "Total CPU time.",
                 MetricValue(microseconds: microseconds)),
             .gauge(
-                "process_start_time_seconds", "When the process began, since 1970.",
+                "process_start_time_seconds", "Process start time, in Unix seconds.",
                 MetricValue(startTime)),
             .gauge(
-                "process_max_fds", "Files that it may have open.",
+                "process_max_fds", "Maximum open file descriptors.",
                 MetricValue(UInt64(files.rlim_cur))),
         ]
-            + gauge("process_open_fds", "Files that it has open.", openFiles)
-            + gauge("process_resident_memory_bytes", "Memory that it takes.", residentBytes)
+            + gauge("process_open_fds", "Open file descriptors.", openFiles)
+            + gauge("process_resident_memory_bytes", "Resident memory size.", residentBytes)
     }
 
     /// Nothing where the system does not say it.

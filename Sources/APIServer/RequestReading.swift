@@ -96,7 +96,7 @@ struct Query {
         guard let value = Int(decimal: text), (1...max).contains(value) else {
             throw .badParameter(
                 name,
-                "\(name) is a whole number from 1 to \(max).")
+                "\(name) must be an integer from 1 to \(max).")
         }
         return value
     }
@@ -118,7 +118,7 @@ struct Query {
 extension Digest {
     init(parameter name: String, _ text: String) throws(Problem) {
         guard let digest = Digest(hex: text) else {
-            throw .badParameter(name, "A hash is 64 lower-case hexadecimal digits.")
+            throw .badParameter(name, "A hash must be 64 lower-case hexadecimal digits.")
         }
         self = digest
     }
@@ -131,7 +131,7 @@ extension APIContext {
 
     func number(_ name: String) throws(Problem) -> UInt64 {
         guard let value = UInt64(decimal: parameter(name)) else {
-            throw .badParameter(name, "\(name) is a whole number.")
+            throw .badParameter(name, "\(name) must be a non-negative integer.")
         }
         return value
     }
@@ -147,8 +147,8 @@ extension Problem {
 
     private static func text(of error: DecodeError) -> String {
         switch error {
-        case .truncated: "it ends before the value does"
-        case .trailingBytes(let count): "\(count) bytes follow the value"
+        case .truncated: "unexpected end of input"
+        case .trailingBytes(let count): "\(count) trailing bytes"
         case .nonCanonicalLength: "a length is not in its shortest form"
         case .lengthOutOfBounds(let length, let limit):
             "a length of \(length) is above the limit of \(limit)"

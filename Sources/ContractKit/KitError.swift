@@ -16,22 +16,23 @@ public enum KitError: Error, Hashable {
 
     public var message: String {
         switch self {
-        case .exists(let path): "\(path) exists already"
+        case .exists(let path): "\(path) already exists"
         case .file(let path, let reason): "cannot use \(path): \(reason)"
-        case .noSources(let path): "\(path) is no folder with Swift files"
+        case .noSources(let path): "\(path) is not a directory with Swift files"
         case .toolMissing(let name): "cannot run \(name)"
         case .otherToolchain(let expected, let found):
-            "the contract is for \(expected), and this is \(found)"
+            "the contract requires \(expected), but found \(found)"
         case .compiler(let output): "the contract does not compile:\n\(output)"
         case .linker(let output): "the contract does not link:\n\(output)"
         case .image(.size(let found)): "the image has \(found) bytes, more than \(Image.bytesMax)"
-        case .image(let error): "the image has a bad \(error.name) at byte \(error.offset)"
-        case .description(let problem): "the contract describes itself wrongly: \(problem)"
+        case .image(let error): "the image has an invalid \(error.name) at byte \(error.offset)"
+        case .description(let problem):
+            "the contract's interface description is invalid: \(problem)"
         case .source(let problems):
             (problems.count > 1 ? "the contract has \(problems.count) errors:\n" : "")
                 + problems.joined(separator: "\n")
         case .resultSize(let method, let described, let found):
-            "the result of \(method) has \(found) bytes, and its type describes \(described)"
+            "the result of \(method) has \(found) bytes, but its declared type has \(described)"
         }
     }
 
@@ -39,15 +40,18 @@ public enum KitError: Error, Hashable {
         switch self {
         case .exists: "choose another name"
         case .file: "check the path and its permissions"
-        case .noSources: "name a contract's folder, or make one with `althing contract new NAME`"
-        case .toolMissing: "install the toolchain of https://swift.org/install and put it on PATH"
+        case .noSources: "pass a contract directory, or create one with `althing contract new NAME`"
+        case .toolMissing: "install the toolchain from https://swift.org/install and add it to PATH"
         case .otherToolchain:
-            "install that toolchain, or pass --any-toolchain and expect another digest"
-        case .compiler: "correct the source; it is Embedded Swift, built with swift.org's toolchain"
+            "install that toolchain, or pass --any-toolchain, which produces a different digest"
+        case .compiler:
+            "fix the source; contracts are Embedded Swift, built with the swift.org toolchain"
         case .linker:
-            "a contract has one @main, and no floating point, Dictionary, Set, String or print"
+            "a contract needs one @main, and cannot use floating point, Dictionary, Set, String "
+                + "or print"
         case .image(.size), .image(.data): "make the contract smaller, or split it in two"
-        case .image: "a contract uses RV64IM alone: no atomics and no assembly of other kinds"
+        case .image:
+            "contracts can only use RV64IM instructions, without atomics or other extensions"
         case .description: "check `methods` and the `type` of each result"
         case .source: "correct the source; a deployed contract also needs its data migrated"
         case .resultSize: "list every field in `type`, and order the fields from wide to narrow"

@@ -19,15 +19,15 @@ public enum StandardContract: String, CaseIterable, Sendable {
 
     public var summary: String {
         switch self {
-        case .prices: "tells the median of the prices that its feeders post"
-        case .pool: "swaps two assets at the price of its reserves"
-        case .market: "sells tokens for another asset, or for outside money with an arbiter"
-        case .lending: "lends one asset against collateral, for interest"
-        case .coin: "mints a coin against collateral"
-        case .collectibles: "mints assets of which one unit exists"
-        case .margin: "lets two people stake on a price, long against short"
-        case .vesting: "pays out grants over time"
-        case .fundraiser: "pays out gifts that reach a goal, and else gives them back"
+        case .prices: "price oracle: reports the median of its feeders' prices"
+        case .pool: "automated market maker (AMM) for two assets"
+        case .market: "token sales, with escrow and an arbiter for off-chain payments"
+        case .lending: "lending market with collateral and interest"
+        case .coin: "collateralized stablecoin"
+        case .collectibles: "non-fungible tokens (NFTs)"
+        case .margin: "margin trading between a long and a short party"
+        case .vesting: "vesting grants"
+        case .fundraiser: "crowdfunding, with refunds if the goal is missed"
         }
     }
 }

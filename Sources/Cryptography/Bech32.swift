@@ -18,14 +18,14 @@ public enum Bech32Error: Error, Equatable, Sendable {
 extension Bech32Error: CustomStringConvertible {
     public var description: String {
         switch self {
-        case .length(let characters): "\(characters) characters are too few or too many"
+        case .length(let characters): "invalid length: \(characters) characters"
         case .mixedCase: "upper and lower case letters are mixed"
         case .noPrefix: "there is no prefix before a `1`"
         case .invalidCharacter(let offset): "character \(offset + 1) is not allowed"
         case .checksumMismatch: "the checksum does not match: a character was mistyped"
         case .wrongPrefix(let expected, let found):
             "the prefix is `\(found)`, not `\(expected)`"
-        case .invalidPadding: "the data are not whole bytes"
+        case .invalidPadding: "invalid padding"
         case .dataLength(let expected, let found): "it holds \(found) bytes, not \(expected)"
         }
     }

@@ -12,11 +12,11 @@ extension MnemonicError: CustomStringConvertible {
     public var description: String {
         switch self {
         case .wordCount(let count):
-            "a mnemonic has 12, 15, 18, 21 or 24 words, not \(count)"
+            "a recovery phrase has 12, 15, 18, 21 or 24 words, not \(count)"
         case .unknownWord(let position, let word):
             "word \(position), `\(word)`, is not in the BIP-39 English list"
         case .checksumMismatch:
-            "the words do not fit together: one is wrong, or two have changed places"
+            "the recovery phrase has an invalid checksum: a word is wrong or out of order"
         }
     }
 }

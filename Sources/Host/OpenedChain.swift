@@ -36,7 +36,7 @@ public struct OpenedChain<Disk: Files, Rows: Tables>: ~Copyable {
         _ blocks: BlockStore<Rows>, _ logs: VoteLogs<Disk>, genesis: BlockSummary
     ) throws(OpeningError) {
         guard let state = blocks.tables.state() else {
-            throw .inconsistentTables("there is no state")
+            throw .inconsistentTables("the state is missing")
         }
         let head = try blocks.summary(at: state.height, genesis: genesis)
         let epoch = Queries.epoch(over: state)
@@ -128,7 +128,7 @@ extension BlockStore {
         guard height > genesis.height else { return genesis }
         // A snapshot brings no more of its block than the header.
         guard let header = header(at: height), hasBody(of: header) || height < lowest else {
-            throw .inconsistentTables("the block of height \(height) is missing")
+            throw .inconsistentTables("block \(height) is missing")
         }
         return header.summary
     }

@@ -25,7 +25,7 @@ public struct SafetyHalt: Hashable, Sendable, CustomStringConvertible {
 
     public var description: String {
         let other = first.map(SafetyHalt.text) ?? "another certificate of that view, in the log,"
-        return "safety halt in epoch \(second.epoch): \(other) excludes "
+        return "safety halt in epoch \(second.epoch): \(other) conflicts with "
             + SafetyHalt.text(second)
     }
 

@@ -22,7 +22,8 @@ public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {
         case .corrupt(let path, let detail):
             "\(path): the database is corrupt: \(detail)"
         case .newerFormat(let path, let found, let supported):
-            "\(path): format \(found) is of a later version; this one reads up to \(supported)"
+            "\(path): format \(found) is from a newer release; this binary supports up to "
+                + "\(supported)"
         case .corruptLog(let path, let offset, let detail):
             "\(path): the log is corrupt at byte \(offset): \(detail)"
         case .missing(let path):
@@ -38,11 +39,12 @@ extension StorageError {
         switch error {
         case .corrupt(let offset):
             self = .corruptLog(
-                path: path, offset: offset, detail: "a bad record that is not a torn tail")
+                path: path, offset: offset,
+                detail: "an invalid record that is not a torn final write")
         case .outOfOrder(let offset, let expected, let found):
             self = .corruptLog(
                 path: path, offset: offset,
-                detail: "record \(found) stands where \(expected) is expected")
+                detail: "found record \(found), expected \(expected)")
         }
     }
 }

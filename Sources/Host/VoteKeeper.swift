@@ -282,7 +282,7 @@ extension SafetyRecord {
         for entry in log {
             guard let record = try? SafetyRecord(type: entry.type, payload: entry.payload) else {
                 throw .corruptLog(
-                    path: folder, offset: 0, detail: "record \(entry.sequence) is none of ours")
+                    path: folder, offset: 0, detail: "cannot decode record \(entry.sequence)")
             }
             records.append(record)
             views.append((entry.sequence, record.view))

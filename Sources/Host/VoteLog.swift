@@ -179,7 +179,7 @@ extension Files {
             guard name.hasSuffix(".log"), name.utf8.count == 20,
                 let first = UInt64(name.dropLast(4), radix: 16)
             else {
-                throw .io(path: "\(folder)/\(name)", detail: "no file of a log has such a name")
+                throw .io(path: "\(folder)/\(name)", detail: "invalid log segment name")
             }
             segments.append(LogSegment(folder: folder, first: first))
         }
@@ -198,7 +198,7 @@ extension Files {
             guard segment.first == next else {
                 throw .corruptLog(
                     path: segment.path, offset: 0,
-                    detail: "the segment before it ends at record \(next &- 1)")
+                    detail: "the previous segment ends at record \(next &- 1)")
             }
             let bytes = try read(segment.path) ?? []
             do throws(LogFrameError) {

@@ -53,7 +53,7 @@ extension Network {
         let difference = WallClock.lead(over: identity.timestampMilliseconds).magnitude
         guard difference > 10_000 else { return }
         logger.warning(
-            "The clock of a peer, or of this node, is wrong.",
+            "Clock skew: a peer's clock or this node's clock is wrong.",
             metadata: ["peer": "\(peer.short)", "milliseconds": "\(difference)"])
     }
 
@@ -68,7 +68,7 @@ extension Network {
             state.active[peer.id] = connection
             state.peers[peer.id] = peer
         }
-        logger.debug("A peer is connected.", metadata: ["peer": "\(peer.id.short)"])
+        logger.debug("Peer connected.", metadata: ["peer": "\(peer.id.short)"])
         guard let remote = IPEndpoint(connection.channel.remoteAddress) else { return }
         tell(.connected(peer.id.publicKey, remote: remote, isOutbound: peer.isOutbound))
     }
@@ -80,7 +80,7 @@ extension Network {
             state.active[peer] = nil
             state.peers[peer] = nil
         }
-        logger.debug("A peer is gone.", metadata: ["peer": "\(peer.short)"])
+        logger.debug("Peer disconnected.", metadata: ["peer": "\(peer.short)"])
         tell(.disconnected(peer.publicKey))
     }
 
@@ -111,10 +111,10 @@ extension Network {
 
     private func handshakeClosed(_ attempt: DialPlan.Attempt?) {
         guard let attempt else {
-            logger.debug("The other side closed a connection in its handshake.")
+            logger.debug("A peer closed the connection during the handshake.")
             return
         }
-        complain("it cannot be reached, or closes the handshake", about: attempt, level: .info)
+        complain("it is unreachable or closed the handshake", about: attempt, level: .info)
     }
 
     // MARK: Faults
@@ -133,7 +133,7 @@ extension Network {
                 complain(Self.explain(fault), about: attempt, level: .warning)
             } else {
                 logger.info(
-                    "A connection was refused: \(Self.explain(fault)).",
+                    "Connection refused: \(Self.explain(fault)).",
                     metadata: ["remote": "\(Self.describe(remote))"])
             }
         case .frameLength, .frameForged, .fragmentMalformed, .messageOversized, .reassemblyFull,
@@ -144,7 +144,7 @@ extension Network {
                 _ = mustLeave(peer, after: conduct)
             }
             logger.warning(
-                "A connection was closed: \(Self.explain(fault)).",
+                "Connection closed: \(Self.explain(fault)).",
                 metadata: ["peer": "\(peer?.short ?? "none")"])
         }
     }
@@ -158,37 +158,37 @@ extension Network {
     func complain(_ reason: String, about attempt: DialPlan.Attempt, level: Logger.Level) {
         guard state.withLock({ $0.dialing.isNews(reason, about: attempt) }) else { return }
         logger.log(
-            level: level, "No connection to a peer: \(reason).",
+            level: level, "Cannot connect to a peer: \(reason).",
             metadata: ["address": "\(attempt.address)"])
     }
 
     private static func explain(_ fault: PeerFault) -> String {
         switch fault {
         case .handshakeMismatch:
-            "it belongs to another network or speaks another version"
-        case .refusedAddress: "its address is a private one"
-        case .handshakeTimeout: "the handshake took too long"
-        case .pushedOut: "too many handshakes are under way"
-        case .identityMalformed: "it does not say who it is in our form"
-        case .identityForged: "it does not hold the key that it names"
-        case .ownKey: "it is this node itself"
+            "the peer has a different genesis or network protocol version"
+        case .refusedAddress: "the peer has a private address"
+        case .handshakeTimeout: "the handshake timed out"
+        case .pushedOut: "too many handshakes are in progress"
+        case .identityMalformed: "malformed peer identity"
+        case .identityForged: "the peer failed to prove its key"
+        case .ownKey: "the peer is this node itself"
         case .unexpectedPeer(let expected, let found):
-            "its key is \(found.short), not \(expected.short)"
-        case .banned: "it was sent away a while ago"
-        case .duplicate: "there is a connection already"
+            "the peer's key is \(found.short), not \(expected.short)"
+        case .banned: "the peer is temporarily banned"
+        case .duplicate: "duplicate connection"
         case .noFreeSlot: "no slot is free"
-        case .frameLength(let length): "a frame of \(length) bytes"
-        case .frameForged: "a frame that its key did not seal"
-        case .fragmentMalformed(let reason): "a bad fragment (\(reason))"
+        case .frameLength(let length): "invalid frame length \(length)"
+        case .frameForged: "a frame failed authentication"
+        case .fragmentMalformed(let reason): "invalid fragment (\(reason))"
         case .messageOversized(let channel, let bytes):
-            "a message of \(bytes) bytes on the channel \(channel)"
-        case .reassemblyFull: "too much begun at once"
-        case .reassemblyTimeout: "a message that did not go on"
-        case .internalMalformed: "a bad frame of the transport"
-        case .rekeyTooOften: "new keys too often"
-        case .nonceExhausted: "the key is used up"
-        case .silent: "it is silent"
-        case .notReading: "it takes nothing"
+            "oversized message of \(bytes) bytes on channel \(channel)"
+        case .reassemblyFull: "too many incomplete messages"
+        case .reassemblyTimeout: "an incomplete message timed out"
+        case .internalMalformed: "invalid transport frame"
+        case .rekeyTooOften: "rekeying too often"
+        case .nonceExhausted: "the session key is exhausted"
+        case .silent: "idle timeout"
+        case .notReading: "the peer is not reading"
         case .rateExceeded: "too many messages"
         }
     }

@@ -262,7 +262,7 @@ public final class Network: Sendable {
     public func report(_ conduct: PeerConduct, by peer: PeerID) {
         guard mustLeave(peer, after: conduct) else { return }
         logger.warning(
-            "A peer was sent away.",
+            "Peer banned.",
             metadata: ["peer": "\(peer.short)", "conduct": "\(conduct)"])
         state.withLock { $0.active[peer] }?.signal(.close(sayGoodbye: false))
     }

@@ -15,9 +15,9 @@ public enum NetworkError: Error, Equatable, Sendable, CustomStringConvertible {
         case .cannotListen(let host, let port, let reason):
             "Cannot listen for peers on \(PeerAddress(host: host, port: port)): \(reason)."
         case .listenerLost:
-            "The socket on which peers call was closed by the system; start the node again."
+            "The system closed the peer listening socket. Restart the node."
         case .alreadyStarted:
-            "The network was started before; it runs once."
+            "The network can only be started once."
         }
     }
 }

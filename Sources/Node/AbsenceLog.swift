@@ -24,7 +24,8 @@ struct AbsenceLog {
             return said == nil
                 ? nil
                 : Line(
-                    level: .notice, message: "The next election makes this a validator again.",
+                    level: .notice,
+                    message: "This validator will rejoin the validator set at the next election.",
                     advice: nil)
         }
         // Amounts and dates in it change all the time.

@@ -39,6 +39,6 @@ public struct OtherHistory: Hashable, Sendable, CustomStringConvertible {
     public let end: Digest
 
     public var description: String {
-        "the node's blocks do not have the checkpoint \(checkpoint): they have \(end) there"
+        "the node's history does not match the checkpoint \(checkpoint): it has \(end)"
     }
 }

@@ -108,7 +108,8 @@ enum DataFolder {
         guard let free = diskBytes(at: path)?.free, free < needed else { return }
         throw .io(
             path: path,
-            detail: "the disk is full: \(free >> 20) MiB are free, a snapshot needs \(needed >> 20)"
+            detail: "the disk is full: \(free >> 20) MiB free, but a snapshot needs "
+                + "\(needed >> 20) MiB"
         )
     }
 
@@ -121,8 +122,8 @@ enum DataFolder {
         guard free >= startBytesMin else {
             throw .io(
                 path: path,
-                detail: "the disk is full: \(free / 1024) KiB are free, a start needs "
-                    + "\(startBytesMin / 1024)")
+                detail: "the disk is full: \(free / 1024) KiB free, but starting needs "
+                    + "\(startBytesMin / 1024) KiB")
         }
     }
 }
@@ -132,11 +133,14 @@ extension BlockFault {
     public var text: String {
         switch self {
         case .missing(let height): "block \(height) is missing"
-        case .changed(let height): "block \(height) is not the one that its hash names"
-        case .wrongReceipts(let height): "the receipts of block \(height) are not its own"
-        case .wrongFinalization(let height): "the finalization of block \(height) names another"
-        case .unlistedTransaction(let height): "the index lacks a transaction of block \(height)"
-        case .otherState(let height): "the state after block \(height) has another root than it"
+        case .changed(let height): "block \(height) does not match its hash"
+        case .wrongReceipts(let height): "the receipts of block \(height) do not match its header"
+        case .wrongFinalization(let height):
+            "the finalization of block \(height) is for a different block"
+        case .unlistedTransaction(let height):
+            "a transaction of block \(height) is missing from the index"
+        case .otherState(let height):
+            "the state after block \(height) does not match the block's state root"
         }
     }
 }

@@ -52,7 +52,9 @@ public struct DiscoverySettings: Equatable, Sendable {
             }
             known = items.compactMap { NodeConfiguration.Endpoint($0) }
         case Self.datagramsKey:
-            guard let isOn = Bool(text) else { return "\(key): true or false, not \(text)" }
+            guard let isOn = Bool(text) else {
+                return "\(key): expected true or false, not \(text)"
+            }
             hasDatagrams = isOn
         case Self.addressKey:
             return setPublication(text).map { "\(key) `\(text)`: \($0)" }
@@ -60,14 +62,14 @@ public struct DiscoverySettings: Equatable, Sendable {
             // Without its length a range would be one address, which nobody means.
             let ranges = items.filter { $0 != "auto" && $0 != "none" }
             if let wrong = ranges.first(where: { !$0.contains("/") || IPRange(text: $0) == nil }) {
-                return "\(key): networks like 10.0.0.0/8, auto or none, not \(wrong)"
+                return "\(key): expected networks such as 10.0.0.0/8, auto or none, not \(wrong)"
             }
             privateNetworks = items.compactMap { IPRange(text: $0) }
             followsGenesis = items.contains("auto")
         case Self.connectionsKey:
             let most = NetworkLimits().outboundPeersMax
             guard let count = Int(text), (0...most).contains(count) else {
-                return "\(key): 0 to \(most) connections, not \(text)"
+                return "\(key): expected 0 to \(most) connections, not \(text)"
             }
             connections = count
         default: return "\(key): unknown key"
@@ -80,23 +82,25 @@ public struct DiscoverySettings: Equatable, Sendable {
             publication = text == "auto" ? .seen : .nothing
             return nil
         }
-        guard text.contains(":") else { return "auto, none, or HOST:PORT" }
+        guard text.contains(":") else { return "expected auto, none or HOST:PORT" }
         guard Self.problem(text) == nil, let endpoint = NodeConfiguration.Endpoint(text) else {
             return Self.problem(text)
         }
         guard endpoint.port >= AddressRules.portMin else {
-            return "peers take no port below \(AddressRules.portMin)"
+            return "peers reject ports below \(AddressRules.portMin)"
         }
         publication = .address(PeerAddress(endpoint))
         return nil
     }
 
     private static func problem(_ text: String) -> String? {
-        guard !text.contains("@") else { return "HOST:PORT without a node id; p2p.peers takes one" }
+        guard !text.contains("@") else {
+            return "expected HOST:PORT without a node ID; use p2p.peers to pin an ID"
+        }
         if let problem = EndpointText.problem(text) { return problem }
         guard let endpoint = NodeConfiguration.Endpoint(text) else { return "not HOST:PORT" }
         let scope = IPAddress(text: endpoint.host).map { AddressScope(of: $0) }
-        return scope == .nowhere ? "nobody can be called at \(endpoint.host)" : nil
+        return scope == .nowhere ? "\(endpoint.host) cannot be dialed" : nil
     }
 
     /// Its lines of the section `[p2p]`.
@@ -104,19 +108,18 @@ public struct DiscoverySettings: Equatable, Sendable {
     /// - Parameter line: the key with its value.
     func toml(_ line: (String) -> String) -> String {
         """
-        # Any nodes of the chain, each HOST:PORT, at which this one begins to look for peers. It
-        # knows the validators' endpoints from the chain.
+        # Seed nodes for peer discovery, each HOST:PORT. Validator endpoints come from the chain.
         \(line(Self.knownKey))
-        # Whether peers are also found over UDP, on the port number of `listen`.
+        # Also discover peers over UDP, on the port of `listen`.
         \(line(Self.datagramsKey))
-        # What peers are told of this node: auto, the address of this machine that they see; none;
-        # or HOST:PORT, where a port is forwarded to it.
+        # The address to advertise: auto (this machine's address as peers see it), none, or
+        # HOST:PORT for a forwarded port.
         \(line(Self.addressKey))
-        # The private ranges, like 10.0.0.0/8, in which peers and the chain may name addresses.
-        # auto: all on a development chain and on one that was founded at private addresses.
+        # Private ranges, such as 10.0.0.0/8, in which discovered addresses may be dialed.
+        # auto allows all on development chains and when the genesis has private endpoints.
         \(line(Self.privateKey))
-        # How many peers the node chooses and calls; with 0 only those of `peers`, and a validator
-        # the other validators.
+        # How many discovered peers to dial. With 0, the node dials only `peers` and, if it is a
+        # validator, the other validators.
         \(line(Self.connectionsKey))
         """
     }

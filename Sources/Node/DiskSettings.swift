@@ -29,17 +29,19 @@ public struct DiskSettings: Equatable, Sendable {
         switch key {
         case Self.keepKey:
             guard let named = Retention(rawValue: text) else {
-                return "\(key): archive, default or small, not \(text)"
+                return "\(key): expected archive, default or small, not \(text)"
             }
             retention = named
         case Self.intervalKey:
             guard let blocks = UInt64(text) else {
-                return "\(key): a number of blocks, or 0 for no snapshots, not \(text)"
+                return "\(key): expected a number of blocks, or 0 to disable snapshots, not "
+                    + "\(text)"
             }
             schedule = SnapshotSchedule(interval: blocks)
         case Self.checkpointKey:
             guard text.isEmpty || Checkpoint(text) != nil else {
-                return "\(key): EPOCH:HASH as `node status` prints it, or nothing, not \(text)"
+                return "\(key): expected EPOCH:HASH from `node status`, or an empty string, not "
+                    + "\(text)"
             }
             checkpoint = Checkpoint(text)
         default: return "\(key): unknown key"
@@ -50,15 +52,15 @@ public struct DiskSettings: Equatable, Sendable {
     var toml: String {
         """
         [disk]
-        # Which blocks stay. archive: all, and a new node executes them all. default: those of the
-        # unbonding time, at least 100,000. small: those of two snapshots' intervals and an epoch.
+        # Pruning. archive: keep all blocks, and sync from genesis. default: keep the unbonding
+        # period, at least 100,000 blocks. small: keep two snapshot intervals and an epoch.
         keep = "\(retention.rawValue)"
 
         [snapshots]
-        # Blocks between two snapshots, which new nodes fetch; 0 makes none. Nodes with the same
-        # number make the same ones, and serve a new node together.
+        # Blocks between state sync snapshots; 0 disables them. Nodes with the same interval
+        # create identical snapshots and can serve a new node in parallel.
         interval = "\(schedule.interval)"
-        # EPOCH:HASH of a node that you trust: this node follows no other history.
+        # A trusted EPOCH:HASH. The node rejects any history that does not include it.
         checkpoint = "\(checkpoint?.description ?? "")"
         """
     }

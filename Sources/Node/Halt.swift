@@ -6,9 +6,9 @@ import Host
 
 extension SafetyHalt {
     var advice: String {
-        "keep the home as it is, data/log holds both certificates; compare them with the other "
-            + "validators', and agree with them on the chain to follow; a node follows it with an "
-            + "empty data folder and the folder signer as it is"
+        "preserve the home directory: data/log holds both certificates. Compare them with the "
+            + "other validators and agree on which chain to follow. To follow it, start with "
+            + "an empty data directory and the same signer directory"
     }
 
     var notice: HaltNotice {
@@ -31,8 +31,8 @@ public struct Divergence: Hashable, Sendable, CustomStringConvertible {
     }
 
     var advice: String {
-        "compare the release with the other validators', and test memory and disk; at each start "
-            + "the node executes the block again, and goes on once it agrees"
+        "compare your release with the other validators', and test memory and disk. The node "
+            + "re-executes the block at each start, and resumes once its result matches"
     }
 
     var notice: HaltNotice {

@@ -67,11 +67,11 @@ public indirect enum NodeFailure: Error, Sendable, CustomStringConvertible {
         case .safetyHalt(let halt): halt.description
         case .divergence(let divergence): divergence.description
         case .outdated(let version):
-            "the chain follows version \(version.number) (\(version.hash)) since epoch "
-                + "\(version.since), which this program does not know"
+            "the chain has used protocol version \(version.number) (\(version.hash)) since epoch "
+                + "\(version.since), which this binary does not support"
         case .keyInUse(let vote):
             "the consensus key is in use elsewhere"
-                + (vote.isBeyondRecord ? ", or its home was put back from a backup" : "")
+                + (vote.isBeyondRecord ? ", or its home was restored from a backup" : "")
                 + ": \(vote)"
         case .otherHistory(let history): history.description
         case .storage(let error): error.description

@@ -44,12 +44,11 @@ struct LostBlocks: Hashable, Sendable {
         guard current.head.height <= height else { return nil }
         return HaltNotice(
             kind: .lostBlocks, epoch: epoch, view: view,
-            message: "this validator has signed blocks after block \(height) that the node does "
-                + "not have any more; it is the chain's only one, and never signs others in "
-                + "their place",
-            advice: "stop the node and bring the folder data back from a copy, or connect a node "
-                + "that has the blocks; if there is neither, they are lost for good: to go on "
-                + "from an older copy without them, remove signer/signed-votes and start with "
-                + "--i-lost-state; without any copy a new chain begins with a new home")
+            message: "the node has lost blocks that it signed after block \(height). It is the "
+                + "chain's only validator, and will not sign conflicting blocks",
+            advice: "stop the node and restore the data directory from a backup, or connect to a "
+                + "node that has the blocks. Otherwise they are lost permanently: to continue "
+                + "from an older backup, remove signer/signed-votes and start with "
+                + "--i-lost-state. Without any backup, start a new chain in a new home")
     }
 }

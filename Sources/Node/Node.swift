@@ -151,14 +151,14 @@ public final class Node: Service {
         case .divergence(let divergence):
             logger.critical(
                 """
-                This node's last run ended because it disagreed with a quorum; it executes the \
-                block again now, and stops again if it still disagrees.
+                The previous run stopped on a local divergence. Re-executing the block; the node \
+                stops again if its result still differs.
                 """,
                 metadata: ["halt": "\(divergence)", "advice": "\(divergence.advice)"])
         case .lostBlocks(let lost):
             guard let notice = lost.notice(at: view) else { break }
             logger.critical(
-                "The chain cannot go on from here.",
+                "The chain cannot continue.",
                 metadata: ["halt": "\(notice.message)", "advice": "\(notice.advice)"])
         case nil: break
         }
@@ -271,8 +271,8 @@ public final class Node: Service {
         if server.connectionsMax < wanted {
             logger.warning(
                 """
-                The system lets this process open few files, so that the API takes fewer clients. \
-                Raise the hard limit (`ulimit -Hn`, or LimitNOFILE of a service).
+                The open file limit is low, so the API accepts fewer clients. Raise `LimitNOFILE` \
+                or `ulimit -Hn`.
                 """,
                 metadata: ["files": "\(files.limit)", "clients": "\(server.connectionsMax)"])
         }
@@ -336,7 +336,7 @@ public final class Node: Service {
     }
 
     private func stop() {
-        logger.info("The node stops.")
+        logger.info("Stopping the node.")
         network.shutDown()
         inputs.send(.stop)
         executorJobs.close()
@@ -355,10 +355,10 @@ public final class Node: Service {
         case .listening:
             break
         case .connected(let id, _):
-            logger.info("A peer is connected.", metadata: ["peer": "\(id)"])
+            logger.info("Peer connected.", metadata: ["peer": "\(id)"])
             inputs.send(.replica(.connected(Peer(key: id.publicKey))))
         case .disconnected(let id):
-            logger.info("A peer is gone.", metadata: ["peer": "\(id)"])
+            logger.info("Peer disconnected.", metadata: ["peer": "\(id)"])
             inputs.send(.replica(.disconnected(Peer(key: id.publicKey))))
         case .received(let id, let channel, let message, let credit):
             guard let channel = PeerMessage.Channel(rawValue: channel.rawValue) else { return }

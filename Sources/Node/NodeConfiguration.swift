@@ -206,7 +206,7 @@ extension NodeConfiguration {
             let name = text.split { $0.isNewline || !isPlainText(String($0), bytesMax: .max) }
                 .joined(separator: " ")
             guard (1...64).contains(name.utf8.count) else {
-                return "\(key): a moniker has 1 to 64 bytes"
+                return "\(key): a moniker must have 1 to 64 bytes"
             }
             moniker = name
         case "p2p.listen": return setListener(\.listen, key, to: text)
@@ -219,24 +219,24 @@ extension NodeConfiguration {
         case "api.proxies": return setProxies(items, key)
         case NodeConfiguration.metricsKey:
             guard text.wholeMatch(of: /[a-zA-Z_][a-zA-Z0-9_]{0,63}/) != nil else {
-                return "\(key): letters, digits and _, not \(text)"
+                return "\(key): expected letters, digits and _, not \(text)"
             }
             metricsNamespace = text
         case "log.level":
             let levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"]
             guard levels.contains(text) else {
-                return "\(key): one of \(levels.joined(separator: ", ")), not \(text)"
+                return "\(key): expected one of \(levels.joined(separator: ", ")), not \(text)"
             }
             logLevel = text
         case "log.format":
             guard let format = LogFormat(rawValue: text) else {
-                return "\(key): text or json, not \(text)"
+                return "\(key): expected text or json, not \(text)"
             }
             logFormat = format
         case NodeConfiguration.watchKey:
             let milliseconds = UInt64(text)
             guard text == "auto" || milliseconds ?? .max <= NodeConfiguration.watchMax else {
-                return "\(key): auto, or milliseconds, at most ten minutes of them, not \(text)"
+                return "\(key): expected auto, or milliseconds up to ten minutes, not \(text)"
             }
             watchMilliseconds = milliseconds
         case NodeConfiguration.knownKey:
@@ -249,12 +249,14 @@ extension NodeConfiguration {
             }
             knownVersions = versions
         case NodeConfiguration.readyKey:
-            guard let isReady = Bool(text) else { return "\(key): true or false, not \(text)" }
+            guard let isReady = Bool(text) else {
+                return "\(key): expected true or false, not \(text)"
+            }
             signalsReadiness = isReady
         case NodeConfiguration.clockKey:
             let range = -NodeConfiguration.clockOffsetMax...NodeConfiguration.clockOffsetMax
             guard let offset = Int64(text), range.contains(offset) else {
-                return "\(key): milliseconds, at most a year of them, not \(text)"
+                return "\(key): expected milliseconds up to one year, not \(text)"
             }
             clockOffsetMilliseconds = offset
         case NodeConfiguration.conditionsKey: conditions = text
@@ -280,7 +282,8 @@ extension NodeConfiguration {
         var peers: [Peer] = []
         for (index, item) in items.enumerated() {
             guard let peer = Peer(item) else {
-                let other = item.contains("@") ? "" : "; p2p.known takes an address alone"
+                let other =
+                    item.contains("@") ? "" : "; use p2p.known for an address without a node ID"
                 return "\(key)[\(index)]: not NODEID@HOST:PORT: \(item)" + other
             }
             if let problem = EndpointText.problem(String(item.drop { $0 != "@" }.dropFirst())) {
@@ -295,7 +298,7 @@ extension NodeConfiguration {
     private mutating func setProxies(_ items: [String], _ key: String) -> String? {
         guard TrustedProxies(items) != nil else {
             let text = items.joined(separator: ", ")
-            return "\(key): addresses, networks like 10.0.0.0/8, and local, not \(text)"
+            return "\(key): expected addresses, networks such as 10.0.0.0/8, or local, not \(text)"
         }
         apiProxies = items
         return nil
@@ -306,7 +309,7 @@ extension NodeConfiguration {
     ) -> String? {
         let most = NodeConfiguration.connectionsMax
         guard let count = Int(text), (1...most).contains(count) else {
-            return "\(key): 1 to \(most) connections, not \(text)"
+            return "\(key): expected 1 to \(most) connections, not \(text)"
         }
         self[keyPath: path] = count
         return nil
@@ -363,8 +366,8 @@ extension NodeConfiguration {
         // A table in braces, or a key with points, is found by nobody but the parser.
         guard let (result, _) = try? load(toml: changed, environment: [:]), result == wanted else {
             throw ConfigurationError(problems: [
-                "\(key): the file writes it in a way that only a person can change; "
-                    + "nothing was done"
+                "\(key): cannot update this TOML syntax automatically; edit the file yourself. "
+                    + "Nothing was changed"
             ])
         }
         return changed
@@ -399,7 +402,7 @@ extension NodeConfiguration {
                 + (NodeConfiguration.lists.contains(key) ? list(items) : quoted(text))
         }
         return """
-            # The settings of one node. Flags go before ALTHING_* variables, and those before
+            # Node settings. Flags override ALTHING_* environment variables, which override
             # this file.
 
             [node]
@@ -407,25 +410,24 @@ extension NodeConfiguration {
             moniker = \(quoted(moniker))
 
             [p2p]
-            # Where peers connect; port 0 takes a free one.
+            # The address for incoming peer connections; port 0 picks a free port.
             listen = \(quoted(listen.description))
-            # Peers to keep connected, each NODEID@HOST:PORT.
+            # Persistent peers, each NODEID@HOST:PORT.
             peers = \(list(peers.map(\.description)))
             \(finding)
-            # How many strangers may be connected from one address (IPv6: one /64), and from one
-            # network of addresses (IPv4: /24, IPv6: /48). The validators of this epoch and the
-            # next, and the peers above, do not count.
+            # Connection limits per host (IPv6: /64) and per subnet (IPv4: /24, IPv6: /48).
+            # Persistent peers and validators of the current and next epoch are exempt.
             connectionsPerHost = \(quoted(String(connectionsPerHost)))
             connectionsPerSubnet = \(quoted(String(connectionsPerSubnet)))
 
             [api]
-            # REST, events and metrics. Keep it on loopback unless something stands in front of it.
+            # REST, events and metrics. Keep this on loopback unless it is behind a reverse proxy.
             listen = \(quoted(api.description))
-            # Host names besides loopback under which the API may be asked.
+            # Allowed host names, in addition to loopback.
             hosts = \(list(apiHosts))
-            # Reverse proxies that say in X-Forwarded-For who asks, so that each client has limits
-            # of its own: addresses, networks like 10.0.0.0/8, and local for all addresses of this
-            # machine. Each must write that header itself. An empty list believes nobody.
+            # Trusted reverse proxies, whose X-Forwarded-For header identifies clients for rate
+            # limits: addresses, networks such as 10.0.0.0/8, or local for this machine. Each
+            # proxy must set the header itself. An empty list trusts none.
             proxies = \(list(apiProxies))
 
             \(disk.toml)
@@ -439,13 +441,12 @@ extension NodeConfiguration {
             format = \(quoted(logFormat.rawValue))
 
             [signer]
-            # Milliseconds for which a validator listens after its start whether somebody else votes
-            # with its key, before it votes; auto: ten seconds, and none on a development chain.
+            # Double-signing protection: how long to watch for another host with the same key
+            # before voting. auto is ten seconds, or 0 on a development chain.
             watchMilliseconds = \(quoted(value(of: NodeConfiguration.watchKey) ?? "auto"))
 
             [upgrade]
-            # Whether this validator says in its blocks that it is ready for an upgrade that its
-            # program knows; false keeps it from saying so.
+            # Signal readiness for scheduled upgrades that this binary supports.
             ready = \(quoted(String(signalsReadiness)))
 
             """ + known + development
@@ -456,8 +457,7 @@ extension NodeConfiguration {
         guard !knownVersions.isEmpty else { return "" }
         let items = knownVersions.map { "\"\($0.hex)\"" }.joined(separator: ", ")
         return """
-            # Versions that this program follows besides its own; refused on all but development
-            # chains.
+            # Extra protocol versions to accept. Development chains only.
             known = [\(items)]
 
             """
@@ -477,12 +477,12 @@ extension NodeConfiguration {
             conditions.isEmpty
             ? ""
             : """
-            # The file in which `althing devnet` tells its nodes the time and who hears whom.
+            # The file through which `althing devnet` controls clocks and partitions.
             conditions = \(SettingsFile.quoted(conditions))
 
             """
         guard !(clock + conditions).isEmpty else { return "" }
-        return "\n[development]\n# All of it is refused on all but development chains.\n" + clock
+        return "\n[development]\n# These settings are only allowed on development chains.\n" + clock
             + conditions
     }
 }

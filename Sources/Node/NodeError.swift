@@ -31,14 +31,14 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
             "\(path) belongs to the genesis \(found), not to \(expected)"
         case .otherHistory(let history): history.description
         case .signerRecordMissing(let path):
-            "\(path) is missing, so what this key has signed is unknown: signing could equivocate"
+            "the signing record \(path) is missing, so signing could cause double-signing"
         case .signerRecordDamaged(let error):
-            "the signer's record: \(error)"
+            "signing record: \(error)"
         case .inconsistentData(let path, let detail): "\(path): \(detail)"
-        case .noState: "the genesis continues another chain, whose state is not here"
+        case .noState: "the genesis continues an earlier chain, whose state is missing"
         case .developmentOnly(let setting):
             "\(setting): only a development chain accepts this setting"
-        case .invalidConditions(let problem): "the conditions of the chain: \(problem)"
+        case .invalidConditions(let problem): "devnet conditions: \(problem)"
         }
     }
 }

@@ -46,10 +46,10 @@ struct ProgressLog {
         defer { state = .usual }
         switch state {
         case .usual: return notePulse(status, at: now)
-        case .standing: return Line(level: .notice, message: "Blocks become final again.")
+        case .standing: return Line(level: .notice, message: "The chain has resumed.")
         case .syncing:
             return Line(
-                level: .notice, message: "The node has all blocks, up to \(status.height).")
+                level: .notice, message: "Synced to block \(status.height).")
         }
     }
 
@@ -79,13 +79,13 @@ struct ProgressLog {
             return nil
         }
         state = .standing(said: now, missing: missing)
-        return Line(level: .error, message: "The chain stands still: \(standstill.message).")
+        return Line(level: .error, message: "The chain has stalled: \(standstill.message).")
     }
 
     private mutating func noteSync(_ status: NodeStatus, at now: Instant) -> Line? {
         guard case .syncing(let since, let from, let said) = state else {
             state = .syncing(since: now, from: status.height, said: now)
-            return Line(level: .notice, message: "The node fetches blocks: \(status.progress).")
+            return Line(level: .notice, message: "Syncing: \(status.progress).")
         }
         guard now >= said.advanced(byMilliseconds: ProgressLog.syncRepeatMilliseconds) else {
             return nil
@@ -96,7 +96,7 @@ struct ProgressLog {
         let left = status.networkHeight.lowered(by: status.height.value).value
         let time = ProgressLog.milliseconds(for: left, after: fetched, in: elapsed)
         let end = time.map { ", about \(DurationText.print($0)) left" } ?? ""
-        return Line(level: .notice, message: "The node fetches blocks: \(status.progress)\(end).")
+        return Line(level: .notice, message: "Syncing: \(status.progress)\(end).")
     }
 
     /// How long the rest takes at the pace so far, in whole seconds; nil if nothing came yet.

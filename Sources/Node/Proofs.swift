@@ -61,9 +61,9 @@ extension AccessParts {
         var replay = EpochReplay(genesis, blocks, through: last)
         guard await Chore.run(step: { replay.step() }) else { return }
         if blocks.epochProof(last) == nil {
-            machinery.logger.warning("The stored blocks do not give the proofs of all old epochs.")
+            machinery.logger.warning("Cannot rebuild all epoch proofs from the stored blocks.")
         } else {
-            machinery.logger.notice("All epochs have their proofs.")
+            machinery.logger.notice("All epoch proofs are available.")
         }
     }
 }

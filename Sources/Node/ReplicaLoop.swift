@@ -106,7 +106,7 @@ actor ReplicaLoop {
             self.failure = failure
         case .substituted(let view):
             machinery.logger.error(
-                "The block that was built failed its check; an empty one takes its place.",
+                "The built block failed validation; proposing an empty block instead.",
                 metadata: ["view": "\(view)"])
         case .outdated(let version):
             leave(version)
@@ -117,9 +117,9 @@ actor ReplicaLoop {
         case .misnamed(let key):
             machinery.logger.error(
                 """
-                Peers take no vote from this node, now or from the next epoch on: the validator's \
-                record names another network key. Bring that key here, or: \
-                althing validator edit --network-home HOME
+                This node's network key does not match the validator's key on chain, so peers \
+                reject its votes now or from the next epoch. Restore that key, or run: althing \
+                validator edit --network-home HOME
                 """,
                 metadata: ["own": "\(machinery.network.localID)", "recorded": "\(key)"])
         case .stop:
@@ -137,7 +137,7 @@ actor ReplicaLoop {
     private func leave(_ halt: SafetyHalt) {
         abstain(.safetyHalt(halt))
         machinery.logger.critical(
-            "This node halted in an earlier run; it votes no more, and answers questions only.",
+            "This node halted in an earlier run. It serves queries but does not vote.",
             metadata: ["halt": "\(halt)", "advice": "\(halt.advice)"])
     }
 
@@ -145,8 +145,8 @@ actor ReplicaLoop {
         abstain(.outdated(version))
         machinery.logger.critical(
             """
-            The chain follows rules that this program does not know; it votes no more. Install a \
-            release that knows them and start again.
+            Stopped voting: this binary does not support the chain's protocol version. Install a \
+            newer release and restart.
             """,
             metadata: [
                 "version": "\(version.number)", "hash": "\(version.hash)",
@@ -241,7 +241,7 @@ actor ReplicaLoop {
                 place: .init(epoch: replica.facts.epoch, view: view),
                 recordEnd: machinery.recordEnd)
             machinery.logger.critical(
-                "This validator's key has a vote that its record does not have.",
+                "Found a vote by this validator's key that is not in its signing record.",
                 metadata: ["vote": "\(vote)"])
             failure = .keyInUse(vote)
         }
@@ -293,7 +293,7 @@ actor ReplicaLoop {
             let facts: Logger.Metadata = ["view": "\(view)", "leader": "\(leader)"]
             switch reason {
             case .timedOut: logger.info("The view timed out.", metadata: facts)
-            case .skipped: logger.debug("The view's leader is passed over.", metadata: facts)
+            case .skipped: logger.debug("Skipped the view's leader.", metadata: facts)
             case .failed: logger.info("The view's leader failed.", metadata: facts)
             }
         case .voteRefused(let kind, let view):
@@ -306,7 +306,7 @@ actor ReplicaLoop {
                 Divergence(epoch: replica.facts.epoch, view: view, block: hash))
         case .safetyHalt(let first, let second):
             logger.critical(
-                "Two certificates exclude one another.",
+                "Two certificates conflict.",
                 metadata: [
                     "first": "\(first?.value.encoded().hex ?? "in the log")",
                     "second": "\(second.value.encoded().hex)",
@@ -322,8 +322,8 @@ actor ReplicaLoop {
             isWatching = facts.isWatching
             machinery.logger.notice(
                 isWatching
-                    ? "The validator listens whether somebody else votes with its key."
-                    : "Nobody else votes with the validator's key; now it votes.")
+                    ? "Checking whether another host is voting with this validator's key."
+                    : "No other host is using this validator's key; starting to vote.")
         }
         let isLong =
             viewBegan.advanced(byMilliseconds: ReplicaLoop.longViewMilliseconds)
@@ -355,9 +355,9 @@ extension ReplicaLoop {
         beginsAt = time
         machinery.logger.notice(
             time.map {
-                "The chain starts at \(TimeText.print($0)); until then nobody makes blocks."
+                "Waiting for the genesis time, \(TimeText.print($0))."
             }
-                ?? "The chain starts now.")
+                ?? "Genesis time reached.")
     }
 }
 

@@ -20,7 +20,7 @@ enum SettingsFile {
         } catch let error as TOMLParseError {
             throw ConfigurationError(problems: ["\(error.source.begin): \(error.description)"])
         } catch {
-            throw ConfigurationError(problems: ["not TOML: \(error)"])
+            throw ConfigurationError(problems: ["invalid TOML: \(error)"])
         }
         var entries: [(String, String)] = []
         var problems: [String] = []
@@ -35,8 +35,8 @@ enum SettingsFile {
                     entries.append((key, text))
                 } else {
                     problems.append(
-                        "\(key): a text in quotes, a whole number, true or false, "
-                            + "or a list of texts"
+                        "\(key): expected a quoted string, an integer, true, false or a list of "
+                            + "strings"
                     )
                 }
             }

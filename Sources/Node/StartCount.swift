@@ -32,7 +32,7 @@ struct StartCount {
         let count = begin(at: height)
         guard hasSeat, count >= Self.loopMin else { return false }
         logger.error(
-            "The node ended again and again at one height; it proposes nothing until the next.",
+            "The node exited repeatedly at this height; it will not propose until the next one.",
             metadata: ["height": "\(height)", "starts": "\(count)"])
         return true
     }

@@ -54,7 +54,7 @@ public final class AcceptPause: ChannelInboundHandler {
         if let lastNotice, now - lastNotice < Self.noticeInterval { return }
         lastNotice = now
         logger.warning(
-            "New connections wait: the system gives this process no file for them.",
+            "Cannot accept connections: too many open files. Raise `LimitNOFILE` or `ulimit -n`.",
             metadata: [
                 "port": "\(listener.localAddress?.port ?? 0)", "reason": "\(error)",
             ])

@@ -201,11 +201,14 @@ public final class StateStore: Sendable {
             guard let list = database.get(.stale, undone),
                 let tree = StateStatus.read(
                     database.get(.meta, MetaKey.root(version)), path: database)?.tree
-            else { database.failure.fail("read", database.path, "no past of version \(version)") }
+            else {
+                database.failure.fail("read", database.path, "no history for version \(version)")
+            }
             let batch = WriteBatch(database)
             for row in StaleList(list, path: database).history {
                 guard let old = database.get(.history, row) else {
-                    database.failure.fail("read", database.path, "no past of version \(version)")
+                    database.failure.fail(
+                        "read", database.path, "no history for version \(version)")
                 }
                 let past = HistoryRow(Row(key: row, value: old), path: database)
                 if let value = past.value(after: version) {

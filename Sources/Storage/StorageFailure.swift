@@ -14,8 +14,9 @@ public struct StorageFailure: Sendable, CustomStringConvertible {
         // A table that is damaged is found when it is read; if that was beside the writes, in the
         // background, at the next write.
         guard operation == "read" || cause.contains("Corruption:") else { return text }
-        return text + "\nhint: check the disk; if this comes again, move \(path) away and start: "
-            + "what is missing is fetched from the peers"
+        return text
+            + "\nhint: check the disk; if this happens again, move \(path) aside and restart to "
+            + "sync from peers"
     }
 }
 

@@ -25,7 +25,8 @@ public enum AmountHint {
             throw CommandError(
                 "amount.invalid",
                 "\(name) `\(printable(text))`" + (hint == nil ? ": \(error)" : " is not an amount"),
-                hint: hint ?? "write an amount like 12.5\(symbol); \(decimals) decimals at most",
+                hint: hint
+                    ?? "use an amount such as 12.5\(symbol), with at most \(decimals) decimals",
                 exit: .usage)
         }
     }
@@ -48,8 +49,8 @@ public enum AmountHint {
         if marks == "," || marks == "٫" {
             let point = "write \(whole).\(last)\(name)"
             return last.count == 3 && whole != "0" && marks == ","
-                ? "\(point) or \(whole)\(last)\(name): a comma can mean either"
-                : "\(point): a point, not a comma"
+                ? "\(point) or \(whole)\(last)\(name): the comma is ambiguous"
+                : "\(point): use a decimal point, not a comma"
         }
         if marks == "." { return digits(number) == number ? nil : "write \(whole).\(last)\(name)" }
         // What stands last and only once is for decimals; the others part thousands, or lakhs.
@@ -59,7 +60,8 @@ public enum AmountHint {
         guard (1...3).contains(first.count), groups.dropFirst().last?.count ?? 3 == 3,
             groups.dropFirst().allSatisfy({ (2...3).contains($0.count) })
         else { return nil }
-        return "write \(whole)\(hasDecimals ? "." : "")\(last)\(name), with no marks in between"
+        return "write \(whole)\(hasDecimals ? "." : "")\(last)\(name), without thousands "
+            + "separators"
     }
 
     /// A number with its marks, and what follows it.
@@ -101,8 +103,9 @@ public enum DurationHint {
             let hint = of(text)
             throw CommandError(
                 code,
-                "\(name) `\(printable(text))`" + (hint == nil ? ": \(error)" : " is not a time"),
-                hint: hint ?? "write a time like 2h, 1h30m or 500ms", exit: .usage)
+                "\(name) `\(printable(text))`"
+                    + (hint == nil ? ": \(error)" : " is not a duration"),
+                hint: hint ?? "use a duration such as 2h, 1h30m or 500ms", exit: .usage)
         }
     }
 
@@ -127,10 +130,10 @@ public enum ParameterHint {
     /// - Parameter symbol: of the native asset.
     public static func of(_ text: String, for id: ParameterID, symbol: String) -> String {
         switch id.definition.unit {
-        case .milliseconds: DurationHint.of(text) ?? "it is a time like 2h or 500ms"
-        case .baseUnits: AmountHint.of(text, symbol) ?? "it is an amount like 12.5\(symbol)"
-        case .gas, .count, .blocks: "it is a whole number, without marks"
-        case .ratio: AmountHint.of(text, "%") ?? "it is a part like 1/3 or 12%"
+        case .milliseconds: DurationHint.of(text) ?? "expected a duration such as 2h or 500ms"
+        case .baseUnits: AmountHint.of(text, symbol) ?? "expected an amount such as 12.5\(symbol)"
+        case .gas, .count, .blocks: "expected an integer without separators"
+        case .ratio: AmountHint.of(text, "%") ?? "expected a ratio such as 1/3 or 12%"
         }
     }
 }

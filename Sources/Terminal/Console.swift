@@ -17,7 +17,7 @@ public enum Console {
             try deliver(line)
         } catch {
             guard error.exit != .readerLeft else { end(error) }
-            let lost = line.utf8.count <= 200 ? "; it is: \(line)" : ""
+            let lost = line.utf8.count <= 200 ? "; the result was: \(line)" : ""
             end(CommandError(error.code, error.message + lost, hint: error.hint, exit: error.exit))
         }
     }
@@ -32,7 +32,7 @@ public enum Console {
         guard code != EPIPE else { throw readerLeft }
         throw CommandError(
             "output.write",
-            "the result cannot be written: \(unsafe String(cString: strerror(code)))",
+            "cannot write the result: \(unsafe String(cString: strerror(code)))",
             exit: .storage)
     }
 
@@ -79,7 +79,7 @@ public enum Console {
     }
 
     private static let readerLeft = CommandError(
-        "output.reader_left", "nobody reads the result any more", exit: .readerLeft)
+        "output.reader_left", "standard output was closed", exit: .readerLeft)
 
     /// Ends the process as `Althing` does: without the destructors of globals that other threads
     /// use.

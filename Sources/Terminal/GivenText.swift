@@ -54,18 +54,18 @@ public enum GivenText {
     ) throws(CommandError) -> [UInt8] {
         var isFolder: ObjCBool = false
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
-            throw CommandError(code, "there is no file \(path)", exit: .notFound)
+            throw CommandError(code, "file not found: \(path)", exit: .notFound)
         }
         guard !isFolder.boolValue else {
-            throw CommandError(code, "\(path) is a folder, not a file", exit: .notFound)
+            throw CommandError(code, "\(path) is a directory, not a file", exit: .notFound)
         }
         guard let handle = FileHandle(forReadingAtPath: path) else {
             guard access(path, R_OK) != 0, errno == EACCES else {
-                throw CommandError(code, "\(path) cannot be read", exit: .notFound)
+                throw CommandError(code, "cannot read \(path)", exit: .notFound)
             }
             throw CommandError(
-                "file.denied", "\(path) belongs to somebody else, who alone may read it",
-                hint: "`ls -l \(Shell.quoted(path))` says who; call this as that user",
+                "file.denied", "permission denied: \(path) belongs to another user",
+                hint: "run this command as the owner, shown by `ls -l \(Shell.quoted(path))`",
                 exit: .refused)
         }
         defer { try? handle.close() }
@@ -89,7 +89,7 @@ public enum GivenText {
                 guard bytes.count <= limit else { break }
             }
         } catch {
-            throw CommandError(code, "\(name(of: path)) cannot be read", exit: .notFound)
+            throw CommandError(code, "cannot read \(name(of: path))", exit: .notFound)
         }
         guard bytes.count <= limit else { throw tooLong(path, nil, limit) }
         return bytes
@@ -104,8 +104,8 @@ public enum GivenText {
     private static func tooLong(_ path: String, _ size: UInt64?, _ limit: Int) -> CommandError {
         CommandError(
             "file.too_long",
-            "\(name(of: path)) has \(size.map { String($0) } ?? "more than \(limit)") bytes;"
-                + " at most \(limit) are read", hint: "is it the right file?", exit: .usage)
+            "\(name(of: path)) has \(size.map { String($0) } ?? "more than \(limit)") bytes; the "
+                + "limit is \(limit)", hint: "check that this is the right file", exit: .usage)
     }
 
     // MARK: Decoding
@@ -128,7 +128,7 @@ public enum GivenText {
         }
         // UTF-16 without a mark is full of them, and so is most of what is no text at all.
         guard !text.utf8.contains(0) else {
-            throw NoText(cause: "it has zero bytes, as UTF-16 has and files that are not text")
+            throw NoText(cause: "it contains NUL bytes, so it may be UTF-16 or binary")
         }
         return text
     }
@@ -141,7 +141,7 @@ public enum GivenText {
             return isBigEndian ? first << 8 | second : second << 8 | first
         }
         guard bytes.count % 2 == 0, let text = String(validating: units, as: UTF16.self) else {
-            throw NoText(cause: "it begins as UTF-16 and goes on as something else")
+            throw NoText(cause: "it starts as UTF-16 but is not valid UTF-16")
         }
         return text
     }
@@ -152,9 +152,10 @@ public enum GivenText {
         for (index, line) in lines.enumerated()
         where String(validating: line, as: UTF8.self) == nil {
             let byte = line.first { $0 >= 0x80 } ?? 0
-            return "line \(index + 1) has the byte \([byte].hex.uppercased()), as old code pages do"
+            return "line \(index + 1) contains the byte \([byte].hex.uppercased()), probably from "
+                + "a legacy code page"
         }
-        return "it has other bytes"
+        return "it contains invalid bytes"
     }
 }
 

@@ -21,7 +21,7 @@ extension JSON {
         parser.skipSpace()
         self = try parser.value(depth: 0)
         parser.skipSpace()
-        guard parser.isAtEnd else { throw parser.error("text after the value") }
+        guard parser.isAtEnd else { throw parser.error("unexpected text after the value") }
     }
 }
 
@@ -68,15 +68,15 @@ private struct JSONParser {
         case UInt8(ascii: "f"): return try word("false", .bool(false))
         case UInt8(ascii: "n"): return try word("null", .null)
         case UInt8(ascii: "-"), (UInt8(ascii: "0")...UInt8(ascii: "9"))?: return try number()
-        case nil: throw error("the text ends where a value should be")
-        default: throw error("a value should begin here")
+        case nil: throw error("unexpected end of input")
+        default: throw error("expected a value")
         }
     }
 
     private mutating func word(_ text: String, _ value: JSON) throws(JSONError) -> JSON {
         let end = index + text.utf8.count
         guard end <= bytes.count, Array(bytes[index..<end]) == Array(text.utf8) else {
-            throw error("a value should begin here")
+            throw error("expected a value")
         }
         index = end
         return value
@@ -89,15 +89,15 @@ private struct JSONParser {
         guard !accept("}") else { return .object([]) }
         repeat {
             skipSpace()
-            guard next == UInt8(ascii: "\"") else { throw error("a name in quotes should be here") }
+            guard next == UInt8(ascii: "\"") else { throw error("expected a quoted name") }
             let name = try string()
             skipSpace()
-            guard accept(":") else { throw error("`:` should be here") }
+            guard accept(":") else { throw error("expected `:`") }
             skipSpace()
             members.append(JSON.Member(name, try value(depth: depth + 1)))
             skipSpace()
         } while accept(",")
-        guard accept("}") else { throw error("`,` or `}` should be here") }
+        guard accept("}") else { throw error("expected `,` or `}`") }
         return .object(members)
     }
 
@@ -111,13 +111,13 @@ private struct JSONParser {
             items.append(try value(depth: depth + 1))
             skipSpace()
         } while accept(",")
-        guard accept("]") else { throw error("`,` or `]` should be here") }
+        guard accept("]") else { throw error("expected `,` or `]`") }
         return .array(items)
     }
 
     private mutating func digits() throws(JSONError) {
         guard let byte = next, (0x30...0x39).contains(byte) else {
-            throw error("a digit should be here")
+            throw error("expected a digit")
         }
         while let byte = next, (0x30...0x39).contains(byte) {
             index += 1
@@ -129,7 +129,7 @@ private struct JSONParser {
         _ = accept("-")
         if accept("0") {
             if let byte = next, (0x30...0x39).contains(byte) {
-                throw error("a number does not begin with 0")
+                throw error("a number cannot have a leading zero")
             }
         } else {
             try digits()
@@ -167,7 +167,7 @@ private struct JSONParser {
             }
         }
         index = start
-        throw error("the string has no end")
+        throw error("unterminated string")
     }
 
     private mutating func escape(into utf8: inout [UInt8]) throws(JSONError) {
@@ -176,7 +176,7 @@ private struct JSONParser {
             UInt8(ascii: "b"): 0x08, UInt8(ascii: "f"): 0x0C, UInt8(ascii: "n"): 0x0A,
             UInt8(ascii: "r"): 0x0D, UInt8(ascii: "t"): 0x09,
         ]
-        guard let byte = next else { throw error("the string has no end") }
+        guard let byte = next else { throw error("unterminated string") }
         index += 1
         if let character = plain[byte] {
             utf8.append(character)
@@ -184,7 +184,7 @@ private struct JSONParser {
         }
         guard byte == UInt8(ascii: "u") else {
             index -= 1
-            throw error("an unknown escape")
+            throw error("invalid escape sequence")
         }
         var code = try fourDigits()
         if (0xD800..<0xDC00).contains(code), accept("\\") {
@@ -196,7 +196,7 @@ private struct JSONParser {
             code = 0x10000 + (code - 0xD800) << 10 + (low - 0xDC00)
         }
         guard let scalar = Unicode.Scalar(code) else {
-            throw error("half of a surrogate pair")
+            throw error("unpaired surrogate")
         }
         utf8.append(contentsOf: String(Character(scalar)).utf8)
     }
@@ -205,7 +205,7 @@ private struct JSONParser {
         guard index + 4 <= bytes.count,
             bytes[index..<index + 4].allSatisfy({ Unicode.Scalar($0).properties.isASCIIHexDigit }),
             let code = UInt32(String(decoding: bytes[index..<index + 4], as: UTF8.self), radix: 16)
-        else { throw error("four hexadecimal digits should be here") }
+        else { throw error("expected four hexadecimal digits") }
         index += 4
         return code
     }

@@ -10,14 +10,15 @@ public enum PercentText {
         else {
             throw CommandError(
                 "ratio.invalid", "\(name) `\(printable(text))` is not a percentage",
-                hint: AmountHint.of(text, "%") ?? "write it like 5% or 2.5%", exit: .usage)
+                hint: AmountHint.of(text, "%") ?? "use a percentage such as 5% or 2.5%",
+                exit: .usage)
         }
         let (points, rest) = (UInt64(ratio.numerator) * 10_000)
             .quotientAndRemainder(dividingBy: UInt64(ratio.denominator))
         guard rest == 0, points <= 10_000 else {
             throw CommandError(
                 "ratio.invalid",
-                "\(name) `\(text)` is not a whole number of hundredths of a percent up to 100%",
+                "\(name) `\(text)` must be a multiple of 0.01%, up to 100%",
                 exit: .usage)
         }
         return UInt16(points)

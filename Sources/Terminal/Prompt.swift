@@ -22,12 +22,12 @@ extension Console {
     public static func readSecret(_ question: String) throws(CommandError) -> [UInt8] {
         guard isInputTerminal else {
             throw CommandError(
-                "keys.password_needed", "a password is needed and there is no terminal to ask",
-                hint: "give --password-file, --password-fd or ALTHING_PASSWORD", exit: .usage)
+                "keys.password_needed", "a password is required, but no terminal is available",
+                hint: "use --password-file, --password-fd or ALTHING_PASSWORD", exit: .usage)
         }
         var settings = termios()
         guard tcgetattr(STDIN_FILENO, &settings) == 0 else {
-            throw CommandError("keys.terminal", "the terminal does not answer")
+            throw CommandError("keys.terminal", "cannot read from the terminal")
         }
         var silent = settings
         silent.c_lflag &= ~tcflag_t(ECHO)

@@ -36,7 +36,7 @@ public struct StrictReader {
         for member in members {
             let place = StrictReader.path(path, member.name)
             if fields[member.name] != nil {
-                report(place, "the field is there twice")
+                report(place, "duplicate field")
             } else if required.contains(member.name) || optional.contains(member.name) {
                 fields[member.name] = member.value
             } else {

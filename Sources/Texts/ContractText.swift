@@ -23,7 +23,8 @@ public enum ContractText {
         for (text, field) in zip(texts, method.arguments) {
             guard let bytes = encode(text, as: field.type, prefix: prefix) else {
                 let shown = String(printable: text.utf8.prefix(80))
-                throw Problem(message: "\(field.label) is \(form(of: field.type)), not `\(shown)`")
+                throw Problem(
+                    message: "\(field.label) must be \(form(of: field.type)), not `\(shown)`")
             }
             arguments += bytes
         }
@@ -125,9 +126,9 @@ public enum ContractText {
         case .u8: "a whole number from 0 to 255"
         case .u64: "a whole number from 0 to \(UInt64.max)"
         case .bool: "true or false"
-        case .address: "an address of this chain"
-        case .asset: "an asset's number"
-        case .text: "a text of at most 64 bytes"
+        case .address: "an address on this chain"
+        case .asset: "an asset ID"
+        case .text: "a string of at most 64 bytes"
         case .bytes: "an even number of hexadecimal digits"
         }
     }

@@ -10,19 +10,19 @@ public enum EndpointText {
         if let scheme = text.firstRange(of: "://") {
             return "write HOST:PORT, without `\(text[..<scheme.upperBound])`"
         }
-        guard !text.contains(where: \.isWhitespace) else { return "there is a space in it" }
+        guard !text.contains(where: \.isWhitespace) else { return "spaces are not allowed" }
         guard let colon = text.lastIndex(of: ":") else {
             return "the port is missing: write HOST:PORT"
         }
         let host = text[..<colon]
         guard !host.contains(":") || (host.hasPrefix("[") && host.hasSuffix("]")) else {
-            return "an IPv6 address stands in brackets, like [::1]:26656"
+            return "put an IPv6 address in brackets, as in [::1]:26656"
         }
         let port = text[text.index(after: colon)...]
         guard let number = UInt16(port), port.allSatisfy(\.isDecimalDigit), number > 0 || isListener
-        else { return "the port is a number from 1 to 65535: write HOST:PORT" }
+        else { return "the port must be 1 to 65535: write HOST:PORT" }
         guard isEndpoint("\(host):1", .newest), !host.isEmpty else {
-            return "there can be no host `\(host)`"
+            return "`\(host)` is not a valid host"
         }
         return nil
     }

@@ -6,7 +6,7 @@ extension ParameterID {
         switch self {
         case .general(let parameter): parameter.purpose
         case .track(let track, let component):
-            "\(component.purpose) of the track `\(track.name)`."
+            "\(component.purpose) on the `\(track.name)` track."
         }
     }
 }
@@ -15,15 +15,15 @@ extension TrackComponent {
     /// Before the name of a track.
     fileprivate var purpose: String {
         switch self {
-        case .deposit: "How many times gov.depositBase the deposit is for a proposal"
-        case .period: "How long holders can vote on a proposal"
+        case .deposit: "The deposit, as a multiple of gov.depositBase,"
+        case .period: "The voting period"
         case .confirm:
-            "How close to its end a change of the outcome makes a vote longer, for a proposal"
-        case .quorum: "The part of all voting power that must take part for a proposal"
-        case .approve: "The part that yes must exceed, abstentions left out, for a proposal"
-        case .minYes: "The part of all voting power that must say yes for a proposal"
-        case .delay: "How long holders can still react between the decision and execution"
-        case .places: "How many votes can be open at once, the others in a line, for proposals"
+            "The closing window in which a change of outcome extends voting"
+        case .quorum: "The quorum, as a share of all voting power,"
+        case .approve: "The share of non-abstaining votes that Yes must exceed"
+        case .minYes: "The minimum Yes share of all voting power"
+        case .delay: "The timelock between passing and execution"
+        case .places: "The maximum number of concurrent votes"
         }
     }
 }
@@ -31,50 +31,52 @@ extension TrackComponent {
 extension GeneralParameter {
     fileprivate var purpose: String {
         switch self {
-        case .blockInterval: "The time from block to block while transactions keep coming."
-        case .idleInterval: "The time between two blocks while there are none; 0 is off."
+        case .blockInterval: "The block interval while transactions are pending."
+        case .idleInterval: "The block interval while the chain is idle; 0 disables idle pacing."
         case .leaderTimeoutExtra:
-            "How much longer than the block interval the others wait for a leader's block."
+            "How long validators wait for the leader's block, beyond the block interval."
         case .advanceTimeoutExtra:
-            "How much longer they then wait for one another's votes before the next leader's turn."
-        case .retryInterval: "How often validators repeat their votes while no block is final."
-        case .epochLength: "After how many blocks the validators can change and rewards are paid."
-        case .blockGasLimit: "How much work the transactions of one block may be."
-        case .priceFloor: "The least fee for each unit of gas, in base units."
+            "How much longer validators wait for votes before they skip the view."
+        case .retryInterval: "How often validators rebroadcast their votes during a stall."
+        case .epochLength:
+            "Blocks per epoch. The validator set changes and rewards are paid between epochs."
+        case .blockGasLimit: "The gas limit per block."
+        case .priceFloor: "The minimum gas price, in base units."
         case .minSelfBond:
             "What an operator must stake to make its node a validator; from protocol "
                 + "version 3, a vote can raise it to 1 % of the supply at most."
         case .minDelegation:
             "The least stake that an account can have with a validator; from protocol "
                 + "version 3, a vote can raise it to 0.01 % of the supply at most."
-        case .minValidators: "With fewer candidates the validators stay those that they were."
+        case .minValidators: "With fewer candidates than this, the validator set stays unchanged."
         case .maxValidators:
             "How many validators there can be at once; from protocol version 3, "
                 + "lowering it takes the constitution track."
-        case .unbonding: "How long stake that leaves is still liable, and not free to be spent."
-        case .warmUp: "How long before a vote opens its voters must have had their stake."
-        case .exitPeriod: "For how many epochs stake that leaves a validator is put together."
-        case .treasuryShare: "The part of new tokens and of fees that the treasury gets."
-        case .commissionFloor: "The least part of rewards that a validator must keep for itself."
-        case .inflationMin: "The least part of the supply that is made anew in a year."
-        case .inflationMax: "The greatest part of the supply that is made anew in a year."
-        case .inflationChange: "How much inflation can change within a year."
-        case .bondedGoal: "The part of the supply in stake at which inflation stays as it is."
-        case .equivocationCut: "The part of its stake that a validator loses for voting twice."
-        case .downtimeCut: "The part of its stake that a validator loses for being away often."
+        case .unbonding: "The unbonding period, during which stake is locked and slashable."
+        case .warmUp: "How long stake must be bonded before a vote opens to count in it."
+        case .exitPeriod: "The number of epochs whose unbonding stake is grouped into one bucket."
+        case .treasuryShare: "The treasury's share of new tokens and fees."
+        case .commissionFloor: "The minimum validator commission."
+        case .inflationMin: "The minimum annual inflation."
+        case .inflationMax: "The maximum annual inflation."
+        case .inflationChange: "The maximum change in inflation per year."
+        case .bondedGoal:
+            "The target share of the supply that is bonded, at which inflation is stable."
+        case .equivocationCut: "The share of stake slashed for double-signing."
+        case .downtimeCut: "The share of stake slashed for repeated downtime."
         case .yieldMax: "The most that inflation mints in a year, as a share of the bonded stake."
         case .secondCall:
             "Whether a vote with clear support but low turnout gets a second call (1) or not (0)."
-        case .depositBase: "The unit in which the deposits of all tracks are counted."
-        case .depositPeriod: "How long a proposal waits for its deposit."
+        case .depositBase: "The base deposit; each track requires a multiple of it."
+        case .depositPeriod: "The deposit period: how long a proposal has to collect its deposit."
         case .outflowFloorSmall:
-            "What small and medium spends may take in 30 days, however little the treasury has."
+            "The minimum 30-day allowance for small and medium treasury spends."
         case .outflowFloorLarge:
-            "What large spends may take in 30 days, however little the treasury has."
-        case .executionWindow: "How long a decision whose execution failed can be tried again."
+            "The minimum 30-day allowance for large treasury spends."
+        case .executionWindow: "How long a failed execution can be retried."
         case .byteDeposit:
-            "What a caller deposits for each byte that a contract stores, until the byte is freed."
-        case .petitionPeriod: "How long a vote goes on that a petition has opened again."
+            "The refundable deposit per byte of storage."
+        case .petitionPeriod: "The voting period after a petition reopens a vote."
         }
     }
 }

@@ -15,11 +15,11 @@ public enum ValueTextError: Error, Hashable, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .empty: "a value is missing"
-        case .malformed(let text): "'\(text)' is not a value"
+        case .malformed(let text): "'\(text)' is not a valid value"
         case .unknownUnit(let unit): "the unit '\(unit)' is unknown"
         case .unitMissing(let example): "the unit is missing, as in \(example)"
         case .tooManyDecimals(let found, let most):
-            "\(found) decimals are too many; the most are \(most)"
+            "\(found) decimals are too many; the maximum is \(most)"
         case .tooLarge(let text): "'\(text)' is too large"
         }
     }

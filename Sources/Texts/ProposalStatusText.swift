@@ -6,12 +6,12 @@ extension ProposalStatus {
         switch self {
         case .deposit: "its vote has not opened yet"
         case .voting: "its vote is open"
-        case .queued: "it has passed and waits for its execution"
+        case .queued: "it has passed and awaits execution"
         case .executed: "it was executed"
         case .expired: "it has expired"
         case .rejected: "it was rejected"
         case .vetoed: "it was vetoed"
-        case .failed: "its execution has failed for good"
+        case .failed: "its execution failed permanently"
         case .cancelled: "it was cancelled"
         }
     }

@@ -72,13 +72,13 @@ import Terminal
         if let violation = P256Rule.violation {
             throw CommandError(
                 "signature.rule", "\(violation), unlike the rest of the chain",
-                hint: "install OpenSSL 3, with the curve P-256", exit: .refused)
+                hint: "install OpenSSL 3 with P-256 support", exit: .refused)
         }
         guard let violation = SignatureRule.violation else { return }
         throw CommandError(
             "signature.rule",
             "\(violation), unlike the rest of the chain",
-            hint: "install libsodium 1.0.18 or 1.0.20, which follow it", exit: .refused)
+            hint: "install a compatible libsodium: 1.0.18 or 1.0.20", exit: .refused)
     }
 
     /// Refuses words of another encoding, whose letters would be lost for ever in a title or a

@@ -22,11 +22,11 @@ import Testing
         let before = Self.notice(.downtime, at: 60)
         #expect(before.message == "jailed for downtime since 1970-01-01T00:00:21.000Z")
         #expect(
-            before.advice == "from 1970-01-01T00:01:01.000Z on its operator can end the jail: "
-                + "althing validator unjail")
+            before.advice == "from 1970-01-01T00:01:01.000Z, the operator can unjail it: althing "
+                + "validator unjail")
         #expect(!before.isActionable)
         let after = Self.notice(.downtime, at: 61)
-        #expect(after.advice == "now its operator can end the jail: althing validator unjail")
+        #expect(after.advice == "now the operator can unjail it: althing validator unjail")
         #expect(after.isActionable)
         #expect(Self.notice(.equivocation, at: 61).advice?.contains("rotate-key") == true)
     }

@@ -41,7 +41,7 @@ struct BuildRouteTests {
             let feeText = ChainDescription(chain.genesis).amountText(Amount(fee))
             #expect(
                 answer["text"] as? [String] == [
-                    "Send 1.5 ALT to \(Self.bob).", "Add the note “for tea”.",
+                    "Send 1.5 ALT to \(Self.bob).", "Add the memo “for tea”.",
                     "Pay a fee of at most \(feeText).",
                 ])
             let simulation = answer["simulation"] as? [String: Any]
@@ -151,7 +151,7 @@ struct BuildRouteTests {
     func `broken JSON is not blamed on a number`(_ intent: String) async throws {
         try await withServer(FakeChain()) { client in
             let answer = try await build(client, intent)
-            #expect(answer.string("detail") == "it cannot be read as JSON")
+            #expect(answer.string("detail") == "invalid JSON")
         }
     }
 

@@ -177,7 +177,7 @@ struct ContractRoutesTests {
                     "/v1/txs/build", Array(intent.utf8), type: "application/json")
                 return answer["text"] as? [String] ?? []
             }
-            let rest = " of \(address), pay 1.5 GOLD-1, deposit at most 0 ALT."
+            let rest = " on \(address), pay 1.5 GOLD-1, deposit at most 0 ALT."
             #expect(try await text(call).first == "Call quote(asset: gold-1, amount: 250)" + rest)
             let behind = try await text(migration + "," + call)
             #expect(behind.contains("Call quote(bytes \(arguments))" + rest))

@@ -95,8 +95,8 @@ import Testing
     @Test func `a reason that nobody here knows is told by its facts`() {
         let reason = Reason(
             "shop.sold_out", ["item": .text("Þing"), "price": .amount(Amount(2_500_000))])
-        #expect(json(reason).message == "It was refused: shop.sold_out (item Þing, price 2.5 ALT).")
-        #expect(json(Reason("shop.closed")).message == "It was refused: shop.closed.")
+        #expect(json(reason).message == "Rejected: shop.sold_out (item Þing, price 2.5 ALT).")
+        #expect(json(Reason("shop.closed")).message == "Rejected: shop.closed.")
     }
 
     @Test func `facts have a type, a value for programs and a text for people`() throws {

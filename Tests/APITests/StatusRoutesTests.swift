@@ -175,8 +175,8 @@ struct StatusRoutesTests {
                                 index: 3, moniker: "dave", operatorAddress: nil, power: 20),
                         ])))
             let message =
-                "no block for 47s: 50 % of the power is here, more than two thirds are needed; "
-                + "missing: carol, dave"
+                "no block for 47s: 50 % of the voting power is online, but more than "
+                + "two thirds is required; missing: carol, dave"
             let status = try await client.get("/v1/status")["standstill"] as? [String: Any]
             #expect(status?["message"] as? String == message)
             #expect(status?["milliseconds"] as? Int == 47_900)
@@ -200,7 +200,7 @@ struct StatusRoutesTests {
             #expect(status.int("networkHeight") == 50)
             let readiness = try await client.get("/readyz?verbose")
             #expect(
-                readiness.text.contains("45 blocks behind the others: it has 5 of 50 blocks, 10"))
+                readiness.text.contains("45 blocks behind its peers: it has 5 of 50 blocks, 10"))
         }
     }
 

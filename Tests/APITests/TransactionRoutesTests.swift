@@ -252,7 +252,7 @@ struct TransactionRoutesTests {
         try await withServer(chain) { client in
             let bytes = batch([chain.transfer(), chain.transfer()]).dropLast()
             let answer = try await client.post("/v1/txs/batch", Array(bytes))
-            #expect(answer.string("detail")?.contains("from index 1 on") == true)
+            #expect(answer.string("detail")?.contains("at index 1") == true)
         }
     }
 

@@ -40,6 +40,8 @@ struct TransactionStatusTests {
             chain.makeBlocks(70)
             try await expect("succeeded", "replaced", "failed", "expired")
             chain.prune(below: 4)
+            let lookup = try await client.get("/v1/txs/\(paid.id.hex)")
+            #expect(lookup.string("hint")?.contains("archive node") == true)
             try await expect("unknown", "unknown", "unknown", lane == 0 ? "expired" : "unknown")
             #expect(try await client.get(path).string("status") == "unknown")
         }

@@ -76,7 +76,7 @@ import Testing
                 var parameters = Parameters(kind: kind)
                 try parameters.set(id, to: value)
                 let isBroken = parameters.validate().contains {
-                    $0.parameter == id.name && $0.message.contains("is not within")
+                    $0.parameter == id.name && $0.message.contains("is outside the range")
                 }
                 #expect(isBroken == !isInside, "\(id.name) = \(value) on \(kind)")
             }

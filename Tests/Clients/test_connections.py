@@ -27,14 +27,14 @@ def reply(request, status, body=b"", **headers):
     request.wfile.write(body)
 
 
-def relay(request, lose_response=False):
+def relay(request, lose_response=False, **headers):
     with contextlib.closing(http.client.HTTPConnection(NODE.removeprefix("http://"))) as node:
         node.request(request.command, request.path, request.body)
         response = node.getresponse()
         if lose_response:
             reply(request, 524)
         else:
-            reply(request, response.status, response.read())
+            reply(request, response.status, response.read(), **headers)
 
 
 def drip(request):
@@ -81,6 +81,16 @@ class ConnectionTests(unittest.TestCase):
         quiet(*SEND, url)
         quiet(*SEND, url, "--save", "lost.json")
         self.assertIn("tx status", run("tx", "submit", "lost.json", "--node", url, code=1).stderr)
+
+    def test_lagging_node_is_reported_once(self):
+        url = self.serve(lambda r: relay(r, Althing_Blocks_Behind="500"))
+        notes = run("account", "show", "alice", "--node", url).stderr
+        self.assertEqual(notes.count("500 blocks behind"), 1)
+
+    def test_witness_confirms_the_block(self):
+        show = ("account", "show", "alice", "--witness")
+        self.assertIn("has the same block", run(*show, self.serve(relay)).stderr)
+        self.assertIn("proof.witness", run(*show, self.serve(lambda _: None), code=6).stderr)
 
     def test_password(self):
         def guard(request):

@@ -61,3 +61,22 @@ class WalletTests(unittest.TestCase):
         self.assertIn("amount=8 GOLD-1", shown)
         proposal = quiet("gov", "propose", "spend", pool, "5alt", *erin)
         self.assertIn("is a contract", run("gov", "show", proposal, "-o", "table").stdout)
+
+    def test_stale_file_cannot_undo_a_key_change(self):
+        for name in ("stale", "fresh"):
+            quiet("keys", "new", name, "--unencrypted")
+        change = ("account", "authority", "--from", "heidi", "--keys")
+        quiet(*change, "stale", "--save", "stale.json")
+        quiet(*change, "heidi,fresh", "--threshold", "1")
+        self.assertIn("rights", run("tx", "submit", "stale.json", code=1).stderr)
+
+    def test_contract_results_are_recorded_and_a_modified_sdk_is_reported(self):
+        quiet("contract", "new", "vault")
+        scenario = Path("vault/vault.scenario")
+        scenario.write_text("alice deploys vault\nalice vault lock native 1h --pay 5alt\n")
+        self.assertIn("updated", run("contract", "test", "vault", "--update", "-o", "table").stdout)
+        self.assertIn("alice -5alt", scenario.read_text())
+        sdk = Path("vault/SDK/SDK.swift")
+        sdk.write_text(sdk.read_text().replace("guard condition else", "guard !condition else"))
+        code = quiet("contract", "build", "vault")
+        self.assertIn("SDK differs", run("contract", "verify", code, "vault").stderr)

@@ -64,12 +64,14 @@ import Testing
     }
 
     @Test(arguments: [
-        ("→ ok", "a line begins with"), ("alcie vesting claim 1", "a line begins with"),
-        ("bob vesting", "PERSON CONTRACT METHOD"), ("bob pool swap 1", "nobody has deployed"),
+        ("→ ok", "a line must start with"), ("alcie vesting claim 1", "a line must start with"),
+        ("bob vesting", "PERSON CONTRACT METHOD"), ("bob pool swap 1", "has not been deployed"),
         ("bob vesting clam 1", "it has grant, claim"), ("bob vesting claim", "takes 1 argument"),
-        ("bob vesting claim -1", "a whole number"), ("bob vesting claim \"1", "does not end"),
-        ("bob vesting claim 1 --pay", "is no amount"), ("bob sends zoe 1alt", "is no account"),
-        ("bob sends carol 1gold", "there are alt"), ("bob sends carol 0.0000001alt", "decimal"),
+        ("bob vesting claim -1", "a whole number"),
+        ("bob vesting claim \"1", "closing quote is missing"),
+        ("bob vesting claim 1 --pay", "is not an amount"),
+        ("bob sends zoe 1alt", "unknown account"),
+        ("bob sends carol 1gold", "available: alt"), ("bob sends carol 0.0000001alt", "decimal"),
         ("bob deploys vesting", "is taken"), ("bob deploys market as sends", "is taken"),
         ("bob deploys vault", "is not this contract"), ("later", "one duration"),
         ("later 99999999d", "one duration"),

@@ -106,4 +106,4 @@ tests:
           - exp_labels: {severity: warning, instance: 'a:7070', job: althing}
             exp_annotations:
               summary: The clock of a:7070 is 3 seconds off.
-              description: 'See whether its time is kept: `timedatectl`, `chronyc tracking`.'
+              description: 'Check time synchronization with `timedatectl` or `chronyc tracking`.'

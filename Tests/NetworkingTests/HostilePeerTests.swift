@@ -52,7 +52,7 @@ import Testing
             try await RawPeer.connect(to: addresses[0]) { peer in
                 try await peer.waitForClose()
             }
-            #expect(node.lines.all.contains { $0.contains("took too long") })
+            #expect(node.lines.all.contains { $0.contains("timed out") })
         }
     }
 
@@ -110,7 +110,7 @@ import Testing
                 try await peer.waitForClose()
             }
             #expect(node.log.events.messages(on: .votes) == [])
-            #expect(node.lines.all.contains { $0.contains("129 bytes on the channel votes") })
+            #expect(node.lines.all.contains { $0.contains("129 bytes on channel votes") })
         }
     }
 
@@ -141,7 +141,7 @@ import Testing
                 try await peer.waitForClose()
             }
             try await node.log.wait("the end") { $0.disconnections(from: makeID(2)) == 1 }
-            #expect(node.lines.all.contains { $0.contains("it is silent") })
+            #expect(node.lines.all.contains { $0.contains("idle timeout") })
         }
     }
 

@@ -47,7 +47,7 @@ import Testing
             b.network.setLinks([a.id: Link(isCut: true)])
             a.network.connect(to: addresses[1])
             try await eventually("a try") {
-                a.lines.all.contains { $0.contains("No connection to a peer") }
+                a.lines.all.contains { $0.contains("Cannot connect to a peer") }
             }
             #expect(a.network.connectedPeers.isEmpty)
             a.network.setLinks([:])

@@ -146,7 +146,7 @@ import Testing
             a.network.connect(to: PeerAddress(host: "127.0.0.1", port: addresses[1].port))
             try await eventually("two tries") { a.network.statistics.faults >= 2 }
             #expect(a.network.connectedPeers == [])
-            let lines = a.lines.all.filter { $0.contains("another network") }
+            let lines = a.lines.all.filter { $0.contains("different genesis") }
             #expect(lines.count == 1)
             #expect(lines.first?.contains("127.0.0.1:\(addresses[1].port)") == true)
         }
@@ -161,7 +161,7 @@ import Testing
             a.network.connect(
                 to: PeerAddress(id: makeID(3), host: "127.0.0.1", port: addresses[1].port))
             try await eventually("a refusal that names the key") {
-                a.lines.all.contains { $0.contains("its key is \(b.id.short)") }
+                a.lines.all.contains { $0.contains("key is \(b.id.short)") }
             }
             #expect(a.network.connectedPeers == [])
             #expect(b.network.connectedPeers == [])

@@ -92,6 +92,6 @@ import Testing
         defer { network.remove() }
         let reason = try #require(try await run(network, to: 1).behind)
         #expect(
-            reason.hasSuffix("the end of epoch 900 that its setting snapshots.checkpoint names."))
+            reason.hasSuffix("snapshots.checkpoint, at the end of epoch 900."))
     }
 }

@@ -63,7 +63,7 @@ import Testing
     }
 
     @Test func `a new file says by its name which list a node without own calls keeps`() {
-        #expect(NodeConfiguration().toml.contains("with 0 only those of `peers`"))
+        #expect(NodeConfiguration().toml.contains("With 0, the node dials only `peers`"))
     }
 
     @Test func `a damaged file of peers is an empty one`() throws {

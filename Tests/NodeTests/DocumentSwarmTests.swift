@@ -115,9 +115,11 @@ private struct DocumentSwarm {
 
     private mutating func take(_ message: ChunkMessage, from sender: Int, at node: Int) throws {
         guard case .question(let question) = message else {
-            let before = logs[node].count(of: "wrong chunk")
+            let before = logs[node].count(of: "invalid document chunk")
             give(.message(message, from: Self.key(sender)), to: node)
-            if logs[node].count(of: "wrong chunk") > before { caught[node].insert(sender) }
+            if logs[node].count(of: "invalid document chunk") > before {
+                caught[node].insert(sender)
+            }
             return try checkHeld(at: node, after: message)
         }
         if node < Self.honest {

@@ -145,7 +145,7 @@ import Testing
 
     @Test func `a halt of which the log alone has one certificate is told too`() throws {
         let halt = try #require(SafetyHalt([.entered(View(1)), .halted(nil, Self.finalization)]))
-        #expect(halt.description.contains("in the log, excludes the finalization of view 7"))
+        #expect(halt.description.contains("in the log, conflicts with the finalization of view 7"))
         #expect(SafetyHalt([.entered(View(1)), .certificate(Self.finalization)]) == nil)
     }
 
@@ -159,7 +159,7 @@ import Testing
         file.write(value)
         #expect(file.read() == value)
         let (lines, status, failure) = try await run(network) { $0.height > 3 }
-        #expect(lines.contains("critical: This node's last run ended because it disagreed"))
+        #expect(lines.contains("critical: The previous run stopped on a local divergence"))
         #expect(status.halt?.kind == "localDivergence")
         #expect(status.halt?.message.contains(Self.block.short) == true)
         #expect(failure == nil)
@@ -182,15 +182,15 @@ import Testing
         try FileManager.default.moveItem(atPath: home.data, toPath: copy)
         for _ in 0..<2 {
             let (lines, status, _) = try await run(network) { _ in true }
-            #expect(lines.contains("critical: The chain cannot go on from here."))
+            #expect(lines.contains("critical: The chain cannot continue."))
             #expect(status.halt?.kind == "lostBlocks")
             #expect(status.halt?.message.contains("after block 0") == true)
-            #expect(status.halt?.advice.contains("bring the folder data back") == true)
+            #expect(status.halt?.advice.contains("restore the data directory") == true)
         }
         try FileManager.default.removeItem(atPath: home.data)
         try FileManager.default.moveItem(atPath: copy, toPath: home.data)
         let (lines, status, _) = try await run(network) { $0.height > 4 }
-        #expect(!lines.contains("cannot go on"))
+        #expect(!lines.contains("cannot continue"))
         #expect(status.halt == nil)
     }
 

@@ -23,7 +23,7 @@ import Testing
         async throws
     {
         let lines = try await lines(networkSeed: 77)
-        #expect(lines.contains("error: Peers take no vote from this node"))
+        #expect(lines.contains("error: This node's network key does not match"))
         #expect(lines.contains(TestNetwork.networkKey(77).publicKey.description))
         #expect(lines.contains(TestNetwork.networkKey(0).publicKey.description))
     }
@@ -98,6 +98,6 @@ import Testing
     @Test func `a validator with the key of its record does not`() async throws {
         let lines = try await lines(networkSeed: nil)
         #expect(lines.contains("Listening"))
-        #expect(!lines.contains("Peers take no vote"))
+        #expect(!lines.contains("network key does not match"))
     }
 }

@@ -44,7 +44,7 @@ import Testing
         defer { network.remove() }
         try FileManager.default.removeItem(atPath: network.members[0].home.signedVotes)
         let text = try #require(Self.startError(network))
-        #expect(text.contains("signing could equivocate"))
+        #expect(text.contains("could cause double-signing"))
     }
 
     @Test func `SEC-09 S41 a key without a record signs nothing on a new host`() throws {
@@ -52,7 +52,7 @@ import Testing
         defer { network.remove() }
         try FileManager.default.removeItem(atPath: network.members[0].home.signedVotes)
         let text = try #require(Self.startError(network))
-        #expect(text.contains("signing could equivocate"))
+        #expect(text.contains("could cause double-signing"))
         #expect(!FileManager.default.fileExists(atPath: network.members[0].home.signedVotes))
     }
 
@@ -65,7 +65,7 @@ import Testing
         bytes[40] ^= 0x01
         try bytes.write(to: URL(fileURLWithPath: path))
         let text = try #require(Self.startError(network))
-        #expect(text.hasPrefix("the signer's record: \(path)"))
+        #expect(text.hasPrefix("signing record: \(path)"))
     }
 
     @Test(arguments: [ChainKind.main, .test])

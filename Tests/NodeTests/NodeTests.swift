@@ -159,7 +159,7 @@ import Testing
             while try await !client.text("/readyz").contains("genesis") {
                 try await Task.sleep(for: .milliseconds(20))
             }
-            #expect(lines.contains("notice: The chain starts at "))
+            #expect(lines.contains("notice: Waiting for the genesis time, "))
             #expect(try await client.status().height == 0)
             group.cancelAll()
         }

@@ -40,8 +40,9 @@ import Testing
         let first = log.note(Self.status(Self.standstill(15, missing: [2, 3])), at: Self.at(2))
         #expect(first?.level == .error)
         #expect(
-            first?.message == "The chain stands still: no block for 15s: 50 % of the power is here,"
-                + " more than two thirds are needed; missing: v2, v3.")
+            first?.message
+                == "The chain has stalled: no block for 15s: 50 % of the voting power is "
+                + "online, but more than two thirds is required; missing: v2, v3.")
         for second in 3..<62 as Range<UInt64> {
             let status = Self.status(Self.standstill(13 + second, missing: [2, 3]))
             #expect(log.note(status, at: Self.at(second)) == nil)
@@ -49,7 +50,7 @@ import Testing
         #expect(
             log.note(Self.status(Self.standstill(75, missing: [2, 3])), at: Self.at(62)) != nil)
         #expect(log.note(Self.status(Self.standstill(76, missing: [3])), at: Self.at(63)) != nil)
-        #expect(log.note(Self.status(), at: Self.at(64))?.message == "Blocks become final again.")
+        #expect(log.note(Self.status(), at: Self.at(64))?.message == "The chain has resumed.")
         #expect(log.note(Self.status(), at: Self.at(65))?.level == .info)
         #expect(log.note(Self.status(), at: Self.at(66)) == nil)
     }
@@ -70,15 +71,15 @@ import Testing
         var log = ProgressLog()
         #expect(
             log.note(Self.status(height: 1_000, of: 50_000), at: Self.at(0))?.message
-                == "The node fetches blocks: 1000 of 50000 blocks, 2 %.")
+                == "Syncing: 1000 of 50000 blocks, 2 %.")
         #expect(log.note(Self.status(height: 1_900, of: 50_000), at: Self.at(9)) == nil)
         #expect(
             log.note(Self.status(height: 2_000, of: 50_000), at: Self.at(10))?.message
-                == "The node fetches blocks: 2000 of 50000 blocks, 4 %, about 8m1s left.")
+                == "Syncing: 2000 of 50000 blocks, 4 %, about 8m1s left.")
         #expect(log.note(Self.status(height: 49_997, of: 50_000), at: Self.at(11)) == nil)
         #expect(
             log.note(Self.status(height: 50_000), at: Self.at(490))?.message
-                == "The node has all blocks, up to 50000.")
+                == "Synced to block 50000.")
     }
 
     @Test func `nothing can be said of the time left before anything came`() {

@@ -34,6 +34,6 @@ import Testing
             starts.isLooping(at: Height(7), hasSeat: hasSeat, lines.logger)
         }
         #expect(answers == [false, false, false, hasSeat])
-        #expect(lines.contains("proposes nothing") == hasSeat)
+        #expect(lines.contains("will not propose") == hasSeat)
     }
 }

@@ -315,7 +315,7 @@ import Testing
         operation: String, cause: String, isAdvised: Bool
     ) {
         let failure = StorageFailure(operation: operation, path: "/x", cause: cause)
-        #expect(failure.description.contains("move /x away") == isAdvised)
+        #expect(failure.description.contains("move /x aside") == isAdvised)
     }
 
     @Test func `a database that must exist is missing`() {

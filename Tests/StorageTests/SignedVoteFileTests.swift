@@ -122,7 +122,8 @@ import Testing
             let offset = position < bytes.count / 3 ? 0 : bytes.count / 3
             #expect(
                 throws: StorageError.corruptLog(
-                    path: path, offset: offset, detail: "a bad record that is not a torn tail")
+                    path: path, offset: offset,
+                    detail: "an invalid record that is not a torn final write")
             ) { _ = try SignedVoteFile(path: path, on: SystemFiles(), createIfMissing: false) }
         }
     }

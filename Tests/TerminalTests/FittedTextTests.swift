@@ -79,10 +79,10 @@ import Testing
 
     @Test func `a long cell goes below the others rather than into a narrow column`() {
         var table = TextTable(["track", "what"])
-        table.add(["by its size or name", "Pay one or several accounts out of the treasury."])
+        table.add(["depends on the action", "Pay one or several accounts out of the treasury."])
         #expect(
             table.lines(width: 30) == [
-                "TRACK", "    WHAT", "by its size or name", "    Pay one or several",
+                "TRACK", "    WHAT", "depends on the action", "    Pay one or several",
                 "    accounts out of the", "    treasury.",
             ])
     }

@@ -24,7 +24,8 @@ import Testing
 
     @Test func `other encodings are refused with the place that shows them`() {
         #expect(
-            cause(Array("a\nZo".utf8) + [0xEB]) == "line 2 has the byte EB, as old code pages do")
+            cause(Array("a\nZo".utf8) + [0xEB])
+                == "line 2 contains the byte EB, probably from a legacy code page")
         #expect(cause([0x5A, 0, 0x6F, 0])?.contains("UTF-16") == true)
         #expect(cause([0xFF, 0xFE, 0x5A]) != nil)
         #expect(cause([0xFF, 0xFE, 0, 0xD8]) != nil, "half of a pair")

@@ -124,7 +124,7 @@ import Testing
         try GenesisFile.write(text.replacing(field, with: field + "other-"), to: folder.genesis)
         let error = folder.error("check", "--genesis", folder.genesis)
         #expect(error?.code == "genesis.invalid")
-        #expect(error?.hint?.contains("a program that knows its version") == true)
+        #expect(error?.hint?.contains("a binary that supports its protocol version") == true)
     }
 
     @Test func `a draft is not written over`() throws {
@@ -224,7 +224,7 @@ import Testing
         let error = folder.error(
             "collect", folder.path + "/entries", "--genesis", folder.genesis)
         #expect(error?.code == "genesis.entry")
-        #expect(error?.message.contains("b.json: operatorKey: is that of a.json") == true)
+        #expect(error?.message.contains("b.json: operatorKey: duplicates that of a.json") == true)
     }
 
     @Test func `two operators cannot have one consensus key`() throws {
@@ -236,7 +236,7 @@ import Testing
         let folder = try folder(of: [("a.json", GenesisSample.entry(1)), ("b.json", second)])
         let error = folder.error(
             "collect", folder.path + "/entries", "--genesis", folder.genesis)
-        #expect(error?.message == "b.json: consensusKey: is that of a.json")
+        #expect(error?.message == "b.json: consensusKey: duplicates that of a.json")
     }
 
     @Test func `every damaged file of a folder is named at once`() throws {
@@ -431,7 +431,7 @@ import Testing
             .compact.write(toFile: folder.genesis, atomically: true, encoding: .utf8)
         let lines = folder.error("check", "--genesis", folder.genesis)?.message.split(
             separator: "\n")
-        #expect(lines?.first?.hasSuffix("has 5000 mistakes:") == true)
+        #expect(lines?.first?.hasSuffix("has 5000 errors:") == true)
         #expect(lines?.count == 22)
         #expect(lines?.last == "  … and 4980 more")
     }
@@ -490,16 +490,16 @@ import Testing
 @Suite struct AmountHintTests {
     @Test(
         arguments: [
-            ("12,5alt", "write 12.5alt: a point, not a comma"),
-            ("0,125", "write 0.125alt: a point, not a comma"),
-            ("1,000alt", "write 1.000alt or 1000alt: a comma can mean either"),
-            ("1,000.50alt", "write 1000.50alt, with no marks in between"),
-            ("1.000,50gold", "write 1000.50gold, with no marks in between"),
-            ("1.000.000alt", "write 1000000alt, with no marks in between"),
-            ("1'000alt", "write 1000alt, with no marks in between"),
-            ("1 000 alt", "write 1000alt, with no marks in between"),
-            ("1,00,000.5alt", "write 100000.5alt, with no marks in between"),
-            ("۱٫۵", "write 1.5alt: a point, not a comma"),
+            ("12,5alt", "write 12.5alt: use a decimal point, not a comma"),
+            ("0,125", "write 0.125alt: use a decimal point, not a comma"),
+            ("1,000alt", "write 1.000alt or 1000alt: the comma is ambiguous"),
+            ("1,000.50alt", "write 1000.50alt, without thousands separators"),
+            ("1.000,50gold", "write 1000.50gold, without thousands separators"),
+            ("1.000.000alt", "write 1000000alt, without thousands separators"),
+            ("1'000alt", "write 1000alt, without thousands separators"),
+            ("1 000 alt", "write 1000alt, without thousands separators"),
+            ("1,00,000.5alt", "write 100000.5alt, without thousands separators"),
+            ("۱٫۵", "write 1.5alt: use a decimal point, not a comma"),
             ("٥alt", "write 5alt"), (".5", "write 0.5alt"), ("5.", "write 5alt"),
             ("5,alt", "write 5alt"),
         ])
@@ -533,11 +533,11 @@ import Testing
             _ = try AmountHint.parse("5,5alt", "--fee", symbol: "alt", decimals: 6)
         }
         #expect(amount?.message == "--fee `5,5alt` is not an amount")
-        #expect(amount?.hint == "write 5.5alt: a point, not a comma")
+        #expect(amount?.hint == "write 5.5alt: use a decimal point, not a comma")
         let time = #expect(throws: CommandError.self) {
             _ = try DurationHint.parse("1,5h", "--over")
         }
-        #expect(time?.message == "--over `1,5h` is not a time")
+        #expect(time?.message == "--over `1,5h` is not a duration")
         #expect(time?.hint == "write 1h30m")
         let parameter = ParameterID(name: "gov.textPeriod")
         #expect(parameter.map { ParameterHint.of("2 days", for: $0, symbol: "alt") } == "write 2d")

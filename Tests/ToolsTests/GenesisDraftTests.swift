@@ -76,7 +76,7 @@ import Testing
             consensusKey: GenesisSample.key(101), networkKey: GenesisSample.key(202).publicKey,
             endpoint: "", moniker: "thief", commission: 0, selfBond: Amount(1_000_000_000))
         let theft = error("add-validator", try write(thief, home), "--replace", home: home)
-        #expect(theft?.message.contains("consensusKey: is that of `validator1`") == true)
+        #expect(theft?.message.contains("consensusKey: duplicates that of `validator1`") == true)
     }
 
     @Test func `entries are collected from the folder that has the draft`() throws {
@@ -117,7 +117,7 @@ import Testing
         #expect(
             lines.contains(
                 "validator validator1: selfBond: is 5 ALT, below staking.minSelfBond (100 ALT)"))
-        #expect(lines.contains("account alice: address: is that of account bob"))
+        #expect(lines.contains("account alice: address: duplicates that of account bob"))
         #expect(
             text.line(
                 GenesisProblem(
@@ -143,8 +143,8 @@ import Testing
         let addresses = genesis.validators.map { $0.operatorAddress.text() }
         #expect(
             lines == [
-                "validator Validator 1 (\(addresses[1])): moniker: is that of validator validator1 "
-                    + "(\(addresses[0]))"
+                "validator Validator 1 (\(addresses[1])): moniker: duplicates that of "
+                    + "validator validator1 (\(addresses[0]))"
             ])
     }
 
@@ -153,8 +153,8 @@ import Testing
         let parts = GenesisAdvice(genesis).supplyParts
         #expect(
             parts == [
-                "5000000 ALT of accounts", "1000000 ALT of the treasury",
-                "2000 ALT at stake, besides what the accounts have",
+                "5000000 ALT in accounts", "1000000 ALT in the treasury",
+                "2000 ALT staked, in addition to account balances",
             ])
         let sound = GenesisAdvice(genesis).warnings
         genesis.accounts.append(
@@ -168,10 +168,10 @@ import Testing
             selfBond: Amount(1_000_000_000))
         genesis.validators.append(other)
         let warnings = GenesisAdvice(genesis).warnings.filter { !sound.contains($0) }
-        #expect(warnings.contains { $0.hasPrefix("poor has very little: a balance has at least") })
+        #expect(warnings.contains { $0.hasPrefix("poor has very little: the minimum balance is") })
         #expect(
             warnings.contains {
-                $0.hasPrefix("validator1 and other have one endpoint, 127.0.0.1:26651")
+                $0.hasPrefix("validator1 and other share the endpoint 127.0.0.1:26651")
             })
     }
 

@@ -52,7 +52,7 @@ struct Mistake: Sendable, CustomTestStringConvertible {
         Mistake("chainId", .string("x"), "chainId: unknown field; did you mean `chainID`?"),
         Mistake(
             "chainID", .string("No"),
-            "chainID: expected 3 to 32 characters of a-z, 0-9 and the hyphen, found `No`"),
+            "chainID: expected use 3 to 32 characters from a-z, 0-9 and -, found `No`"),
         Mistake("kind", .string("prod"), "kind: expected main, test or dev, found `prod`"),
         Mistake("timeMs", .number(UInt64(1)), "timeMs: is 1, but `time` says 1795255200000"),
         Mistake(
@@ -130,15 +130,15 @@ struct Mistake: Sendable, CustomTestStringConvertible {
         do {
             _ = try Genesis(parsing: text)
         } catch {
-            #expect(error.description == "kind: the field is there twice")
+            #expect(error.description == "kind: duplicate field")
         }
     }
 
     @Test(arguments: [
-        ("", "line 1, column 1: the text ends where a value should be"),
-        ("{\"chainID\": }", "line 1, column 13: a value should begin here"),
-        ("{} {}", "line 1, column 4: text after the value"),
-        ("{\n\"a\" 1}", "line 2, column 5: `:` should be here"),
+        ("", "line 1, column 1: unexpected end of input"),
+        ("{\"chainID\": }", "line 1, column 13: expected a value"),
+        ("{} {}", "line 1, column 4: unexpected text after the value"),
+        ("{\n\"a\" 1}", "line 2, column 5: expected `:`"),
         (String(repeating: "[", count: 33), "line 1, column 33: more than 32 levels of nesting"),
     ])
     func `a text that is not JSON is named with its place`(_ text: String, _ problem: String) {

@@ -44,7 +44,7 @@ import Testing
     @Test func `a symbol with the prefix of a fraction is not taken for a slip`() async throws {
         let book = try await AssetBook(client, chain, reading: ["1000ugold"])
         let error = #expect(throws: CommandError.self) { try book.parse("1000ugold", "") }
-        #expect(error?.hint?.hasPrefix("amounts are in whole gold,") == true)
+        #expect(error?.hint?.hasPrefix("amounts are in gold,") == true)
     }
 
     @Test func `a proposal is shown with the assets that it names`() async throws {

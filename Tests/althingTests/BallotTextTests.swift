@@ -17,7 +17,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("yes=60,5%,no=39,5%", "write parts like yes=60.5%,no=39.5%: a point, not a comma"),
+        ("yes=60,5%,no=39,5%", "use a decimal point, as in yes=60.5%,no=39.5%"),
         ("yes=60,no=40", "write 60%"), ("yess", "did you mean `yes`?"),
     ])
     func `a near miss gets what to type`(_ text: String, _ hint: String) {

@@ -36,7 +36,7 @@ import Testing
 
     @Test func `a word far from all gets the list`() {
         let hint = Suggestion.forUnknownWord(in: ["block", "quux"], of: Althing.self)?.hint
-        #expect(hint == "it has: show, list")
+        #expect(hint == "available commands: show, list")
     }
 
     @Test func `what a foreign word leads to is a command`() {

@@ -28,15 +28,17 @@ import Testing
     }
 
     @Test(arguments: [
-        ("partition", "which validator?"), ("partition all", "two sides"),
+        ("partition", "specify a validator"), ("partition all", "two groups"),
         ("partition 1 | 1,2", "validator 1 is in two groups"),
-        ("partition 1 |", "which validator?"),
+        ("partition 1 |", "specify a validator"),
         ("partition 5", "no validator `5`"), ("kill 0", "no validator `0`"),
         ("kill -1", "no validator `-1`"), ("kill 99999999999999999999", "no validator"),
-        ("kill", "which validator?"), ("heal 1", "stands alone"), ("delay", "needs a time"),
-        ("delay 1h", "at most 20 s"), ("delay fast", "delay `fast`"), ("warp", "needs a time"),
-        ("warp 0", "at least 1ms"), ("warp 40000d", "at most a century"), ("warp 1d 2", "one time"),
-        ("warp 99999999999999999999d", "warp `9999"), ("melt", "no `melt`"),
+        ("kill", "specify a validator"), ("heal 1", "takes no arguments"),
+        ("delay", "needs a duration"),
+        ("delay 1h", "maximum delay is 20 s"), ("delay fast", "delay `fast`"),
+        ("warp", "needs a duration"),
+        ("warp 0", "between 1ms"), ("warp 40000d", "and 100 years"), ("warp 1d 2", "one duration"),
+        ("warp 99999999999999999999d", "warp `9999"), ("melt", "unknown fault `melt`"),
     ])
     func `what is no fault is refused with its reason`(_ line: String, _ reason: String) throws {
         let error = #expect(throws: CommandError.self) { try fault(line) }
@@ -79,11 +81,11 @@ import Testing
     }
 
     @Test func `it says what to expect and why`() {
-        #expect(outlook().text == "all 4 validators hear each other: blocks come")
+        #expect(outlook().text == "all 4 validators are connected: blocks are expected")
         let halves = outlook(.partition([[1, 2], [3, 4]])).text
         #expect(halves.contains("1,2 with 50 %, and 3,4 with 50 %"))
-        #expect(halves.hasSuffix("no block can become final, and none may fork"))
+        #expect(halves.hasSuffix("should stall without forking"))
         #expect(outlook(.kill([4])).text.contains("1,2,3 have more than two thirds"))
-        #expect(outlook(.kill([1, 2, 3, 4])).text.contains("validators that do not run"))
+        #expect(outlook(.kill([1, 2, 3, 4])).text.contains("groups are: none"))
     }
 }

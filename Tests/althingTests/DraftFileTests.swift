@@ -162,7 +162,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         arguments: [
             (#"{"actions": [{"type": "resume", "module": "moon"}]}"#, "actions[0].module: `moon`"),
             (#"{"actions": [{"type": "cancel-upgrade", "version": "1"}]}"#, "[0].version: `1`"),
-            ("{", "p.json is not JSON"), ("[]", "expected an object"),
+            ("{", "p.json is not valid JSON"), ("[]", "expected an object"),
             ("{}", "actions: the field is missing"),
             ("{\"actions\": [{\"type\": \"spnd\"}]}", "did you mean `spend`?"),
             ("{\"actions\": [{}]}", "actions[0].type: the field is missing"),
@@ -414,14 +414,14 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         let view = try view()
         #expect(
             view.outcome(try ended("rejected", yes: 100, no: 50, veto: 0)) == [
-                "REJECTED in block 9: 15.00 % of all power took part, 20.00 % are needed"
+                "REJECTED in block 9: 15.00 % of the voting power voted; 20.00 % is required"
             ])
         #expect(
             view.why(try ended("rejected", yes: 100, no: 200, veto: 0))
-                == "33.33 % of the answers were yes, more than 55.00 % are needed")
+                == "33.33 % of non-abstaining votes were yes; more than 55.00 % is required")
         #expect(
             view.why(try ended("vetoed", yes: 100, no: 0, veto: 200))
-                == "66.66 % of the answers were vetoes, 33.33 % are too many")
+                == "66.66 % of non-abstaining votes were vetoes; the limit is 33.33 %")
         #expect(view.why(try ended("cancelled", yes: 0, no: 0, veto: 0)) == nil)
     }
 
@@ -433,7 +433,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         let lines = NextText(view: try view()).lines(proposal)
         #expect(
             lines.first
-                == "as it stands it does not pass (approve); 0.000145 ALT more of yes would do")
+                == "currently failing (approve); it needs 0.000145 ALT more in Yes votes")
     }
 
     @Test func `an end that was moved is said`() throws {
@@ -449,7 +449,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                     """))
         }
         #expect(try lines(end: 6_000).count == 1)
-        #expect(try lines(end: 6_001).last?.contains("moved the end") == true)
+        #expect(try lines(end: 6_001).last?.contains("voting was extended") == true)
         // The chain stood still for two seconds: nobody moved anything.
         #expect(try lines(end: 8_000, hardEnd: 11_000).count == 1)
     }
@@ -469,12 +469,13 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         }
         let left = [try part(2_000_000)]
         let claim = "by: althing gov claim 3 --from bob"
-        #expect(try lines("all", left) == ["the deposit comes back: 2 ALT to bob, \(claim)"])
+        #expect(try lines("all", left) == ["the deposit is refundable: 2 ALT to bob, \(claim)"])
         #expect(try lines("all", []) == [])
-        #expect(try lines("none", left) == ["the deposit is lost"])
+        #expect(try lines("none", left) == ["the deposit is forfeited"])
         #expect(
             try lines("fourFifths", left) == [
-                "four fifths of the deposit come back, as the quorum was not met: 1.6 ALT to bob, "
+                "80 % of the deposit is refundable, because the quorum was not met: "
+                    + "1.6 ALT to bob, "
                     + claim
             ])
         // The ledger rounds what is lost up.

@@ -63,6 +63,6 @@ import Texts
         #expect(lines.last?.contains("opens about 2990-01-01 00:00:00 UTC, in") == true)
         let present = view.preview(proposal)
         #expect(
-            present.last == "  next         the vote opens in the next block if a place is free")
+            present.last == "  next         the vote opens in the next block if a slot is free")
     }
 }

@@ -39,7 +39,7 @@ import Testing
             switch self {
             case .noEpoch: "epochs are missing"
             case .unreadablePool, .unreadableBalance: "its records are unreadable"
-            case .fullSupply: "no chain can go on from"
+            case .fullSupply: "unusable state"
             case .tokensFromNothing: "all balances sum to"
             }
         }

@@ -31,9 +31,11 @@ import Testing
     }
 
     @Test(arguments: [
-        ("12,5alt", "write 12.5alt: a point, not a comma"), ("all", "write an amount like 12.5alt"),
-        ("12btx", "`althing asset list` shows all"), ("5,5", "write 5.5alt: a point, not a comma"),
-        ("5,alt", "write 5alt"), ("$5", "write an amount like 12.5alt; 6 decimals at most"),
+        ("12,5alt", "write 12.5alt: use a decimal point, not a comma"),
+        ("all", "use an amount such as 12.5alt"),
+        ("12btx", "`althing asset list` lists the assets"),
+        ("5,5", "write 5.5alt: use a decimal point, not a comma"),
+        ("5,alt", "write 5alt"), ("$5", "use an amount such as 12.5alt, with at most 6 decimals"),
     ])
     func `a wrong amount gets an answer that helps`(_ text: String, _ hint: String) throws {
         let book = AssetBook(try chain(), [])

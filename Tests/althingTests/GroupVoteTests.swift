@@ -54,7 +54,8 @@ import Testing
     @Test func `who came too late is told so, and any other failure is one`() throws {
         let late = try result("gov.not_voting", at: 8, "alth1late")
         #expect(
-            GroupVote.excuse(late, isDecided: true)?.hasPrefix("alth1late  decided already") == true
+            GroupVote.excuse(late, isDecided: true)?.hasPrefix("alth1late  ballot not counted")
+                == true
         )
         #expect(GroupVote.excuse(late, isDecided: false) == nil)
         #expect(try GroupVote.excuse(result("gov.no_power", at: 8), isDecided: true) == nil)

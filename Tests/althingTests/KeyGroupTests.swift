@@ -78,7 +78,8 @@ import Testing
         #expect(error?.exit == .failed)
         #expect(
             error?.message
-                == "2 of 3 accounts could not do it:\n  ivan: it has 0 ALT\n  paul: it has 1 ALT")
+                == "the command failed for 2 of 3 accounts:\n  ivan: it has 0 ALT\n  "
+                + "paul: it has 1 ALT")
         #expect(error?.hint == nil)
     }
 

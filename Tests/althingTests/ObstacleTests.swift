@@ -9,7 +9,7 @@ import Testing
 /// An error names what stands in the way.
 @Suite struct ObstacleTests {
     @Test(arguments: [
-        (5, "it has sequence 7, and 5 is missing"), (8, "it may still become so"),
+        (5, "it has sequence 7, but 5 is missing"), (8, "it may still be included"),
     ])
     func `a wait that is over names the sequence that is missing`(_ next: Int, _ reason: String)
         async throws
@@ -57,6 +57,6 @@ import Testing
             decisions: [.contract(.setKeeper(contract, nil)), .resumeContract(contract)],
             deposit: Amount(1))
         let text = TransactionPlanner.topics(of: [.submitProposal(draft)], .standard)
-        #expect(text.hasSuffix("more than one topic: treasury (action 1), default (action 2)."))
+        #expect(text.hasSuffix("different topics: treasury (action 1), default (action 2)."))
     }
 }

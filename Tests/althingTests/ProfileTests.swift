@@ -20,8 +20,9 @@ import Testing
 
     @Test(
         arguments: [
-            ("\nnod = \"x\"", 2, "did you mean `node`?"), ("node =", 1, "quotes"),
-            ("node = \"x", 1, "quotes"), ("node = \"x\" y", 1, "more"), ("[node]", 1, "quotes"),
+            ("\nnod = \"x\"", 2, "did you mean `node`?"), ("node =", 1, "quote"),
+            ("node = \"x", 1, "quote"), ("node = \"x\" y", 1, "unexpected text"),
+            ("[node]", 1, "quote"),
         ])
     func `what is no setting is named with its line`(
         _ text: String, _ line: Int, _ part: String
@@ -59,11 +60,13 @@ import Testing
                 isFree: { $0 % 10 == 4 })
         }
         #expect(
-            hint("The port 7070 of 127.0.0.1 is in use by another program.")
-                == "take another: althing node config set api.listen 127.0.0.1:7074 --home '/a b'")
+            hint("Port 7070 on 127.0.0.1 is in use by another process.")
+                == "choose another port: althing node config set api.listen 127.0.0.1:7074 --home '/a b'"
+        )
         #expect(
             hint("The peer port 26656 on 127.0.0.1 is in use by another process.")
-                == "take another: althing node config set p2p.listen 127.0.0.1:26664 --home '/a b'")
+                == "choose another port: althing node config set p2p.listen 127.0.0.1:26664 --home '/a b'"
+        )
         #expect(hint("The disk is full.") == nil)
     }
 

@@ -28,13 +28,13 @@ import Testing
 
     @Test(arguments: [
         ("kill 5\nexpect no block for 1s", 1, "no validator `5`"),
-        ("heal\n\nmelt 3", 3, "no step `melt`"), ("heal\nhael", 2, "did you mean `heal`?"),
+        ("heal\n\nmelt 3", 3, "unknown step `melt`"), ("heal\nhael", 2, "did you mean `heal`?"),
         ("expect blocks", 1, "expect 5 blocks within 20s"),
         ("expect 0 blocks within 3s", 1, "expect 5 blocks"),
         ("expect 3 blocks within 3", 1, "the time `3`"),
         ("heal\nvalidators 4", 2, "before all steps"), ("validators 99", 1, "1 to 32"),
-        ("wait 40d", 1, "at most a day"), ("heal", 1, "nothing is expected"),
-        ("", 1, "nothing is expected"), ("\u{1B}[2J 1", 1, "no step `"),
+        ("wait 40d", 1, "at most a day"), ("heal", 1, "no `expect` step"),
+        ("", 1, "no `expect` step"), ("\u{1B}[2J 1", 1, "unknown step `"),
     ])
     func `a bad line is refused by its number and its reason`(
         _ text: String, _ line: Int, _ reason: String
@@ -70,9 +70,9 @@ import Testing
     }
 
     @Test(arguments: [
-        ("expect no block for 5s", 1, "came after"),
+        ("expect no block for 5s", 1, "was finalized after"),
         ("kill 1\nexpect 90 blocks within 2s", 2, "on all: 2 has"),
-        ("partition 1,2\nexpect 1 block within 5s", 2, "no block can come"),
+        ("partition 1,2\nexpect 1 block within 5s", 2, "no block can be finalized"),
     ])
     func `what does not come as expected is told with its line`(
         _ text: String, _ line: Int, _ problem: String

@@ -202,8 +202,8 @@ import Testing
         let report = StakeReport(chain: try TestChain.info(), book: try Self.book())
         #expect(
             report.lines(result) == [
-                "12.5 ALT are with olga",
-                "0.000001 ALT leave olga at the end of epoch 7",
+                "delegated 12.5 ALT to olga",
+                "0.000001 ALT start unbonding from olga at the end of epoch 7",
             ])
     }
 

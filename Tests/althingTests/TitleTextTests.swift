@@ -24,7 +24,7 @@ import Testing
 
     @Test func `a fact that is too long by itself is left out too`() {
         let title = TitleText.make("Pay", [String(repeating: "q", count: 200), "x"])
-        #expect(title == "Pay … 2 in all")
+        #expect(title == "Pay … 2 in total")
     }
 
     @Test(arguments: [(1, true), (140, true), (141, false), (193, false), (0, false)])
@@ -36,7 +36,7 @@ import Testing
         } catch {
             #expect(!fits)
             let message = (error as? CommandError)?.message
-            #expect(message == "a title has 1 to 140 characters, and this one has \(count)")
+            #expect(message == "the title must have 1 to 140 characters, but has \(count)")
         }
     }
 
@@ -46,6 +46,6 @@ import Testing
         let error = #expect(throws: CommandError.self) {
             try TitleText.check(String(repeating: "🇮🇸", count: 71))
         }
-        #expect(error?.message.hasSuffix("this one has 142") == true)
+        #expect(error?.message.hasSuffix("but has 142") == true)
     }
 }

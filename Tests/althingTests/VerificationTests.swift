@@ -1,6 +1,7 @@
 import API
 import ArgumentParser
 import Chain
+import Codec
 import Cryptography
 import Foundation
 import Terminal
@@ -53,9 +54,11 @@ import Testing
 
     private static func ask(
         _ node: StubNode, home: ScratchFolder, isDemanded: Bool = true,
-        from checkpoint: Checkpoint? = nil
+        from checkpoint: Checkpoint? = nil, witness: StubNode? = nil
     ) async throws -> String {
-        let check = AnswerCheck(home: home.path, isDemanded: isDemanded, from: checkpoint)
+        let check = AnswerCheck(
+            home: home.path, isDemanded: isDemanded, from: checkpoint,
+            witness: try witness.map { Witness(node: try Client(base: $0.address)) })
         let client = try Client(base: node.address, check: check)
         return try await client.get(Routes.parameter, "gov.textPlaces").text
     }
@@ -109,6 +112,63 @@ import Testing
             _ = try await Self.ask(node, home: home, from: other)
         }
         #expect(!node.requests.contains("GET /v1/genesis"))
+    }
+
+    /// The same validators sign a second block for the same view.
+    private static func fork(of block: BlockProof, _ vectors: Vectors) throws -> BlockProof {
+        let bytes = block.header.encoded()
+            .replacing(block.header.stateRoot.encoded(), with: Digest.zero.encoded())
+        let header = try Header(decoding: bytes)
+        let epochs = try EpochProofs(decoding: vectors.epochs.bytes).items
+        let index = Int(header.epoch.value)
+        let set = epochs[index].validators.set
+        let instance = Instance.id(
+            of: try #require(ChainID(vectors.chainID)), header.epoch,
+            base: epochs[..<index].last?.end?.header.hash ?? header.genesisHash,
+            validators: set.hash)
+        let statement = Statement.finalize(header.candidate)
+        let seeds = (0..<4).map { [UInt8](repeating: 77, count: 31) + [UInt8($0)] }
+        let signatures = try block.finalization.bitmap.signers.map { seat in
+            let seed = seeds.first {
+                SigningKey(seed: $0).publicKey == set.validators[Int(seat)].key
+            }
+            return SigningKey(seed: try #require(seed))
+                .sign(statement.signBytes(instance: instance, view: header.view))
+        }
+        return BlockProof(
+            header: header,
+            finalization: Certificate(
+                epoch: header.epoch, view: header.view, statement: statement, isPartial: false,
+                bitmap: block.finalization.bitmap, signatures: signatures))
+    }
+
+    @Test func `a witness exposes a fork, but cannot invent one`() async throws {
+        let vectors = try Vectors.read()
+        let proof = try #require(vectors.valid.first { $0.descendants.isEmpty })
+        let block = try proof.block()
+        let fork = try Self.fork(of: block, vectors)
+        let node = try Self.node(vectors, proofs: [proof])
+        let home = try ScratchFolder()
+        func ask(witnessing block: BlockProof) async throws -> String {
+            let proof = String(decoding: API.json(ProofJSON([], block)), as: UTF8.self)
+            let chain = try Sample.text(ChainJSON.self, #"{"proof": \#(proof)}"#)
+            let witness = try StubNode {
+                $0.line == "GET /v1/chain" ? .answer(200, chain) : .bytes(vectors.epochs.bytes)
+            }
+            defer { withExtendedLifetime(witness) {} }
+            return try await Self.ask(node, home: home, witness: witness)
+        }
+        let unsigned = BlockProof(header: fork.header, finalization: block.finalization)
+        for (shown, code) in [(unsigned, "proof.witness"), (fork, "proof.fork")] {
+            let error = await #expect(throws: CommandError.self) {
+                try await ask(witnessing: shown)
+            }
+            #expect(error?.code == code)
+        }
+        #expect(!FileManager.default.fileExists(atPath: home.path + "/light"))
+        let file = URL(fileURLWithPath: "\(home.path)/fork-\(block.header.height).json")
+        #expect(try JSON(parsing: Array(Data(contentsOf: file)))["evidence"]?.items?.count == 3)
+        #expect(try await ask(witnessing: block) == "20")
     }
 
     @Test func `only nodes elsewhere are checked without being asked to`() throws {

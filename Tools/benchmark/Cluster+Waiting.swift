@@ -21,7 +21,8 @@ extension Cluster {
                 guard watch.microseconds < secondsMax * 1_000_000 else {
                     throw CommandError(
                         "benchmark.stalled",
-                        "validator\(index + 1) has no block \(height) after \(secondsMax) s")
+                        "validator\(index + 1) did not reach block \(height) within "
+                            + "\(secondsMax) s")
                 }
                 try await Task.sleep(for: .milliseconds(20))
             }

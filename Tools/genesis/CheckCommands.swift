@@ -30,7 +30,7 @@ extension GenesisCommand {
             Console.write("starts      \(TimeText.print(genesis.time))")
             if let old = genesis.continuation {
                 Console.write("continues   \(old.genesisHash)")
-                Console.write("after       block \(old.height), with all that its state has")
+                Console.write("after       block \(old.height), with its full state")
                 let seats = old.seats.map { printable($0.moniker) }.joined(separator: ", ")
                 Console.write("validators  \(seats)")
                 return Console.write("hash        \(genesis.hash)")
@@ -154,7 +154,8 @@ extension GenesisCommand {
 
         func run() throws {
             guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
-                throw CommandError("file.missing", "there is no folder \(folder)", exit: .notFound)
+                throw CommandError(
+                    "file.missing", "directory not found: \(folder)", exit: .notFound)
             }
             let lock = EditLock(options.genesis)
             defer { lock?.release() }
@@ -180,10 +181,10 @@ extension GenesisCommand {
                     "genesis.entry", GenesisFile.list(damaged), hint: "nothing was added")
             }
             let others = found.others.joined(separator: ", ")
-            let rest = others.isEmpty ? nil : "not taken: \(others)"
+            let rest = others.isEmpty ? nil : "skipped: \(others)"
             guard !entries.isEmpty else {
                 throw CommandError(
-                    "genesis.no_entries", "\(folder) has no file that ends in .json",
+                    "genesis.no_entries", "\(folder) contains no .json file",
                     hint: rest, exit: .notFound)
             }
             let changed = try genesis.adding(entries, replacing: replace)
@@ -192,7 +193,7 @@ extension GenesisCommand {
             // A validator that is missing is seen by its operator alone, so it is said to scripts
             // too.
             if let rest {
-                Console.note("\(rest) (only files that end in .json are)")
+                Console.note("\(rest) (only .json files are read)")
             }
         }
 

@@ -59,18 +59,18 @@ extension GenesisCommand {
         func run() throws {
             guard let id = ChainID(chainID) else {
                 throw CommandError(
-                    "genesis.chain_id", "--chain-id `\(chainID)` cannot be the name of a chain",
-                    hint: "3 to 32 characters of a-z, 0-9 and the hyphen", exit: .usage)
+                    "genesis.chain_id", "--chain-id `\(chainID)` is not a valid chain ID",
+                    hint: "use 3 to 32 characters from a-z, 0-9 and -", exit: .usage)
             }
             guard let kind = ChainKind(name: kind) else {
                 throw CommandError(
-                    "genesis.kind", "--kind `\(kind)` is none of main, test and dev", exit: .usage)
+                    "genesis.kind", "--kind `\(kind)` must be main, test or dev", exit: .usage)
             }
             guard let revision = Revision(name: protocolVersion) else {
                 throw CommandError(
                     "genesis.protocol_version",
-                    "--protocol-version `\(protocolVersion)` is not a version that is known here",
-                    hint: "it knows \(ProtocolVersion.names.joined(separator: ", "))",
+                    "--protocol-version `\(protocolVersion)` is not supported",
+                    hint: "supported versions: \(ProtocolVersion.names.joined(separator: ", "))",
                     exit: .usage)
             }
             guard decimals <= Asset.decimalsMax else {
@@ -79,7 +79,7 @@ extension GenesisCommand {
             }
             guard !FileManager.default.fileExists(atPath: output) else {
                 throw CommandError(
-                    "file.exists", "\(output) exists; nothing was changed", exit: .refused)
+                    "file.exists", "\(output) already exists; nothing was changed", exit: .refused)
             }
             var genesis = Genesis(
                 chainID: id, revision: revision, time: try startTime(), prefix: prefix,
@@ -105,7 +105,8 @@ extension GenesisCommand {
             try GenesisFile.write(genesis, to: output)
             if !quiet {
                 Console.write(
-                    "\(output): a draft of \(id) (\(kind.name)) without accounts and validators")
+                    "\(output): a draft genesis for \(id) (\(kind.name)), with no accounts or "
+                        + "validators yet")
             }
             if !quiet, revision.isDraft, kind != .development {
                 Console.note(
@@ -115,7 +116,7 @@ extension GenesisCommand {
             if !quiet, prefix != Address.defaultPrefix {
                 // A key knows no chain, so that its address is printed with the usual prefix.
                 Console.note(
-                    "to have the addresses of keys begin with \(prefix) too: "
+                    "to show your keys' addresses with the prefix \(prefix): "
                         + Shell.command(["profile", "set", "--prefix", prefix]))
             }
         }
@@ -125,7 +126,7 @@ extension GenesisCommand {
             guard let start = TimeText.parse(time) else {
                 throw CommandError(
                     "genesis.time", "--time `\(time)` is not a time",
-                    hint: "write it like 2026-11-21T10:00:00Z", exit: .usage)
+                    hint: "use a time such as 2026-11-21T10:00:00Z", exit: .usage)
             }
             return start
         }
@@ -165,8 +166,8 @@ extension GenesisCommand {
                 let home = keystore.home.map { ["--home", $0] } ?? []
                 throw CommandError(
                     "genesis.account_exists",
-                    "\(account) has \(genesis.balance(of: old)) in \(options.genesis)",
-                    hint: "to give it \(genesis.print(balance)) instead: "
+                    "\(account) already has \(genesis.balance(of: old)) in \(options.genesis)",
+                    hint: "to set its balance to \(genesis.print(balance)): "
                         + Shell.command(
                             ["genesis", "add-account", account, amount, "--replace"] + home
                                 + options.flag), exit: .refused)
@@ -189,7 +190,7 @@ extension GenesisCommand {
             if let keys {
                 guard genesis.revision >= .two else {
                     throw CommandError(
-                        "tx.needs_version", "the rules of version 1 know one key for an account",
+                        "tx.needs_version", "protocol version 1 supports only one key per account",
                         exit: .refused)
                 }
                 genesis.authorities.removeAll { $0.address == found.address }
@@ -199,7 +200,8 @@ extension GenesisCommand {
             try options.write(
                 genesis.sorted,
                 "\(found.address.text(prefix: genesis.prefix)) has \(genesis.print(balance))"
-                    + (keys.map { ", and \($0.keys.count) keys in place of its own" } ?? ""))
+                    + (keys.map { ", controlled by \($0.keys.count) keys" } ?? "")
+            )
         }
     }
 
@@ -235,8 +237,8 @@ extension GenesisCommand {
             genesis.authorities.removeAll { $0.address == removed.address }
             try options.write(
                 genesis,
-                "\(removed.address.text(prefix: genesis.prefix)) is gone, and the "
-                    + "\(genesis.balance(of: removed)) that it had")
+                "removed \(removed.address.text(prefix: genesis.prefix)) and its balance of "
+                    + "\(genesis.balance(of: removed))")
         }
     }
 
@@ -262,8 +264,8 @@ extension GenesisCommand {
             let changed = try genesis.adding([(file, entry)], replacing: replace)
             try options.write(
                 changed,
-                "\(printable(entry.moniker)) is validator \(changed.validators.count), with "
-                    + "\(genesis.print(entry.selfBond)) of new tokens at stake")
+                "\(printable(entry.moniker)) is validator \(changed.validators.count), with a "
+                    + "self-bond of \(genesis.print(entry.selfBond)) in new tokens")
         }
     }
 
@@ -300,13 +302,13 @@ extension GenesisCommand {
             guard found.count == 1 else {
                 throw CommandError(
                     "validator.ambiguous",
-                    "\(found.count) validators call themselves \(printable(validator))",
-                    hint: "name one by its operator's address: "
+                    "\(found.count) validators are named \(printable(validator))",
+                    hint: "use an operator address: "
                         + found.map { text.title(of: genesis.validators[$0]) }
                         .joined(separator: ", "), exit: .usage)
             }
             let removed = genesis.validators.remove(at: index)
-            try options.write(genesis, "\(text.title(of: removed)) is no validator any more")
+            try options.write(genesis, "removed the validator \(text.title(of: removed))")
         }
     }
 
@@ -352,7 +354,7 @@ extension Genesis {
             guard let time = TimeText.parse(text) else {
                 throw CommandError(
                     "genesis.time", "`\(text)` is not a time",
-                    hint: "write it like 2026-11-21T10:00:00Z", exit: .usage)
+                    hint: "use a time such as 2026-11-21T10:00:00Z", exit: .usage)
             }
             self.time = time
         case "treasury":
@@ -394,14 +396,14 @@ extension Genesis {
         if isReplacing { result.validators.removeAll { operators.contains($0.operatorKey) } }
         for entry in result.validators {
             for (_, key) in entry.keys {
-                owners[key] = "`\(printable(entry.moniker))`, which the draft has already"
+                owners[key] = "`\(printable(entry.moniker))`, which is already in the draft"
             }
         }
         for (file, entry) in entries {
             problems += entry.problems(chainID: chainID, revision).map { "\(file): \($0)" }
             for (name, key) in entry.keys {
                 if let first = owners[key] {
-                    problems.append("\(file): \(name): is that of \(first)")
+                    problems.append("\(file): \(name): duplicates that of \(first)")
                 }
             }
             for (_, key) in entry.keys where owners[key] == nil {
@@ -414,8 +416,8 @@ extension Genesis {
                 "genesis.entry", problems.joined(separator: "\n  "),
                 hint: "nothing was added; "
                     + (isKnown && !isReplacing
-                        ? "--replace takes a new entry of an operator instead of its old one"
-                        : "take the files away, or ask for new ones"))
+                        ? "use --replace to replace an operator's existing entry"
+                        : "remove these files, or ask the operators for new ones"))
         }
         return result.sorted
     }

@@ -36,16 +36,16 @@ struct GenesisAdvice {
         let accounts = sum(genesis.accounts.flatMap(\.balances).map(\.amount))
         let treasury = sum(genesis.treasury.map(\.amount))
         let parts = [
-            (accounts, "of accounts"), (treasury, "of the treasury"),
-            (Amount(staked), "at stake, besides what the accounts have"),
+            (accounts, "in accounts"), (treasury, "in the treasury"),
+            (Amount(staked), "staked, in addition to account balances"),
         ]
         return parts.filter { $0.0 > .zero }.map { "\(genesis.print($0.0)) \($0.1)" }
     }
 
     /// Said of an account that begins with less than a balance may begin with later.
     static func tooLittle(_ genesis: Genesis) -> String {
-        "a balance has at least \(genesis.print(genesis.leastBalance)): an owner of less can"
-            + " only send all of it away, or receive more"
+        "the minimum balance is \(genesis.print(genesis.leastBalance)): an account with less can "
+            + "only receive tokens or send its whole balance"
     }
 
     /// The share of the stake that must vote for the community to decide anything.
@@ -101,8 +101,8 @@ struct GenesisAdvice {
                 return nil
             }
             let text = ProblemText(genesis)
-            return "\(text.title(of: other)) and \(text.title(of: entry)) have one endpoint, "
-                + "\(printable(entry.endpoint)): peers reach only one of them there"
+            return "\(text.title(of: other)) and \(text.title(of: entry)) share the endpoint "
+                + "\(printable(entry.endpoint)): peers can reach only one of them"
         }
     }
 
@@ -112,8 +112,8 @@ struct GenesisAdvice {
         for (entry, bond) in zip(genesis.validators, bonds)
         where bonds.count > 1 && UInt128(bond) * 3 >= UInt128(staked) {
             lines.append(
-                "\(printable(entry.moniker)) has a third of the power or more: "
-                    + "it alone can stop the chain"
+                "\(printable(entry.moniker)) has at least a third of the voting power: it alone "
+                    + "can halt the chain"
             )
         }
         guard genesis.kind != .development, let supply = genesis.supply?.value else { return lines }
@@ -121,9 +121,9 @@ struct GenesisAdvice {
         let price = staked / 2
         if UInt128(price) * 10 < UInt128(supply) {
             lines.append(
-                "little is staked: an account that bonds another \(genesis.print(Amount(price))), "
-                    + "\(percent(price, of: supply)) of the supply, can stop the chain "
-                    + "within a week"
+                "too little is staked: an account that bonds \(genesis.print(Amount(price))), "
+                    + "\(percent(price, of: supply)) of the supply, can halt the chain within "
+                    + "a week"
             )
         }
         return lines

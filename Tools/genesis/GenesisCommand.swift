@@ -57,8 +57,8 @@ public enum GenesisFile {
     }
 
     private static let otherRules =
-        "a chain that has begun needs a program that knows its version, and another name makes "
-        + "another chain. To begin a local one anew: Tools/localnet clean, or "
+        "an existing chain needs a binary that supports its protocol version; editing the version "
+        + "creates a different chain. To reset a local chain: Tools/localnet clean, or "
         + "althing devnet up --new"
 
     public static func readEntry(_ path: String) throws -> GenesisEntry {
@@ -89,7 +89,7 @@ public enum GenesisFile {
         do {
             try text.write(toFile: path, atomically: true, encoding: .utf8)
         } catch {
-            throw CommandError("file.write", "\(path) cannot be written")
+            throw CommandError("file.write", "cannot write \(path)")
         }
     }
 
@@ -101,7 +101,7 @@ public enum GenesisFile {
     private static func invalid<Problem>(
         _ path: String, _ problems: [Problem], hint: String? = nil, _ line: (Problem) -> String
     ) -> CommandError {
-        let count = problems.count == 1 ? "one mistake" : "\(problems.count) mistakes"
+        let count = problems.count == 1 ? "1 error" : "\(problems.count) errors"
         return CommandError(
             "genesis.invalid", "\(path) has \(count):\n  " + list(problems, line), hint: hint)
     }

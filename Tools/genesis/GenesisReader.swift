@@ -54,7 +54,7 @@ extension StrictReader {
             ], optional: ["protocolVersion", "rules", "continues"])
         let chainID = string(
             fields["chainID"], at: "chainID",
-            expected: "3 to 32 characters of a-z, 0-9 and the hyphen", parse: ChainID.init)
+            expected: "use 3 to 32 characters from a-z, 0-9 and -", parse: ChainID.init)
         let revision = revision(fields["protocolVersion"])
         let kind = string(
             fields["kind"], at: "kind", expected: "main, test or dev",
@@ -136,7 +136,7 @@ extension StrictReader {
         let known = ProtocolVersion.names.joined(separator: ", ")
         return string(
             json, at: "protocolVersion",
-            expected: "a version that this program knows (\(known))", parse: Revision.init(name:))
+            expected: "a supported version (\(known))", parse: Revision.init(name:))
     }
 
     private mutating func time(_ fields: [String: JSON]) -> Timestamp? {
@@ -266,7 +266,7 @@ extension StrictReader {
         let fields = fields(of: json, at: path, required: ["key", "weight"])
         let key = string(
             fields["key"], at: "\(path).key",
-            expected: "a public key in lower-case digits, p256:HEX or passkey:HEX",
+            expected: "a public key as lower-case HEX, p256:HEX or passkey:HEX",
             parse: AccountKey.init(text:))
         let weight = number(fields["weight"], at: "\(path).weight", in: 1...UInt64(UInt32.max))
         guard let key, let weight else { return nil }

@@ -53,7 +53,7 @@ public struct NodeHome: Sendable {
                     atPath: folder, withIntermediateDirectories: true,
                     attributes: [.posixPermissions: 0o700])
             } catch {
-                throw CommandError("file.write", "the folder \(folder) cannot be made")
+                throw CommandError("file.write", "cannot create the directory \(folder)")
             }
         }
     }
@@ -76,7 +76,7 @@ public struct NodeHome: Sendable {
         do {
             try PrivateFile.create(file, bytes: Array(text.utf8))
         } catch {
-            throw CommandError("file.write", "\(file) cannot be written: \(error)")
+            throw CommandError("file.write", "cannot write \(file): \(error)")
         }
     }
 
@@ -90,7 +90,7 @@ public struct NodeHome: Sendable {
         let kept = exists(file) ? try setAside(file, of: readKey(.consensus).publicKey) : file
         // A stop here leaves no key in place, and the next try goes on.
         guard rename(self.file(of: .nextConsensus), file) == 0 else {
-            throw CommandError("file.write", "\(file) cannot be written: the key \(next) waits")
+            throw CommandError("file.write", "cannot write \(file): the key \(next) is pending")
         }
         return kept
     }
@@ -99,7 +99,7 @@ public struct NodeHome: Sendable {
     func setAside(_ file: String, of key: PublicKey) throws -> String {
         let kept = "\(path)/signer/old-\(key.hex.prefix(16)).json"
         guard rename(file, kept) == 0 else {
-            throw CommandError("file.write", "\(file) cannot be renamed")
+            throw CommandError("file.write", "cannot rename \(file)")
         }
         return kept
     }
@@ -113,7 +113,7 @@ public struct NodeHome: Sendable {
         guard exists(file) else {
             throw CommandError(
                 "home.key_missing", "\(file) is missing",
-                hint: "make a home first: " + Shell.command(["init", "--home", path]),
+                hint: "create a home directory first: " + Shell.command(["init", "--home", path]),
                 exit: .notFound)
         }
         let text: String
@@ -123,14 +123,14 @@ public struct NodeHome: Sendable {
             guard error.code != "file.denied" else { throw error }
             throw CommandError(
                 "home.key_damaged", "\(file) cannot be read as text",
-                hint: "bring the file back from a copy of the home")
+                hint: "restore the file from a backup")
         }
         let json = try? JSON(parsing: text)
         guard let seed = json?["seed"]?.text.flatMap({ [UInt8](hex: $0) }), seed.count == 32 else {
             throw CommandError("home.key_damaged", "\(file): seed: not 64 hexadecimal digits")
         }
         guard json?["publicKey"]?.text == SigningKey(seed: seed).publicKey.hex else {
-            throw CommandError("home.key_damaged", "\(file): publicKey: not the seed's")
+            throw CommandError("home.key_damaged", "\(file): publicKey: does not match the seed")
         }
         return seed
     }

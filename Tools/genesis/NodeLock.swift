@@ -38,7 +38,7 @@ struct NodeLock {
             return true
         }
         guard file >= 0 else {
-            throw CommandError("file.read", "\(path) cannot be opened", exit: .storage)
+            throw CommandError("file.read", "cannot open \(path)", exit: .storage)
         }
         files.append(file)
         if lock(file) == 0 { return true }
@@ -46,12 +46,12 @@ struct NodeLock {
         case EBADF: return false
         case EWOULDBLOCK, EACCES:
             throw CommandError(
-                "node.running", "a node runs in this home",
+                "node.running", "a node is running in this home directory",
                 hint: "stop it first, and keep it stopped", exit: .refused)
         default:
             let cause = unsafe String(cString: strerror(errno))
             throw CommandError(
-                "file.read", "\(path) cannot be locked: \(cause)", exit: .storage)
+                "file.read", "cannot lock \(path): \(cause)", exit: .storage)
         }
     }
 

@@ -81,8 +81,8 @@ struct ProblemText {
                 "depositBase is \(amount($0.1)), above"
             }
             .replacing(/\bsum to more than ([0-9]+)/) { "sum to more than \(amount($0.1))" }
-            .replacing(/\bmakes ([0-9]+) count of the ([0-9]+) behind/) {
-                "makes \(amount($0.1)) count of the \(amount($0.2)) behind"
+            .replacing(/\blets only ([0-9]+) of the ([0-9]+) bonded count/) {
+                "lets only \(amount($0.1)) of the \(amount($0.2)) bonded count"
             }
             .replacing(/\bvalidators is above ([0-9]+)/) {
                 "validators is above \(amount($0.1))"

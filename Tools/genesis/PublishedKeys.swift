@@ -78,10 +78,10 @@ extension StrictReader {
             let fields = self.fields(of: item.value, at: item.path, required: ["name", "seed"])
             let name = string(
                 fields["name"], at: "\(item.path).name",
-                expected: "a name of a key, 1 to 32 of a-z, 0-9, - and _"
+                expected: "a key name of 1 to 32 characters from a-z, 0-9, - and _"
             ) { Keystore.isName($0) ? $0 : nil }
             if let name, accounts.contains(where: { $0.name == name }) {
-                report("\(item.path).name", "`\(name)` is there twice")
+                report("\(item.path).name", "`\(name)` appears twice")
             }
             if let name, let seed = seed(fields["seed"], at: "\(item.path).seed") {
                 accounts.append((name, seed))
@@ -105,7 +105,7 @@ extension StrictReader {
             if entry?.consensusKey != SigningKey(seed: consensus).publicKey
                 || entry?.networkKey != SigningKey(seed: network).publicKey
             {
-                report(item.path, "the keys are not those of \(moniker) in the genesis")
+                report(item.path, "the keys do not match \(moniker) in the genesis")
             }
             validators.append(
                 PublishedKeys.Validator(

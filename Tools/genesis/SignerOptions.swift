@@ -31,20 +31,20 @@ public struct SignerOptions: ParsableArguments {
             return Signer(key: try keystore.accountKey(name), weight: weight)
         }
         guard let threshold = threshold ?? (members.count == 1 ? members[0].weight : nil) else {
-            throw ValidationError("say with --threshold how many of the keys must sign")
+            throw ValidationError("set the number of required signatures with --threshold")
         }
         let signers = SignerSet(keys: members.sorted { $0.key < $1.key }, threshold: threshold)
         guard signers.isWellFormed else {
             throw ValidationError(
-                "name 1 to \(Authority.keysMax) different keys with weights above 0, and a "
-                    + "threshold from 1 to their sum")
+                "specify 1 to \(Authority.keysMax) distinct keys with positive weights, and a "
+                    + "threshold from 1 to their total weight")
         }
         return signers
     }
 
     public func require(_ keystore: Keystore) throws -> SignerSet {
         guard let signers = try read(keystore) else {
-            throw ValidationError("name the keys with --keys")
+            throw ValidationError("list the keys with --keys")
         }
         return signers
     }
@@ -62,9 +62,10 @@ extension Keystore {
         let isAddress = isContact || word.wholeMatch(of: /[a-z]+1[a-z0-9]{58}/) != nil
         throw CommandError(
             "key.invalid",
-            "`\(printable(word))` is " + (isAddress ? "an account, not a key" : "no public key"),
+            "`\(printable(word))` is " + (isAddress ? "an account, not a key" : "not a public key"),
             hint: isAddress
-                ? "its owner finds the public key with `althing keys show NAME`"
-                : "copy it whole: 64 digits, or 66 behind p256: or passkey:", exit: .usage)
+                ? "its owner can get the public key with `althing keys show NAME`"
+                : "copy the full key: 64 hexadecimal digits, or 66 after p256: or passkey:",
+            exit: .usage)
     }
 }

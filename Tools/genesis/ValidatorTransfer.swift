@@ -53,8 +53,8 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
         let secret = encoded()
         guard secret.count <= SealedKey.secretBytesMax else {
             throw CommandError(
-                "validator.record_long", "the record of signed votes has \(record.count) bytes",
-                hint: "start the node for some epochs, so that it forgets the old ones",
+                "validator.record_long", "the signing record is too large: \(record.count) bytes",
+                hint: "run the node for a few epochs, so that it prunes old votes",
                 exit: .refused)
         }
         do {
@@ -62,9 +62,9 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
             try PrivateFile.create(file, bytes: sealed.bytes)
         } catch PrivateFile.Failure.exists {
             throw CommandError(
-                "file.exists", "\(file) exists; nothing was changed", exit: .refused)
+                "file.exists", "\(file) already exists; nothing was changed", exit: .refused)
         } catch {
-            throw CommandError("file.write", "\(file) cannot be written: \(error)")
+            throw CommandError("file.write", "cannot write \(file): \(error)")
         }
     }
 
@@ -75,7 +75,7 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
         let bytes = try GivenText.bytes(
             file: file, atMost: 2 * SealedKey.secretBytesMax, missing: "file.read")
         let damaged = CommandError(
-            "validator.transfer", "\(file) is not a file that `validator export` wrote",
+            "validator.transfer", "\(file) was not created by `validator export`",
             hint: "copy it again from the old machine", exit: .usage)
         guard let sealed = try? SealedKey(bytes: bytes) else { throw damaged }
         let secret: [UInt8]
@@ -83,7 +83,7 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
             secret = try sealed.open(passwords: try passwords())
         } catch SealedKeyError.wrongPassword {
             throw CommandError(
-                "keys.wrong_password", "the password does not open \(file)", exit: .refused)
+                "keys.wrong_password", "wrong password for \(file)", exit: .refused)
         }
         guard let transfer = try? ValidatorTransfer(decoding: secret) else { throw damaged }
         self = transfer
@@ -111,12 +111,13 @@ extension NodeHome {
         guard let record = FileManager.default.contents(atPath: signedVotes) else {
             throw CommandError(
                 "validator.record_missing", "\(signedVotes) is missing",
-                hint: "a key without its record could sign twice: rotate to a new key instead",
+                hint: "a key without its signing record could double-sign: rotate to a new key "
+                    + "instead",
                 exit: .refused)
         }
         guard !exists(file) else {
             throw CommandError(
-                "file.exists", "\(file) exists; nothing was changed", exit: .refused)
+                "file.exists", "\(file) already exists; nothing was changed", exit: .refused)
         }
         let transfer = ValidatorTransfer(
             genesisHash: genesisHash, seed: seed, networkSeed: networkSeed,
@@ -137,7 +138,8 @@ extension NodeHome {
         let text = (try? String(contentsOfFile: tombstone, encoding: .utf8)) ?? "it was exported"
         throw CommandError(
             "validator.exported",
-            "the key is gone: \(text.trimmingCharacters(in: .whitespacesAndNewlines))",
+            "the consensus key is no longer here: "
+                + "\(text.trimmingCharacters(in: .whitespacesAndNewlines))",
             hint: "start the machine that imported it, or import the file here again",
             exit: .refused)
     }
@@ -154,8 +156,8 @@ extension NodeHome {
     ) throws {
         guard transfer.genesisHash == genesisHash else {
             throw CommandError(
-                "validator.other_chain", "the key was exported from a node of another chain",
-                hint: "see the genesis of both homes", exit: .refused)
+                "validator.other_chain", "the key was exported from a different chain",
+                hint: "compare the genesis files of both nodes", exit: .refused)
         }
         let lock = try NodeLock(self)
         defer { lock.release() }
@@ -168,16 +170,16 @@ extension NodeHome {
                 // The key has been here since that file was written, and left by a later one.
                 throw CommandError(
                     "validator.record_older",
-                    "the file knows less of what the key signed than \(signedVotes)",
-                    hint: "import the file of the last export: with this one the key could sign "
-                        + "twice", exit: .refused)
+                    "the file's signing record is older than \(signedVotes)",
+                    hint: "import the most recent export: this one could cause double-signing",
+                    exit: .refused)
             }
         }
         do {
             // The record first: no key is ever without it.
             try PrivateFile.replace(signedVotes, bytes: transfer.record)
         } catch {
-            throw CommandError("file.write", "\(signedVotes) cannot be written: \(error)")
+            throw CommandError("file.write", "cannot write \(signedVotes): \(error)")
         }
         try putKey(.network, seed: transfer.networkSeed)
         try putKey(.consensus, seed: transfer.seed)
@@ -200,12 +202,14 @@ extension NodeHome {
     ) throws {
         guard own != imported else {
             throw CommandError(
-                "validator.key_present", "the home has the key \(own) already",
-                hint: "what it signed since the export would be forgotten", exit: .refused)
+                "validator.key_present", "this home already has the key \(own)",
+                hint: "importing would discard the record of votes signed since the export",
+                exit: .refused)
         }
         guard try !hasSigned() else {
             throw CommandError(
-                "validator.other_key", "the home has another key, \(own), that has signed votes",
+                "validator.other_key",
+                "this home has a different key, \(own), which has signed votes",
                 hint: "import into a new home: "
                     + Shell.command(["init", "--home", "HOME", "--genesis", genesis]),
                 exit: .refused)

@@ -37,7 +37,7 @@ public struct Contacts: Sendable {
     public func all() throws -> [Contact] {
         guard FileManager.default.fileExists(atPath: file) else { return [] }
         let damage = CommandError(
-            "contacts.corrupt", "\(file) is not a list of names with addresses",
+            "contacts.corrupt", "\(file) is not a valid contacts file",
             hint: #"mend it or remove it; it looks like {"bob": "alth1…"}"#)
         guard case .object(let members)? = try? JSON(parsing: try GivenText.read(file: file)) else {
             throw damage
@@ -75,7 +75,7 @@ public struct Contacts: Sendable {
         do {
             try PrivateFile.replace(file, bytes: Array((json.pretty + "\n").utf8))
         } catch {
-            throw CommandError("contacts.write", "\(file) cannot be written")
+            throw CommandError("contacts.write", "cannot write \(file)")
         }
     }
 }

@@ -27,7 +27,7 @@ public struct ContactsCommand: ParsableCommand {
             let keystore = try options.keystore()
             guard Keystore.isName(name) else {
                 throw CommandError(
-                    "contacts.name", "`\(printable(name))` cannot be a name",
+                    "contacts.name", "`\(printable(name))` is not a valid name",
                     hint: "1 to 32 of a-z, 0-9, - and _", exit: .usage)
             }
             let contact =
@@ -38,7 +38,7 @@ public struct ContactsCommand: ParsableCommand {
             let (text, known) = (found.text(prefix: options.prefix), try keystore.knownAddresses())
             for (other, address) in known where address.looksLike(found, prefix: options.prefix) {
                 Console.note(
-                    "warning: it looks like the address of \(other), and is another one: "
+                    "warning: this address resembles, but is not, the address of \(other): "
                         + address.text(prefix: options.prefix))
             }
             try keystore.contacts.add(contact)

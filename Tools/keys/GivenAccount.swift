@@ -26,7 +26,7 @@ extension Keystore {
         } catch {
             throw CommandError(
                 "address.invalid", "`\(printable(word))` is not an address: \(error)",
-                hint: "copy it whole; it begins with \(prefix)1", exit: .usage)
+                hint: "copy the full address; it starts with \(prefix)1", exit: .usage)
         }
     }
 

@@ -57,7 +57,7 @@ struct ExportKey: ParsableCommand {
         let key = try store.signingKey(named: name, password: password)
         let seed = key.withSeed(\.hex)
         view.seed = seed
-        Console.note("warning: anybody who sees the seed has the key \(name)")
+        Console.note("warning: anyone who sees the seed controls the key \(name)")
         try output.deliver(view, id: seed, fields: view.fields)
     }
 }
@@ -91,12 +91,13 @@ struct DeleteKey: ParsableCommand {
         guard !yes else { return }
         guard Console.isInputTerminal else {
             throw CommandError(
-                "confirm.needed", "deleting \(name) needs a yes and there is no terminal to ask",
-                hint: "give --yes", exit: .refused)
+                "confirm.needed",
+                "deleting \(name) needs confirmation, but no terminal is available",
+                hint: "confirm with --yes", exit: .refused)
         }
         guard
             Console.confirmOnLine(
-                "Without its words or a copy, \(name) is gone for ever. Delete?")
+                "Without its recovery phrase or a backup, \(name) is lost permanently. Delete?")
         else {
             throw CommandError("confirm.declined", "nothing was deleted", exit: .refused)
         }

@@ -80,7 +80,7 @@ struct KeyFile: Equatable, JSONConvertible {
             throw .corrupt("publicKey is not 64 hexadecimal digits")
         }
         guard let text = try? Bech32.decode(address), text.bytes == Address(key).bytes else {
-            throw .corrupt("address is not that of publicKey")
+            throw .corrupt("address does not match publicKey")
         }
         return KeyEntry(
             name: name, address: Address(key), publicKey: key, isEncrypted: encrypted)
@@ -101,17 +101,17 @@ struct KeyFile: Equatable, JSONConvertible {
         } else {
             seed = try clearSeed()
         }
-        guard seed.count == 32 else { throw KeyFileError.corrupt("the seed has not 32 bytes") }
+        guard seed.count == 32 else { throw KeyFileError.corrupt("the seed is not 32 bytes") }
         let key = SigningKey(seed: seed)
         guard key.publicKey.hex == publicKey else {
-            throw KeyFileError.corrupt("publicKey is not that of the secret")
+            throw KeyFileError.corrupt("publicKey does not match the secret key")
         }
         return key
     }
 
     private func sealedKey() throws(KeyFileError) -> SealedKey {
         guard let bytes = sealed.flatMap({ [UInt8](hex: $0) }) else {
-            throw .corrupt("sealed is missing or no hexadecimal text")
+            throw .corrupt("sealed is missing or not hexadecimal")
         }
         do {
             return try SealedKey(bytes: bytes)
@@ -129,9 +129,10 @@ struct KeyFile: Equatable, JSONConvertible {
 
     private static func error(_ error: SealedKeyError) -> KeyFileError {
         switch error {
-        case .corrupt: .corrupt("sealed was changed or cut")
+        case .corrupt: .corrupt("sealed is modified or truncated")
         case .unsupportedVersion(let version): .unsupportedVersion(Int(version))
-        case .costOutOfBounds: .corrupt("sealed asks for more memory or time than allowed")
+        case .costOutOfBounds:
+            .corrupt("sealed exceeds the memory or time limit for key derivation")
         case .wrongPassword: .wrongPassword
         case .outOfMemory: .outOfMemory
         }

@@ -26,7 +26,7 @@ public struct Keystore: Sendable {
     public func names() throws -> [String] {
         guard FileManager.default.fileExists(atPath: folder) else { return [] }
         guard let files = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
-            throw CommandError("keys.folder", "the folder \(folder) cannot be read")
+            throw CommandError("keys.folder", "cannot read the directory \(folder)")
         }
         return files.filter { $0.hasSuffix(".json") }.map { String($0.dropLast(5)) }
             .filter(Keystore.isName).sorted()
@@ -55,8 +55,8 @@ public struct Keystore: Sendable {
         try load(name) {
             guard let password else {
                 throw CommandError(
-                    "keys.password_needed", "the key \(name) is encrypted: a password is needed",
-                    hint: "give --password-file, --password-fd or ALTHING_PASSWORD", exit: .usage)
+                    "keys.password_needed", "the key \(name) is encrypted: a password is required",
+                    hint: "use --password-file, --password-fd or ALTHING_PASSWORD", exit: .usage)
             }
             return [password]
         }
@@ -98,7 +98,7 @@ public struct Keystore: Sendable {
         } catch PrivateFile.Failure.exists {
             throw exists(name)
         } catch {
-            throw CommandError("keys.write", "\(path(name)) cannot be written: \(error)")
+            throw CommandError("keys.write", "cannot write \(path(name)): \(error)")
         }
         return KeyEntry(
             name: name, address: Address(key.publicKey), publicKey: key.publicKey,
@@ -112,14 +112,14 @@ public struct Keystore: Sendable {
             throw CommandError(
                 "keys.name_reserved",
                 name == Keystore.treasury
-                    ? "`treasury` is the chain's own account: what is sent there is the community's"
+                    ? "`treasury` is reserved for the chain's treasury"
                     : "`\(name)` looks like an address",
                 hint: "choose another name", exit: .usage)
         }
         guard !FileManager.default.fileExists(atPath: path(name)) else { throw exists(name) }
         guard try contacts.address(named: name) == nil else {
             throw CommandError(
-                "contacts.exists", "`\(name)` is the name of a contact; nothing was changed",
+                "contacts.exists", "`\(name)` is already a contact name; nothing was changed",
                 hint: "choose another name, or remove that contact first", exit: .refused)
         }
     }
@@ -129,7 +129,7 @@ public struct Keystore: Sendable {
         guard unlink(path(name)) == 0 else {
             throw errno == ENOENT
                 ? notFound(name)
-                : CommandError("keys.write", "\(path(name)) cannot be deleted")
+                : CommandError("keys.write", "cannot delete \(path(name))")
         }
     }
 
@@ -157,7 +157,7 @@ public struct Keystore: Sendable {
     private func check(_ name: String) throws {
         guard Keystore.isName(name) else {
             throw CommandError(
-                "keys.name", "`\(name)` cannot be the name of a key",
+                "keys.name", "`\(name)` is not a valid key name",
                 hint: "1 to 32 of a-z, 0-9, - and _", exit: .usage)
         }
     }
@@ -168,7 +168,7 @@ public struct Keystore: Sendable {
                 atPath: folder, withIntermediateDirectories: true,
                 attributes: [.posixPermissions: 0o700])
         } catch {
-            throw CommandError("keys.write", "the folder \(folder) cannot be made")
+            throw CommandError("keys.write", "cannot create the directory \(folder)")
         }
     }
 
@@ -181,7 +181,7 @@ public struct Keystore: Sendable {
             // Nil is an empty file.
             data = try handle.read(upToCount: Keystore.fileBytesMax + 1) ?? Data()
         } catch {
-            throw CommandError("keys.read", "\(path(name)) cannot be read")
+            throw CommandError("keys.read", "cannot read \(path(name))")
         }
         do throws(KeyFileError) {
             guard data.count <= Keystore.fileBytesMax else {
@@ -208,7 +208,7 @@ public struct Keystore: Sendable {
 
     private func exists(_ name: String) -> CommandError {
         CommandError(
-            "keys.exists", "there is a key \(name) in \(folder); nothing was changed",
+            "keys.exists", "the key \(name) already exists in \(folder); nothing was changed",
             hint: "choose another name, or delete that key first", exit: .refused)
     }
 
@@ -216,18 +216,18 @@ public struct Keystore: Sendable {
         switch error {
         case .corrupt(let reason):
             CommandError(
-                "keys.corrupt", "the key file \(path(name)) is damaged: \(reason)",
-                hint: "restore it from a backup, or import the key's words again")
+                "keys.corrupt", "the key file \(path(name)) is corrupt: \(reason)",
+                hint: "restore it from a backup, or import its recovery phrase again")
         case .unsupportedVersion(let version):
             CommandError(
                 "keys.version", "the key file \(path(name)) has the unknown version \(version)",
-                hint: "a newer program wrote it")
+                hint: "it was written by a newer release")
         case .wrongPassword:
             CommandError(
-                "keys.password_wrong", "the password of \(name) is wrong",
-                hint: "a password in a file must be saved as UTF-8")
+                "keys.password_wrong", "wrong password for \(name)",
+                hint: "a password file must be UTF-8")
         case .outOfMemory:
-            CommandError("keys.memory", "there is not enough memory to open \(name)")
+            CommandError("keys.memory", "not enough memory to decrypt \(name)")
         }
     }
 }

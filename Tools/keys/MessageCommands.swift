@@ -79,13 +79,16 @@ struct VerifyMessage: ParsableCommand {
         let text = try MessageText.bytes(message)
         guard key.isValid(signature, for: SignedMessage.bytes(text)) else {
             throw CommandError(
-                "keys.signature_invalid", "\(signer) did not sign this text with this signature")
+                "keys.signature_invalid",
+                "this is not a valid signature of the message by \(signer)")
         }
         let address = Address(key).text(prefix: keystore.prefix)
         try output.deliver(
             JSON.object(["address": .string(address), "valid": .bool(true)]), id: address,
             fields: [("valid", "yes"), ("address", address)])
-        output.note(["it proves the key; whether that still signs for the account, a node knows"])
+        output.note([
+            "this only verifies the key; query a node to see whether it still controls the account"
+        ])
     }
 
     private func signerKey() throws -> PublicKey {
@@ -111,7 +114,7 @@ struct VerifyMessage: ParsableCommand {
         guard let entry = try store.list().first(where: { $0.address == address }) else {
             throw CommandError(
                 "keys.not_found", "the public key of \(signer) is not in the keystore",
-                hint: "give it with --public-key", exit: .notFound)
+                hint: "pass it with --public-key", exit: .notFound)
         }
         return entry.publicKey
     }

@@ -14,7 +14,8 @@ struct ProtectionOptions: ParsableArguments {
         guard !unencrypted else {
             if !isQuiet {
                 Console.note(
-                    "warning: the key \(name) is kept in clear; anybody who reads it has it")
+                    "warning: the key \(name) is unencrypted; anyone who can read its file can "
+                        + "use it")
             }
             return nil
         }
@@ -58,14 +59,16 @@ struct NewKey: ParsableCommand {
             // Nobody has its words: what is sent to such a key is lost with the disk that has it.
             try store.delete(name)
             throw CommandError(
-                error.code, "the words of \(name) cannot be written, so the key was not kept",
-                hint: error.exit == .readerLeft ? "read to the end" : error.message,
+                error.code,
+                "cannot print the recovery phrase for \(name), so the key was not saved",
+                hint: error.exit == .readerLeft
+                    ? "do not close the output before the command finishes" : error.message,
                 exit: .storage)
         }
     }
 
     private func show(_ mnemonic: Mnemonic) throws {
-        try Console.deliver("\nWrite these words down and keep them where nobody finds them:\n")
+        try Console.deliver("\nWrite down this recovery phrase and keep it secret:\n")
         for row in 0..<6 {
             let words = mnemonic.words[(4 * row)..<(4 * row + 4)].enumerated()
             let cells = words.map { index, word in
@@ -107,9 +110,9 @@ struct ImportKey: ParsableCommand {
     @OptionGroup var output: OutputOptions
 
     func validate() throws {
-        guard account < 1 << 31 else { throw ValidationError("--account is below 2147483648") }
+        guard account < 1 << 31 else { throw ValidationError("--account must be below 2147483648") }
         guard file == nil || seed == nil else {
-            throw ValidationError("give --file or --seed, not both")
+            throw ValidationError("pass --file or --seed, not both")
         }
     }
 
@@ -141,7 +144,7 @@ struct ImportKey: ParsableCommand {
 
     private func readText() throws -> String {
         if file == nil, Console.isInputTerminal {
-            return String(decoding: try Console.readSecret("Words: "), as: UTF8.self)
+            return String(decoding: try Console.readSecret("Recovery phrase: "), as: UTF8.self)
         }
         return try GivenText.read(fileOrInput: file ?? "-")
     }

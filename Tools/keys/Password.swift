@@ -18,7 +18,7 @@ public struct PasswordOptions: ParsableArguments {
     ///
     /// - Parameter name: the key's name, for the question.
     public func passwords(for name: String) throws -> [[UInt8]] {
-        try given()?.ways ?? GivenPassword(typed: Console.readSecret("Password of \(name): ")).ways
+        try given()?.ways ?? GivenPassword(typed: Console.readSecret("Password for \(name): ")).ways
     }
 
     /// The password of a key that is being made: not empty, and typed twice.
@@ -27,22 +27,22 @@ public struct PasswordOptions: ParsableArguments {
         if let given = try given() {
             password = given
         } else {
-            password = GivenPassword(typed: try Console.readSecret("New password of \(name): "))
-            let again = GivenPassword(typed: try Console.readSecret("The same again: "))
+            password = GivenPassword(typed: try Console.readSecret("New password for \(name): "))
+            let again = GivenPassword(typed: try Console.readSecret("Repeat the password: "))
             guard again == password else {
                 throw CommandError(
-                    "keys.password_mismatch", "the two passwords differ", exit: .usage)
+                    "keys.password_mismatch", "the passwords do not match", exit: .usage)
             }
         }
         guard let text = password.text else {
             throw CommandError(
-                "keys.password_encoding", "the password is not UTF-8 text, so nobody could type it",
-                hint: "save its file as UTF-8", exit: .usage)
+                "keys.password_encoding", "the password is not UTF-8 text",
+                hint: "save the password file as UTF-8", exit: .usage)
         }
         guard !text.isEmpty else {
             throw CommandError(
                 "keys.password_empty", "the password is empty",
-                hint: "give one, or --unencrypted for a key that protects nothing", exit: .usage)
+                hint: "enter a password, or pass --unencrypted for a test key", exit: .usage)
         }
         return text
     }
@@ -65,7 +65,8 @@ public struct PasswordOptions: ParsableArguments {
                 guard error.code == "keys.password_fd" else { throw error }
                 throw CommandError(
                     error.code, error.message,
-                    hint: "open it for the command, like: 3< password.txt", exit: .usage)
+                    hint: "open the descriptor in your shell, for example: 3< password.txt",
+                    exit: .usage)
             }
         }
         let environment = ProcessInfo.processInfo.environment["ALTHING_PASSWORD"]

@@ -94,9 +94,9 @@ public enum PrivateFile {
     private static func syncFolder(of path: String) throws(Failure) {
         let name = NSString(string: path).deletingLastPathComponent
         let folder = open(name.isEmpty ? "." : name, O_RDONLY | O_CLOEXEC)
-        guard folder >= 0 else { throw .system(step: "open the folder", code: errno) }
+        guard folder >= 0 else { throw .system(step: "open the directory", code: errno) }
         defer { close(folder) }
-        guard fsync(folder) == 0 else { throw .system(step: "sync the folder", code: errno) }
+        guard fsync(folder) == 0 else { throw .system(step: "sync the directory", code: errno) }
     }
 }
 

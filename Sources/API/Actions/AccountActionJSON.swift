@@ -92,14 +92,14 @@ extension ActionSentences {
                 + (reason.isEmpty ? "" : ", with the reason “\(line(reason))”")
                 + ". The proposal's content hash is \(hash)."
         case .cancelProposal(let proposal): "Withdraw proposal \(proposal)."
-        case .claimDeposit(let proposal): "Take back the deposit of proposal \(proposal)."
-        case .executeProposal(let proposal): "Try once more to execute proposal \(proposal)."
+        case .claimDeposit(let proposal): "Claim the deposit refund of proposal \(proposal)."
+        case .executeProposal(let proposal): "Retry executing proposal \(proposal)."
         case .signPetition(let proposal, let kind):
             kind == PetitionKind.reopen
-                ? "Ask that the vote on proposal \(proposal) goes on."
-                : "Ask that proposal \(proposal) is dropped."
+                ? "Petition to reopen the vote on proposal \(proposal)."
+                : "Petition to cancel proposal \(proposal)."
         case .setRepresentatives(let topic, let list): representatives(list, topic)
-        case .claimStream(let stream): "Take what is due of stream \(stream)."
+        case .claimStream(let stream): "Claim the vested amount of stream \(stream)."
         case .submitProposal(let title, _, _, _, _),
             .proposeWithDocuments(let title, _, _, _, _, _):
             "Propose “\(line(title))”."
@@ -118,9 +118,9 @@ extension ActionSentences {
     private func representatives(
         _ list: [RepresentativeJSON], _ topic: Name<TopicGroup>
     ) -> String {
-        guard !list.isEmpty else { return "Let nobody vote with your stake on \(topic.text)." }
-        let parts = list.map { "\(account($0.account)) with \(percent($0.weight)) of it" }
-        return "While you do not vote, let others vote with your stake on \(topic.text): "
+        guard !list.isEmpty else { return "Remove your representatives on \(topic.text)." }
+        let parts = list.map { "\(account($0.account)) (\(percent($0.weight)))" }
+        return "Delegate your votes on \(topic.text), unless you vote yourself, to: "
             + parts.joined(separator: ", ") + "."
     }
 }

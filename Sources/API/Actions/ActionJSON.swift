@@ -99,7 +99,7 @@ extension Action {
         case .contract(let action): self = .contract(try action.value(chain))
         case .decision(let decision): self = .misplaced(try decision.value(chain))
         case .unknown(let fields):
-            throw IntentProblem("type", "there is no action `\(fields["type"]?.plain ?? "")`")
+            throw IntentProblem("type", "unknown action `\(fields["type"]?.plain ?? "")`")
         }
     }
 }
@@ -115,7 +115,7 @@ extension Decision {
         case .decision(let decision): self = try decision.value(chain)
         case .contract(let action): self = .contract(try action.value(chain))
         case .account(.submitProposal), .account(.proposeWithDocuments):
-            throw IntentProblem("type", "a proposal submits no other")
+            throw IntentProblem("type", "a proposal cannot submit another proposal")
         case .account, .rights, .stake, .token, .unknown: self = .misplaced(try Action(json, chain))
         }
     }
@@ -129,8 +129,7 @@ extension ChainDescription {
         } catch {
             throw IntentProblem(
                 place,
-                "this is no address of this chain, which begins with \(addressPrefix)1 and ends "
-                    + "with a checksum")
+                "invalid address: expected the prefix \(addressPrefix)1 and a valid checksum")
         }
     }
 

@@ -32,7 +32,7 @@ public struct ActionSentences {
     /// One line for the action; of a proposal also one for each thing that it decides.
     public func lines(_ action: ActionJSON) -> [String] {
         if case .decision = action {
-            return [sentence(of: action) + " Only a proposal can decide this."]
+            return [sentence(of: action) + " This requires a governance proposal."]
         }
         guard case .account(let own) = action, let proposed = own.proposed else {
             return [sentence(of: action)]
@@ -42,7 +42,7 @@ public struct ActionSentences {
             + proposed.actions.map { "If it passes: \(sentence(of: $0))" }
             + proposed.conditions.map { "Only if \(condition($0))." }
             + proposed.documents.map {
-                "With the document “\(line($0.name))” of \($0.length) bytes, root \($0.root)."
+                "Attach the document “\(line($0.name))” of \($0.length) bytes, root \($0.root)."
             }
     }
 
@@ -54,7 +54,7 @@ public struct ActionSentences {
         case .token(let action): sentence(action)
         case .contract(let action): sentence(action)
         case .decision(let decision): sentence(decision)
-        case .unknown: "Do something that this node does not know."
+        case .unknown: "Perform an action that this node does not recognize."
         }
     }
 

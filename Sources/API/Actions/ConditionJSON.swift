@@ -41,7 +41,7 @@ extension ProposalCondition {
         case .heightAtMost(let height): self = .heightAtMost(height)
         case .executed(let proposal): self = .executed(proposal)
         case .unknown(let fields):
-            throw IntentProblem("type", "there is no condition `\(fields["type"]?.plain ?? "")`")
+            throw IntentProblem("type", "unknown condition `\(fields["type"]?.plain ?? "")`")
         }
     }
 }
@@ -51,7 +51,7 @@ extension ActionSentences {
         switch condition {
         case .treasuryAtLeast(let asset, let least):
             "the treasury has at least \(amount(least, asset))"
-        case .heightAtMost(let height): "it is executed in block \(height) at the latest"
+        case .heightAtMost(let height): "it executes by block \(height)"
         case .executed(let proposal): "proposal \(proposal) was executed"
         case .unknown(let fields): raw(fields)
         }

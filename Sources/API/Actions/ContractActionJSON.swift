@@ -93,18 +93,18 @@ extension ActionSentences {
         case .storeCode(let image):
             "Store the code \(Digest(.code, image.bytes)) of \(image.bytes.count) bytes."
         case .createContract(let code, let keeper, let bytes, let payments, let depositMax):
-            "Create a contract of the code \(code) by "
+            "Deploy a contract with the code \(code) by "
                 + call(ContractInterface.initName, code, bytes) + costs(payments, depositMax) + " "
                 + keeping(keeper)
         case .callContract(let contract, let code, let method, let bytes, let payments, let most):
-            "Call \(call(method, code.wrappedValue ?? presentCode[contract], bytes)) of "
+            "Call \(call(method, code.wrappedValue ?? presentCode[contract], bytes)) on "
                 + account(contract) + costs(payments, most)
                 + (code.wrappedValue.map { " It must still have the code \($0)." } ?? "")
         case .migrateContract(let contract, let code, let bytes, let depositMax):
-            "Give \(account(contract)) the code \(code) by "
+            "Upgrade \(account(contract)) to the code \(code) by "
                 + call(ContractInterface.migrateName, code, bytes) + costs([], depositMax)
         case .setKeeper(let contract, let keeper):
-            "Change the keeper of \(account(contract)). " + keeping(keeper)
+            "Change the admin of \(account(contract)). " + keeping(keeper)
         }
     }
 
@@ -122,7 +122,7 @@ extension ActionSentences {
     }
 
     private func keeping(_ keeper: Nullable<AddressJSON>) -> String {
-        keeper.wrappedValue.map { "Its code can be changed by \(account($0))." }
+        keeper.wrappedValue.map { "Its code can be upgraded by \(account($0))." }
             ?? "Its code can never be changed."
     }
 }

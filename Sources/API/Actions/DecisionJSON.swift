@@ -154,10 +154,10 @@ extension ActionSentences {
                 + "\(line(new))."
         case .spend(let payments): spend(payments)
         case .stream(let recipient, let asset, let plan):
-            "Stream \(plan.total.map { amount($0, asset) } ?? "too much") to "
+            "Stream \(plan.total.map { amount($0, asset) } ?? "an invalid total") to "
                 + "\(account(recipient)), \(schedule(plan, of: asset))."
         case .recallStream(let stream):
-            "Recall stream \(stream): pay what is due, take back the rest."
+            "Recall stream \(stream): pay the vested amount and return the rest to the treasury."
         case .createAsset(let name, let symbol, let decimals, let authority, let supply):
             "Create the asset \(line(symbol)) (\(line(name)), \(decimals) decimals): "
                 + first(supply, symbol, decimals)
@@ -166,19 +166,19 @@ extension ActionSentences {
         case .mint(let asset, let sum, let recipient):
             "Mint \(amount(sum, asset)) for \(account(recipient))."
         case .returnStake(let escrow):
-            "Let those whose stake escrow \(escrow) holds claim it back."
+            "Refund the slashed stake in escrow \(escrow)."
         case .upgrade(let name, let version, let first, let last):
             "Upgrade to \(line(name)) (\(version)) at the first start of an epoch "
                 + (max(first, last) == .zero ? "after execution" : "from \(first) to \(last)")
                 + " at which four fifths of the power are ready."
-        case .cancelUpgrade(let version): "Drop the scheduled upgrade to \(version)."
+        case .cancelUpgrade(let version): "Cancel the scheduled upgrade to \(version)."
         case .pause(let module, let duration):
             "Pause \(line(module.text)) for \(DurationText.print(duration.value))."
-        case .resume(let module): "End the pause of \(line(module.text))."
-        case .cancelQueued(let proposal): "Drop proposal \(proposal) while it is queued."
+        case .resume(let module): "Unpause \(line(module.text))."
+        case .cancelQueued(let proposal): "Cancel queued proposal \(proposal)."
         case .pauseContract(let contract, let duration):
             "Pause the contract \(account(contract)) for \(DurationText.print(duration.value))."
-        case .resumeContract(let contract): "End the pause of the contract \(account(contract))."
+        case .resumeContract(let contract): "Unpause the contract \(account(contract))."
         }
     }
 
@@ -197,7 +197,7 @@ extension ActionSentences {
     }
 
     private func first(_ supply: [AllotmentJSON], _ symbol: String, _ decimals: UInt8) -> String {
-        guard !supply.isEmpty else { return "no first supply" }
+        guard !supply.isEmpty else { return "no initial supply" }
         return supply.map {
             AmountText.print(
                 $0.amount, symbol: line(symbol).uppercased(),
@@ -210,7 +210,7 @@ extension ActionSentences {
         switch schedule {
         case .linear(_, let start, let startMs, let cliff, let cliffMs, let end, _):
             "from \(time(start)) to \(time(end))"
-                + (cliffMs == startMs ? "" : ", nothing before \(time(cliff))")
+                + (cliffMs == startMs ? "" : ", with a cliff at \(time(cliff))")
         case .tranches(_, let tranches):
             tranches.map { "\(amount($0.amount, asset)) at \(time($0.time))" }
                 .joined(separator: ", ")
@@ -299,7 +299,7 @@ extension StreamSchedule {
                 tranches.map { StreamTranche(time: Timestamp($0.afterMs.value), amount: $0.amount) }
             )
         case .unknown(let fields):
-            throw IntentProblem("kind", "there is no schedule `\(fields["kind"]?.plain ?? "")`")
+            throw IntentProblem("kind", "unknown schedule `\(fields["kind"]?.plain ?? "")`")
         }
     }
 }

@@ -87,22 +87,22 @@ extension ActionSentences {
     func sentence(_ action: RightsActionJSON) -> String {
         switch action {
         case .setAuthority(let keys, let threshold, let guardians):
-            "Give the account, with all that it has, to \(signers(keys, threshold)), and end its "
-                + "session keys. " + guarding(guardians)
-        case .stopChange: "Stop every change of the account's keys that is on its way."
+            "Give control of the account and all its funds to \(signers(keys, threshold)), and "
+                + "revoke its session keys. " + guarding(guardians)
+        case .stopChange: "Cancel all pending key changes."
         case .recoverAccount(let owner, let keys, let threshold):
-            "Vote as a guardian that \(account(owner)), with all that it has, goes to "
+            "Vote as a guardian to give control of \(account(owner)) and all its funds to "
                 + "\(signers(keys, threshold))."
         case .createAccount(let keys, let threshold, let guardians):
-            "Create an account that belongs to \(signers(keys, threshold)). " + guarding(guardians)
+            "Create an account controlled by \(signers(keys, threshold)). " + guarding(guardians)
         case .grantSession(let bytes, let kind, let may, let until, let lane, let daily):
             "Let the key \(key(bytes, kind)) \(may.map(\.text).joined(separator: ", ")) "
                 + "for the account until \(time(TimeJSON(until))), in lane \(lane). "
                 + (daily.isEmpty
-                    ? "Nothing may leave the account by it, not even a fee."
-                    : "In a day, fees and stake counted, at most this may leave: "
+                    ? "It cannot spend anything, including fees."
+                    : "Daily spending limit, including fees and stake: "
                         + daily.map { amount($0.amount, $0.asset) }.joined(separator: ", ") + ".")
-        case .revokeSession(let bytes, let kind): "End all that the key \(key(bytes, kind)) may do."
+        case .revokeSession(let bytes, let kind): "Revoke the session key \(key(bytes, kind))."
         }
     }
 
@@ -122,7 +122,7 @@ extension ActionSentences {
 
     private func guarding(_ guardians: Nullable<GuardiansJSON>) -> String {
         guard let guardians = guardians.wrappedValue else { return "It has no guardians." }
-        return "\(guardians.needed) of these guardians can give it other keys after "
+        return "\(guardians.needed) of these guardians can replace its keys after "
             + "\(DurationText.print(guardians.delayMs.value)): "
             + guardians.accounts.map(account).joined(separator: ", ") + "."
     }

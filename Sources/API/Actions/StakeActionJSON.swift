@@ -103,18 +103,18 @@ extension ActionSentences {
     func sentence(_ action: StakeActionJSON) -> String {
         switch action {
         case .createValidator(let key, _, let profile, let commission, let selfBond):
-            "Become the validator “\(line(profile.moniker))” with a stake of \(native(selfBond)) "
-                + "and a commission of \(percent(commission)). It has the consensus key \(key), "
-                + "\(facts(profile))."
+            "Create the validator “\(line(profile.moniker))” with a self-bond of "
+                + "\(native(selfBond)) and a commission of \(percent(commission)). It has the "
+                + "consensus key \(key), \(facts(profile))."
         case .editValidator(let profile, let commission):
-            "Change your validator."
+            "Edit your validator."
                 + (commission.wrappedValue.map { " Its commission becomes \(percent($0))." } ?? "")
                 + (profile.wrappedValue.map {
                     " It is called “\(line($0.moniker))”, and has \(facts($0))."
                 } ?? "")
-        case .unjail: "End the jail of your validator."
-        case .leaveValidator: "Give up your validator for good; its own stake leaves."
-        case .rotateKey(let key, _): "Give your validator the consensus key \(key)."
+        case .unjail: "Unjail your validator."
+        case .leaveValidator: "Retire your validator permanently and unbond its self-bond."
+        case .rotateKey(let key, _): "Rotate your validator's consensus key to \(key)."
         case .delegate(let validator, let amount):
             "Stake \(native(amount)) with \(account(validator))."
         case .undelegate(let place, let amount):
@@ -128,10 +128,10 @@ extension ActionSentences {
                 + "to the validator \(account(validator))."
         case .setStakeMode(let validator, let mode):
             mode == StakeMode.paying
-                ? "Have the rewards of \(account(validator)) paid."
-                : "Leave the rewards of \(account(validator)) in stake."
-        case .claimStake: "Take all rewards that are due."
-        case .claimReturn(let escrow): "Take back slashed stake of escrow \(escrow)."
+                ? "Pay out rewards from \(account(validator))."
+                : "Restake rewards from \(account(validator)) automatically."
+        case .claimStake: "Claim all rewards."
+        case .claimReturn(let escrow): "Claim refunded stake from escrow \(escrow)."
         }
     }
 
@@ -244,7 +244,8 @@ extension ChainDescription {
 extension ProvenKey {
     fileprivate init(_ key: PublicKey, _ proof: Nullable<Signature>) throws(IntentProblem) {
         guard let proof = proof.wrappedValue else {
-            throw IntentProblem("proof", "the field is missing: a signature by the key itself")
+            throw IntentProblem(
+                "proof", "the field is missing: a proof of possession signed by the key")
         }
         self.init(key: key, proof: proof)
     }

@@ -102,10 +102,10 @@ extension DocumentHolding {
                 peers == 0
                 ? "no peer is connected"
                 : peersAnswered == 0
-                    ? "no peer has answered yet"
+                    ? "no peer has responded yet"
                     : chunksNowhere == 0
                         ? "peers have the rest"
-                        : "no peer has all the rest, of \(peersAnswered) that answered"
+                        : "none of the \(peersAnswered) responding peers has the rest"
             return "partly (\(chunksHeld) of \(chunks) chunks; \(rest))"
         }
     }

@@ -92,7 +92,7 @@ public struct FieldJSON: Codable, Sendable {
     }
 
     static let asset = FieldJSON(
-        name: "asset", type: .asset, description: "the asset's number; 0 is the native one",
+        name: "asset", type: .asset, description: "the asset ID; 0 is the native token",
         required: false, min: "0", max: String(UInt64.max))
 
     static func time(_ name: String, _ description: String, required: Bool = true) -> FieldJSON {
@@ -156,16 +156,16 @@ public struct KindsJSON: Codable, Sendable {
 /// The table of kinds.
 enum GovernanceKinds {
     private static let spendRule =
-        "by the sum of all spends, streams and mints of the proposal in each asset, as a part of "
-        + "what the treasury has: spend-S up to 0.1 %, spend-M up to 1 %, spend-L up to 10 %, "
+        "depends on the proposal's total spends, streams and mints per asset, as a share of the "
+        + "treasury: spend-S up to 0.1 %, spend-M up to 1 %, spend-L up to 10 %, "
         + "constitution above"
 
     static let all: [KindJSON] = [
         KindJSON(
             "param", "setParameter",
-            "Change a parameter; its present value is what the change expects to replace.",
+            "Change a parameter, provided that it still has its current value.",
             .protocol, nil,
-            "the parameter's own, at /v1/gov/params; on the row people the group is people",
+            "depends on the parameter (see /v1/gov/params); the people track has the topic people",
             [
                 FieldJSON(
                     name: "name", type: .parameter, description: "the parameter",
@@ -173,55 +173,56 @@ enum GovernanceKinds {
                 FieldJSON(name: "value", type: .parameterValue, description: "the new value"),
             ]),
         KindJSON(
-            "spend", "spend", "Pay out of the treasury.", .treasury, nil, spendRule,
+            "spend", "spend", "Spend from the treasury.", .treasury, nil, spendRule,
             [
                 .list(
-                    "payments", "who gets what", 1...TreasurySpend.paymentsMax,
+                    "payments", "the payments", 1...TreasurySpend.paymentsMax,
                     [
-                        .account("recipient", "who is paid"), .asset,
-                        .amount("amount", "how much"),
+                        .account("recipient", "the recipient"), .asset,
+                        .amount("amount", "the amount"),
                     ])
             ]),
         KindJSON(
             "stream", "stream",
-            "Put tokens of the treasury aside that one account claims over time.", .treasury, nil,
+            "Stream treasury funds to an account on a vesting schedule.", .treasury, nil,
             spendRule,
             [
-                .account("recipient", "who may claim it"), .asset,
+                .account("recipient", "the recipient"), .asset,
                 FieldJSON(
-                    name: "schedule", type: .object, description: "how much is due when",
+                    name: "schedule", type: .object, description: "the vesting schedule",
                     fields: schedule),
             ]),
         KindJSON(
             "recall-stream", "recallStream",
-            "End a stream: what is due is paid, the rest goes back to the treasury.", .treasury,
-            .spendSmall, "always", [.integer("stream", "the stream's number")]),
+            "Recall a stream: pay the vested amount and return the rest to the treasury.",
+            .treasury,
+            .spendSmall, "always", [.integer("stream", "the stream ID")]),
         KindJSON(
-            "create-asset", "createAsset", "Create an asset with a first supply.", .treasury,
+            "create-asset", "createAsset", "Create an asset with an initial supply.", .treasury,
             .parameter, "always", asset),
         KindJSON(
-            "mint", "mint", "Add to the supply of an asset that governance may mint.", .treasury,
+            "mint", "mint", "Mint more of an asset that governance controls.", .treasury,
             nil, spendRule,
             [
                 FieldJSON(
-                    name: "asset", type: .asset, description: "the asset's number, not 0",
+                    name: "asset", type: .asset, description: "the asset ID, not 0",
                     min: "1", max: String(UInt64.max)),
-                .amount("amount", "how much"), .account("recipient", "who gets it"),
+                .amount("amount", "the amount"), .account("recipient", "the recipient"),
             ]),
         KindJSON(
             "return-stake", "returnStake",
-            "Let the holders who held slashed stake claim what was cut from it.", .people, .people,
-            "always", [.integer("escrow", "the escrow's number")]),
+            "Refund slashed stake to its holders.", .people, .people,
+            "always", [.integer("escrow", "the escrow ID")]),
         KindJSON(
             "upgrade", "upgrade",
-            "Switch to new rules at the first start of an epoch at which 4/5 of the power are "
-                + "ready.", .protocol, .protocol, "always",
+            "Upgrade the protocol at the first epoch for which 80 % of the voting power is ready.",
+            .protocol, .protocol, "always",
             [
                 FieldJSON(
-                    name: "name", type: .text, description: "what the version is called",
+                    name: "name", type: .text, description: "the version name",
                     min: "1", bytesMax: Number(UpgradePlan.nameBytesMax)),
-                FieldJSON(name: "version", type: .hash, description: "the version's hash"),
-                .integer("firstEpoch", "the first epoch that may begin with the new rules"),
+                FieldJSON(name: "version", type: .hash, description: "the version hash"),
+                .integer("firstEpoch", "the earliest activation epoch"),
                 .integer(
                     "lastEpoch",
                     "the last one, at most \(UpgradePlan.windowMax) epochs in all; from protocol "
@@ -229,81 +230,87 @@ enum GovernanceKinds {
                 ),
             ]),
         KindJSON(
-            "cancel-upgrade", "cancelUpgrade", "Drop the scheduled upgrade before it is active.",
+            "cancel-upgrade", "cancelUpgrade", "Cancel the scheduled upgrade.",
             .protocol, .protocol, "always",
-            [FieldJSON(name: "version", type: .hash, description: "the version's hash")]),
+            [FieldJSON(name: "version", type: .hash, description: "the version hash")]),
         KindJSON(
-            "pause", "pause", "Stop a module for at most 7 days.", .general, .fast, "always",
+            "pause", "pause", "Pause a module for at most 7 days.", .general, .fast, "always",
             isAtOnce: true, [module, pauseDuration]),
         KindJSON(
-            "resume", "resume", "End a module's pause before its time.", .general, .fast, "always",
+            "resume", "resume", "Unpause a module.", .general, .fast, "always",
             [module]),
         KindJSON(
-            "cancel", "cancelQueued", "Drop another proposal that is queued.", .general, .fast,
-            "always", [.integer("proposal", "the number of the proposal to drop")]),
+            "cancel", "cancelQueued", "Cancel a queued proposal.", .general, .fast,
+            "always", [.integer("proposal", "the ID of the proposal to cancel")]),
     ]
 
     /// From revision two on.
     static let contracts: [KindJSON] = [
         KindJSON(
-            "deploy", "createContract", "Let the treasury create a contract of stored code.",
+            "deploy", "createContract",
+            "Deploy a smart contract from the treasury, using stored code.",
             .treasury, nil, callRule, [code, keeper, arguments, payments, depositMax]),
         KindJSON(
-            "call", "callContract", "Let the treasury call a contract, and pay it.", .treasury, nil,
+            "call", "callContract",
+            "Call a smart contract from the treasury, optionally with a payment.", .treasury, nil,
             callRule,
             [
                 contract,
                 FieldJSON(
-                    name: "method", type: .text, description: "the method's name", min: "1",
+                    name: "method", type: .text, description: "the method name", min: "1",
                     bytesMax: Number(Limits.Contract.nameBytesMax)),
                 arguments, payments, depositMax,
             ]),
         KindJSON(
-            "migrate", "migrateContract", "Give other code to a contract that the treasury keeps.",
-            .treasury, nil, "protocol, or that of a spend of the deposit if it is higher",
+            "migrate", "migrateContract", "Upgrade a contract whose admin is the treasury.",
+            .treasury, nil, "protocol, or the spend track for the deposit if that is stricter",
             [contract, code, arguments, depositMax]),
         KindJSON(
-            "set-keeper", "setKeeper", "Give up a contract that the treasury keeps.", .treasury,
+            "set-keeper", "setKeeper",
+            "Transfer or renounce the treasury's admin role for a contract.", .treasury,
             .protocol, "always", [contract, keeper]),
         KindJSON(
-            "pause-contract", "pauseContract", "Stop a contract for at most 7 days.", .general,
+            "pause-contract", "pauseContract", "Pause a contract for at most 7 days.", .general,
             .fast, "always", isAtOnce: true, [contract, pauseDuration]),
         KindJSON(
-            "resume-contract", "resumeContract", "End a contract's pause before its time.",
+            "resume-contract", "resumeContract", "Unpause a contract.",
             .general, .fast, "always", [contract]),
     ]
 
     private static let callRule =
-        "parameter, or that of a spend of the payments and the deposit if it is higher"
+        "parameter, or the spend track for the payments and deposit if that is stricter"
     private static let contract = FieldJSON.account("contract", "the contract")
     private static let code = FieldJSON(
-        name: "code", type: .hash, description: "the digest of an image that is stored")
+        name: "code", type: .hash, description: "the digest of stored code")
     private static let keeper = FieldJSON(
-        name: "keeper", type: .account, description: "who can change the code; nobody if left out",
+        name: "keeper", type: .account,
+        description: "the contract admin; omit for an immutable contract",
         required: false)
     private static let arguments = FieldJSON(
-        name: "arguments", type: .text, description: "their bytes, in hexadecimal digits",
+        name: "arguments", type: .text, description: "the encoded arguments, in hexadecimal",
         required: false, bytesMax: Number(2 * Limits.Contract.inputBytesMax))
     private static let payments = FieldJSON.list(
-        "payments", "what the treasury pays, ascending by asset", 0...Limits.Contract.paymentsMax,
-        required: false, [.asset, .amount("amount", "how much")])
+        "payments", "payments from the treasury, sorted by asset ID",
+        0...Limits.Contract.paymentsMax,
+        required: false, [.asset, .amount("amount", "the amount")])
     private static let depositMax = FieldJSON(
-        name: "depositMax", type: .amount, description: "the most to deposit for storage",
+        name: "depositMax", type: .amount, description: "the maximum storage deposit",
         unit: "baseUnits", min: "0", max: String(UInt64.max))
     private static let pauseDuration = FieldJSON(
-        name: "duration", type: .duration, description: "for how long", unit: "ms", min: "1",
+        name: "duration", type: .duration, description: "the duration", unit: "ms", min: "1",
         max: String(ModulePause.durationMax))
 
     static let conditions: [KindJSON] = [
         KindJSON(
-            "condition", "treasuryAtLeast", "The treasury has at least an amount.", .general, nil,
-            "none", [.asset, .amount("amount", "at least so much")]),
+            "condition", "treasuryAtLeast", "The treasury has a minimum balance.", .general, nil,
+            "none", [.asset, .amount("amount", "the minimum balance")]),
         KindJSON(
-            "condition", "heightAtMost", "It is executed up to a height.", .general, nil, "none",
-            [.integer("height", "the last height", min: 0)]),
+            "condition", "heightAtMost", "The proposal executes by a given height.", .general, nil,
+            "none",
+            [.integer("height", "the maximum height", min: 0)]),
         KindJSON(
             "condition", "executed", "Another proposal was executed.", .general, nil, "none",
-            [.integer("proposal", "the other proposal's number")]),
+            [.integer("proposal", "the other proposal's ID")]),
     ]
 
     private static let module = FieldJSON(
@@ -317,35 +324,35 @@ enum GovernanceKinds {
                 + "the OpenAPI schema also has the kinds that count from execution",
             choices: ["linear", "tranches"]),
         FieldJSON(
-            name: "amount", type: .amount, description: "all of it, of a linear one",
+            name: "amount", type: .amount, description: "the total amount (linear schedule)",
             unit: "baseUnits", required: false, min: "1", max: String(UInt64.max)),
-        .time("start", "from when, of a linear one", required: false),
-        .time("cliff", "nothing before, of a linear one", required: false),
-        .time("end", "until when, of a linear one", required: false),
+        .time("start", "the start date (linear schedule)", required: false),
+        .time("cliff", "the cliff date (linear schedule)", required: false),
+        .time("end", "the end date (linear schedule)", required: false),
         .list(
-            "tranches", "in ascending order of their times", 1...StreamSchedule.tranchesMax,
-            required: false, [.time("time", "from when it is due"), .amount("amount", "how much")]),
+            "tranches", "the tranches, in date order", 1...StreamSchedule.tranchesMax,
+            required: false, [.time("time", "the vesting date"), .amount("amount", "the amount")]),
     ]
 
     private static let asset: [FieldJSON] = [
         FieldJSON(
             name: "symbol", type: .text,
-            description: "a letter, then letters or digits, lower-case, 2 to 12 of them",
+            description: "2 to 12 lower-case letters or digits, starting with a letter",
             min: "2", bytesMax: 12),
         FieldJSON(
-            name: "name", type: .text, description: "its name for people", min: "1",
+            name: "name", type: .text, description: "the display name", min: "1",
             bytesMax: Number(AssetCreation.nameBytesMax)),
         FieldJSON(
-            name: "decimals", type: .integer, description: "decimal places of a whole token",
+            name: "decimals", type: .integer, description: "the number of decimal places",
             min: "0", max: String(Asset.decimalsMax)),
         FieldJSON(
             name: "mintAuthority", type: .choice,
-            description: "who may add to the supply later",
+            description: "the mint authority",
             choices: [MintAuthority.none.name, MintAuthority.governance.name]),
         .list(
-            "supply", "who gets what of the first supply", 0...AssetCreation.allotmentsMax,
+            "supply", "the initial distribution", 0...AssetCreation.allotmentsMax,
             required: false,
-            [.account("recipient", "who gets it"), .amount("amount", "how much")]),
+            [.account("recipient", "the recipient"), .amount("amount", "the amount")]),
     ]
 
     /// The kind of a decision; nil for what no proposal can decide. A programmer who adds one

@@ -75,7 +75,7 @@ private struct FactWriter {
         if let known { return known }
         let facts = reason.facts.map { "\($0.name) \(json($0.value).text)" }
         let list = facts.isEmpty ? "" : " (\(facts.joined(separator: ", ")))"
-        return ("It was refused: \(reason.code)\(list).", "")
+        return ("Rejected: \(reason.code)\(list).", "")
     }
 
     /// A fact within a sentence, where the first amount names the asset for those after it.

@@ -123,8 +123,8 @@ extension AccountKey {
             throw IntentProblem(
                 place,
                 kind == .ed25519
-                    ? "an Ed25519 key has 32 bytes; for another one, name its kind"
-                    : "a key of P-256 has 33 bytes, of which the first is 02 or 03")
+                    ? "an Ed25519 key has 32 bytes; for other keys, specify the kind"
+                    : "a P-256 key has 33 bytes and starts with 02 or 03")
         }
         self = key
     }

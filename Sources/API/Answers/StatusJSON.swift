@@ -200,17 +200,17 @@ extension ReadinessJSON {
     public init(_ status: NodeStatus, validatorCount: Int, isVerbose: Bool) {
         let behind =
             status.isSyncing || status.lag > NodeStatus.lagMax
-            ? "The node is \(status.lag) blocks behind the others: it has \(status.progress)."
+            ? "The node is \(status.lag) blocks behind its peers: it has \(status.progress)."
             : status.awaitedCheckpoint.map {
-                "The node is in epoch \(status.epoch), and waits for the end of epoch \($0.epoch) "
-                    + "that its setting snapshots.checkpoint names."
+                "The node is in epoch \(status.epoch) and has not reached snapshots.checkpoint, "
+                    + "at the end of epoch \($0.epoch)."
             }
         let isStalled =
             status.standsStill != nil || status.finalityAge > ReadinessJSON.finalityAgeMax
         // Without a known cause, the others may have newer blocks.
         let standstill =
-            status.standsStill.map { "The chain stands still: \($0.message)." }
-            ?? "The newest final block here is \(status.finalityAge / 1_000) seconds old."
+            status.standsStill.map { "The chain has stalled: \($0.message)." }
+            ?? "The latest finalized block is \(status.finalityAge / 1_000) seconds old."
         let isOnlyValidator = validatorCount == 1 && status.validatorIndex != nil
         let isAlone = status.peerCount == 0 && !isOnlyValidator
         let checks = [
@@ -227,7 +227,7 @@ extension ReadinessJSON {
             Check(
                 name: "version", ok: !status.isOutdated,
                 reason: status.isOutdated
-                    ? "The chain follows rules that this node does not know." : nil),
+                    ? "This node does not support the chain's protocol version." : nil),
             Check(
                 name: "disk", ok: !status.isDiskLow,
                 reason: status.isDiskLow ? "The disk is almost full." : nil),

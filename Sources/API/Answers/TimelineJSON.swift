@@ -120,16 +120,15 @@ public struct TimelineJSON: Codable, Sendable {
             return [
                 Next(
                     "expires", at: dates.date(of: until),
-                    "unless \(proposal.deposit.missing) base units more "
-                        + "are deposited before")
+                    "unless \(proposal.deposit.missing) more base units are deposited first")
             ]
         case .waiting(let until):
             return [
                 Next(
                     "opens", at: nil,
-                    "as soon as its track has a free place, and for a spend or a return of slashed "
-                        + "stake as soon as the stake that votes is old enough"),
-                Next("expires", at: dates.date(of: until), "if no place was free until then"),
+                    "once its track has a free slot and, for a spend or slashing refund, the "
+                        + "voting stake is old enough"),
+                Next("expires", at: dates.date(of: until), "if no slot becomes free by then"),
             ]
         case .voting:
             guard let count = proposal.vote, let vote = dates.dates(of: proposal) else {
@@ -138,9 +137,9 @@ public struct TimelineJSON: Codable, Sendable {
             let end = Next(
                 "voteEnds", at: vote.end,
                 proposal.vote?.endsEarly == true
-                    ? "or in the first block in which it passes"
-                    : "a late change of "
-                        + "the outcome moves it, to \(TimeText.print(vote.hardEnd)) at most")
+                    ? "or as soon as it passes"
+                    : "a late change of outcome extends voting, until "
+                        + "\(TimeText.print(vote.hardEnd)) at the latest")
             guard count.isPassing else {
                 guard count.meetsReducedTest else { return [end] }
                 return [end, Next("secondCall", at: vote.end, "if turnout is still too low then")]
@@ -156,22 +155,22 @@ public struct TimelineJSON: Codable, Sendable {
                 return [
                     Next(
                         "execution", at: dates.date(of: eta),
-                        "unless a petition stops it before")
+                        "unless a petition stops it first")
                 ]
             }
             return [
                 Next(
                     "execution", at: nil,
-                    "its last try failed; tried again at the "
-                        + "next three starts of an epoch, and by any sender of executeProposal"
+                    "the last attempt failed; it is retried at the start of the next three "
+                        + "epochs, and by any executeProposal action"
                 ),
                 Next(
                     "fails", at: dates.date(of: failure.until),
-                    "if no try has succeeded until then"),
+                    "if no attempt succeeds by then"),
             ]
         case .ended:
             guard proposal.deposit.sum > .zero, proposal.deposit.refund != .none else { return [] }
-            return [Next("claims", at: nil, "depositors may claim what comes back")]
+            return [Next("claims", at: nil, "depositors can claim their refunds")]
         }
     }
 }

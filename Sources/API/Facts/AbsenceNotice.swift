@@ -35,30 +35,30 @@ public struct AbsenceNotice: Hashable, Sendable {
             self.init(jail, since: since, dates)
         case .leaving:
             self.init(
-                reason: .leaving, message: "its operator has taken it out", advice: nil,
+                reason: .leaving, message: "its operator has retired it", advice: nil,
                 isActionable: false)
         case .withoutStake:
             self.init(
                 reason: .withoutStake,
-                message: "its operator has no stake of its own with it, so that none counts",
-                advice: "its operator delegates some to it: "
-                    + "althing stake delegate VALIDATOR AMOUNT --from NAME",
+                message: "it has no self-bond, so none of its stake counts",
+                advice: "add a self-bond from the operator account: althing stake delegate "
+                    + "VALIDATOR AMOUNT --from NAME",
                 isActionable: true)
         case .outweighed(let seats, let least):
             let amount = { chain.amountText(Amount($0)) }
             let rest = view.counted < view.weight ? " so far, of \(amount(view.weight))" : ""
             self.init(
                 reason: .outweighed,
-                message: "the \(seats) seats go to validators with at least \(amount(least)), "
-                    + "and here \(amount(view.counted)) count" + rest,
-                advice: "more stake gets it in, its own or others': "
-                    + "althing stake delegate VALIDATOR AMOUNT --from NAME",
+                message: "the \(seats) seats require at least \(amount(least)), and its active "
+                    + "stake is \(amount(view.counted))" + rest,
+                advice: "add self-bond or delegations: althing stake delegate VALIDATOR AMOUNT "
+                    + "--from NAME",
                 isActionable: true)
         case .postponed:
             self.init(
                 reason: .postponed,
-                message: "those who join at one election get less than a third of the power "
-                    + "together, and others came first",
+                message: "new validators are limited to less than a third of the voting power per "
+                    + "election, and others ranked higher",
                 advice: nil, isActionable: false)
         }
     }
@@ -67,15 +67,15 @@ public struct AbsenceNotice: Hashable, Sendable {
         let start = since.map { " since \(TimeText.print(dates.date(of: $0)))" } ?? ""
         let command =
             switch jail.reason {
-            case .downtime: "its operator can end the jail: althing validator unjail"
+            case .downtime: "the operator can unjail it: althing validator unjail"
             case .equivocation:
-                "its operator can give it a new key (`validator rotate-key`) and then end the "
-                    + "jail: althing validator unjail"
+                "the operator can run `validator rotate-key` and then unjail it: althing "
+                    + "validator unjail"
             }
         let isOver = dates.isPast(jail.until)
         self.init(
             reason: .jailed, message: "jailed for \(jail.reason.name)" + start,
-            advice: (isOver ? "now " : "from \(TimeText.print(dates.date(of: jail.until))) on ")
+            advice: (isOver ? "now " : "from \(TimeText.print(dates.date(of: jail.until))), ")
                 + command,
             isActionable: isOver)
     }

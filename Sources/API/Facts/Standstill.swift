@@ -54,10 +54,12 @@ public struct Standstill: Hashable, Sendable {
         guard let presence, presence.totalPower > 0 else { return "no block for \(seconds)" }
         let share = UInt128(presence.power) * 100 / UInt128(presence.totalPower)
         guard 3 * UInt128(presence.power) <= 2 * UInt128(presence.totalPower) else {
-            return "no block for \(seconds), though \(share) % of the power is here"
+            return "no block for \(seconds), although \(share) % of the voting power is online"
         }
-        var text = "no block for \(seconds): \(share) % of the power is here, more than two thirds "
-        text += "are needed"
+        var text =
+            "no block for \(seconds): \(share) % of the voting power is online, but more than two "
+            + "thirds "
+        text += "is required"
         guard !presence.missing.isEmpty else { return text }
         text += "; missing: "
         text += presence.missing.prefix(Standstill.namedMax).map(\.moniker).joined(separator: ", ")

@@ -32,7 +32,7 @@ public struct BuildJSON: Codable, Sendable {
         let memo = String(decoding: transaction.memo, as: UTF8.self)
         text =
             transaction.actions.flatMap { sentences.lines(ActionJSON($0, chain)) }
-            + (memo.isEmpty ? [] : ["Add the note “\(sentences.line(memo))”."]) + [
+            + (memo.isEmpty ? [] : ["Add the memo “\(sentences.line(memo))”."]) + [
                 "Pay a fee of at most \(chain.amountText(transaction.maxFee))\(payer ?? "")."
             ]
         sequence = Digits(transaction.sequence)

@@ -80,7 +80,7 @@ public struct TransactionIntent: Sendable {
         let fields = try AnyJSON.fields(of: bytes, known: known)
         // Of a number that is too large the library does not say where it stands.
         if case .number(let lane)? = fields["lane"], lane > Decimal(UInt16.max) {
-            throw IntentProblem("lane", "it is at most \(UInt16.max)")
+            throw IntentProblem("lane", "must be at most \(UInt16.max)")
         }
         let intent: IntentJSON = try readIntent(json(AnyJSON.object(fields).completed))
         sender = try chain.address(intent.sender, "sender")
@@ -92,7 +92,7 @@ public struct TransactionIntent: Sendable {
         rightsVersion = intent.rightsVersion?.value
         memo = Array((intent.memo ?? "").utf8)
         guard memo.count <= Limits.memoBytesMax else {
-            throw IntentProblem("memo", "it has more than \(Limits.memoBytesMax) bytes")
+            throw IntentProblem("memo", "exceeds \(Limits.memoBytesMax) bytes")
         }
         guard (1...Limits.transactionActionsMax).contains(intent.actions.items.count) else {
             throw IntentProblem("actions", "1 to \(Limits.transactionActionsMax) are allowed")
@@ -127,9 +127,9 @@ extension Action {
             return try Action(decoding: encoded())
         } catch .lengthOutOfBounds(let length, let limit) {
             throw IntentProblem(
-                "", "a text or a list in it has a length of \(length); \(limit) are allowed")
+                "", "a string or list has length \(length); the limit is \(limit)")
         } catch {
-            throw IntentProblem("", "a value in it is not allowed")
+            throw IntentProblem("", "contains an invalid value")
         }
     }
 }
@@ -143,20 +143,20 @@ extension AnyJSON {
         AnyJSON]
     {
         guard depth(of: bytes) <= depthMax else {
-            throw IntentProblem("", "there are too many objects within one another")
+            throw IntentProblem("", "nested too deeply")
         }
         guard let written: AnyJSON = try? readIntent(bytes) else {
-            throw IntentProblem("", "it cannot be read as JSON")
+            throw IntentProblem("", "invalid JSON")
         }
         guard case .object(let fields) = written else {
-            throw IntentProblem("", "an object is expected")
+            throw IntentProblem("", "expected an object")
         }
         if let name = fields.keys.sorted().first(where: { !known.contains($0) }) {
             throw IntentProblem(
-                name, "there is no such field; there are \(known.joined(separator: ", "))")
+                name, "unknown field; expected one of \(known.joined(separator: ", "))")
         }
         if let name = known.first(where: { fields[$0] == .null }) {
-            throw IntentProblem(name, "it is null; give it a value, or leave it out")
+            throw IntentProblem(name, "must not be null; set a value or omit the field")
         }
         return fields
     }
@@ -216,7 +216,7 @@ extension AnyJSON {
         case (.object(let fields), .object(let others)):
             for (name, value) in fields.sorted(by: { $0.key < $1.key }) {
                 guard let other = others[name] else {
-                    return IntentProblem(name, "there is no such field here")
+                    return IntentProblem(name, "unknown field")
                 }
                 if let problem = value.difference(from: other) { return problem.within(name) }
             }
@@ -232,7 +232,9 @@ extension AnyJSON {
             // Addresses may be written in capitals, and numbers as texts.
             guard plain.lowercased() != other.plain.lowercased() else { return nil }
             return IntentProblem(
-                "", "`\(plain)` does not fit the other fields, which say `\(other.plain)`")
+                "",
+                "`\(plain)` is inconsistent with the other fields, which imply "
+                    + "`\(other.plain)`")
         }
     }
 }

@@ -20,10 +20,10 @@ public struct IntentProblem: Error, Hashable, Sendable {
         case .keyNotFound(let key, let context):
             self.init(context.codingPath + [key], "the field is missing")
         case .typeMismatch(let type, let context), .valueNotFound(let type, let context):
-            self.init(context.codingPath, "\(IntentProblem.name(of: type)) is expected")
+            self.init(context.codingPath, "expected \(IntentProblem.name(of: type))")
         // The text was read as JSON before, so that only a number can be wrong here.
         case .dataCorrupted(let context) where context.codingPath.isEmpty:
-            self.init("", "a number in it is below zero or too large")
+            self.init("", "a number is negative or too large")
         case .dataCorrupted(let context):
             self.init(context.codingPath, context.debugDescription)
         @unknown default: self.init("", "it cannot be read")
@@ -32,7 +32,7 @@ public struct IntentProblem: Error, Hashable, Sendable {
 
     private static func name(of type: any Any.Type) -> String {
         switch type {
-        case is String.Type: "a text"
+        case is String.Type: "a string"
         case is Bool.Type: "true or false"
         case is any FixedWidthInteger.Type: "a number"
         case is any Collection.Type: "a list"

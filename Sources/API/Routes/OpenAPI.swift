@@ -11,7 +11,7 @@ public enum OpenAPI {
             "openapi": "3.1.0",
             "info": [
                 "title": "Althing", "version": .text(StatusJSON.interface),
-                "summary": "What a node of the chain answers.",
+                "summary": "The HTTP API of an Althing node.",
             ],
             "paths": .object(written), "components": ["schemas": .object(book.components)],
         ]
@@ -73,11 +73,13 @@ public enum OpenAPI {
             grouping: ProblemKind.ofAnyRequest + route.problems, by: \.status)
         let plain = book.schema(of: ProblemJSON.self)
         for (status, kinds) in problems where responses[String(status)] == nil {
-            let codes = kinds.map { $0.code == "*" ? "a code of pool or ledger" : "`\($0.code)`" }
+            let codes = kinds.map {
+                $0.code == "*" ? "a mempool or ledger error code" : "`\($0.code)`"
+            }
             let schema = route.isOfState && status == 404 ? book.withProof(plain) : plain
             responses[String(status)] = problem(codes.joined(separator: ", "), schema)
         }
-        responses["default"] = problem("Any other problem.", plain)
+        responses["default"] = problem("Any other error.", plain)
         return responses
     }
 

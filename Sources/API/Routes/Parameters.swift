@@ -36,84 +36,83 @@ extension Parameter {
     static func page(_ cursor: String = "number") -> [Parameter] {
         [
             Parameter(
-                "limit", "How many items a page has at most.",
+                "limit", "Maximum number of items per page.",
                 [
                     "type": "integer", "minimum": 1,
                     "maximum": .number(Decimal(RequestLimits.pageItemsMax)),
                 ]),
             Parameter(
-                "cursor", "`next` of the page before.",
+                "cursor", "The `next` value of the previous page.",
                 cursor == "number" ? number : ["type": "string", "format": .text(cursor)]),
         ]
     }
 
-    static let account = text("address", "An account's address.", format: "address")
+    static let account = text("address", "Account address.", format: "address")
     static let key = Parameter(
         "key", "A public key: `HEX` for Ed25519, `p256:HEX` or `passkey:HEX`.",
         ["type": "string", "pattern": "^((ed25519:)?|(p256|passkey):0[23])[0-9a-f]{64}$"])
     static let table = Parameter(
-        "table", "A table's number.", ["type": "integer", "minimum": 0, "maximum": 255])
-    static let proposal = number("id", "A proposal's number.")
-    static let root = text("root", "The root of a document.", format: "hash")
+        "table", "Table number.", ["type": "integer", "minimum": 0, "maximum": 255])
+    static let proposal = number("id", "Proposal ID.")
+    static let root = text("root", "Document root.", format: "hash")
     /// Anybody can propose the root of another's document with a wrong length.
-    static let length = number("length", "Its length in bytes.")
+    static let length = number("length", "Document length in bytes.")
 
     static let validator = text(
-        "id", "The index of its seat, its consensus key, or its operator's address.",
+        "id", "Seat index, consensus key or operator address.",
         format: "validator")
     static let voter = text(
-        "voter", "Adds to each proposal, as `mine`, what this account could do and did.",
+        "voter", "Adds this account's voting power and ballot to each proposal, as `mine`.",
         format: "address")
     static let historyKind = Parameter(
-        "kind", "Only such things.", choice(HistoryKind.allCases.map(\.rawValue)))
+        "kind", "Filter by kind.", choice(HistoryKind.allCases.map(\.rawValue)))
     static let query = Parameter(
-        "q", "What to look for.",
+        "q", "Search query.",
         [
             "type": "string", "pattern": "[^ \\t\\r\\n]",
             "maxLength": .number(Decimal(RequestLimits.queryMax)),
         ],
         isRequired: true)
     static let epochs = Parameter(
-        "limit", "How many epochs the answer has at most.",
+        "limit", "Maximum number of epochs to return.",
         [
             "type": "integer", "minimum": 1,
             "maximum": .number(Decimal(EpochProofs.countMax)),
         ])
     static let at = Parameter(
-        "at", "The height of the block after which the answer was so.",
+        "at", "Query the state after the block at this height.",
         ["type": "string", "pattern": "^[1-9][0-9]{0,18}$"])
     static let proof = Parameter(
-        "proof", "`1` for the records that the answer was made of, with their proofs.",
+        "proof", "`1` returns the underlying state records with Merkle proofs.",
         choice(["0", "1"]))
 
     static let status = Parameter(
-        "status", "Only proposals with this status.", choice(ProposalStatus.allCases.map(\.name)))
+        "status", "Filter by proposal status.", choice(ProposalStatus.allCases.map(\.name)))
     static let now = Parameter(
-        "now", "`1` for what it would do over the present state, not the stored answer.",
+        "now", "`1` simulates against the current state instead of returning the stored result.",
         choice(["0", "1"]))
     static let wait = Parameter(
-        "wait", "`final` answers when the transaction is final.", choice(["none", "final"]))
+        "wait", "`final` waits until the transaction is finalized.", choice(["none", "final"]))
     static let timeout = Parameter(
-        "timeout", "For how many milliseconds `wait=final` waits.",
+        "timeout", "Timeout for `wait=final`, in milliseconds.",
         [
             "type": "integer", "minimum": 1,
             "maximum": .number(Decimal(RequestLimits.waitMillisecondsMax)),
             "default": .number(Decimal(RequestLimits.waitMillisecondsStandard)),
         ])
-    static let verbose = text("verbose", "Says why, whatever its value.")
+    static let verbose = text("verbose", "If present, includes the individual checks.")
     static let since = Parameter(
-        "since", "What happened behind this place: a height, or `height.position`.", Cursor.schema)
+        "since", "Return events after this cursor: a height, or `height.position`.", Cursor.schema)
     static let behind = Parameter(
         "behind",
-        "How many blocks that it missed a client wants to hear of; where there are more it is told "
-            + "of the gap.",
+        "Maximum number of missed blocks to replay; a larger gap is reported instead.",
         [
             "type": "integer", "minimum": 1,
             "maximum": .number(Decimal(RequestLimits.behindMax)),
         ])
     static let topics = text(
         "topics",
-        "What to tell, with commas between: "
+        "Comma-separated topics: "
             + StreamTopic.allCases.map { "`\($0.rawValue)`" }.joined(separator: ", ")
-            + ". Without it blocks alone.", format: "topics")
+            + ". The default is blocks.", format: "topics")
 }

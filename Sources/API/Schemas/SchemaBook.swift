@@ -111,7 +111,7 @@ final class FieldReader: Decoder {
     func singleValueContainer() throws -> any SingleValueDecodingContainer { throw unexpected }
 
     private var unexpected: DecodingError {
-        .dataCorrupted(.init(codingPath: [], debugDescription: "it is no object"))
+        .dataCorrupted(.init(codingPath: [], debugDescription: "not an object"))
     }
 
     static func sample<Value: Decodable>(of type: Value.Type) throws -> Value {

@@ -69,7 +69,7 @@ extension NumberForm {
         let digits = book.describesRequest ? "^[0-9]{1,20}$" : "^[0-9]{16,20}$"
         return book.component("Number") {
             [
-                "description": "A whole number: from 2^53 on as a text of its digits.",
+                "description": "An integer, encoded as a decimal string from 2^53 upward.",
                 "anyOf": [
                     ["type": "integer", "minimum": 0],
                     ["type": "string", "pattern": .text(digits)],

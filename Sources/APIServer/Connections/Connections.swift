@@ -62,10 +62,10 @@ final class Connections: Sendable {
         let (count, refused) = state.withLock { ($0.table.count, $0.refusedCount) }
         return [
             .gauge(
-                "api_connections", "Connections of clients that are open.", MetricValue(count)),
-            .gauge("api_connections_max", "How many may be.", MetricValue(countMax)),
+                "api_connections", "Open client connections.", MetricValue(count)),
+            .gauge("api_connections_max", "Maximum client connections.", MetricValue(countMax)),
             .counter(
-                "api_connections_refused_total", "Connections that there was no place for.",
+                "api_connections_refused_total", "Connections refused at the limit.",
                 MetricValue(refused)),
         ]
     }

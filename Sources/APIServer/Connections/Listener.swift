@@ -61,7 +61,7 @@ struct Listener: Sendable {
         } catch let error where error is IOError || error is SocketAddressError {
             throw ServerError.cannotListen(host: host, port: port, reason: "\(error)")
         } catch is SocketAddressError.UnknownHost {
-            throw ServerError.cannotListen(host: host, port: port, reason: "no such host is known")
+            throw ServerError.cannotListen(host: host, port: port, reason: "unknown host")
         }
     }
 

@@ -63,14 +63,14 @@ final class Gate: Sendable {
         guard hosts.allows(request.head.authority) else {
             throw Problem(
                 .badHost,
-                "This node does not answer for the host that the request names.",
-                hint: "Use its address, or add the name to api.hosts in althing.toml.")
+                "The requested host name is not allowed.",
+                hint: "Use the node's IP address, or add the name to api.hosts in althing.toml.")
         }
         guard limiter.withLock({ $0.takeRequest(from: context.client, at: now) }) else {
             throw Problem(
                 .rateLimited,
-                "This address asks more often than the node allows.",
-                hint: "Send many transactions in one request to /v1/txs/batch.")
+                "Rate limit exceeded.",
+                hint: "Use /v1/txs/batch to send many transactions in one request.")
         }
     }
 
@@ -91,7 +91,7 @@ final class Gate: Sendable {
         guard limiter.withLock({ $0.openStream(from: client, at: now) }) else {
             throw Problem(
                 .tooManyStreams,
-                "This address has \(RateLimiter.streamsMax) open streams, the most allowed.")
+                "This address has reached the limit of \(RateLimiter.streamsMax) open streams.")
         }
     }
 
@@ -113,12 +113,12 @@ final class Gate: Sendable {
         }
         return [
             MetricFamily(
-                name: "api_requests_total", help: "Requests answered, by class of status.",
+                name: "api_requests_total", help: "Requests served, by status class.",
                 content: .counter(samples)),
             .counter(
-                "api_transactions_submitted_total", "Transactions handed in through the API.",
+                "api_transactions_submitted_total", "Transactions submitted through the API.",
                 MetricValue(counts.submitted)),
-            .gauge("api_streams", "Event streams that are open.", MetricValue(streams)),
+            .gauge("api_streams", "Open event streams.", MetricValue(streams)),
         ]
     }
 }

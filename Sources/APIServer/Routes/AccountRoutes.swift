@@ -100,8 +100,8 @@ extension Handlers {
         } catch {
             throw .badParameter(
                 name,
-                "This is no address of this chain, which begins with "
-                    + "\(node.chain.addressPrefix)1 and ends with a checksum.")
+                "Invalid address: expected the prefix \(node.chain.addressPrefix)1 and a valid "
+                    + "checksum.")
         }
     }
 

@@ -45,11 +45,11 @@ extension Handlers {
             let oldest = await node.oldestHeight()
             if height > .genesis, height < oldest {
                 throw Problem(
-                    .blockPruned, "The block of height \(height) is no longer kept.",
-                    hint: "This node has the blocks from \(oldest) on; ask an archive.",
+                    .blockPruned, "Block \(height) has been pruned.",
+                    hint: "This node has blocks from \(oldest) onward. Use an archive node.",
                     details: ["oldestHeight": oldest.description])
             }
-            throw Problem(.blockNotFound, "There is no final block \(height).")
+            throw Problem(.blockNotFound, "There is no finalized block \(height).")
         }
         let power = await finalizingPower(of: block)
         // `latest` is soon another block, and a height is one of the next chain, too.
@@ -74,10 +74,10 @@ extension Handlers {
         if id == "latest" { return await head() }
         if let height = UInt64(decimal: id) { return Height(height) }
         guard let hash = Digest(hex: id) else {
-            throw .badParameter("id", "A block is a height, a hash, or `latest`.")
+            throw .badParameter("id", "Specify a block by height, hash or `latest`.")
         }
         guard let height = await node.heightOfBlock(hash) else {
-            throw Problem(.blockNotFound, "There is no final block with this hash.")
+            throw Problem(.blockNotFound, "There is no finalized block with this hash.")
         }
         return height
     }
@@ -96,8 +96,8 @@ extension Handlers {
         let since = try query.cursor() ?? start
         guard since >= start || oldest == Height(1) else {
             throw Problem(
-                .eventsPruned, "The events before block \(oldest) are no longer kept.",
-                hint: "Begin with \(oldest), or ask an archive.",
+                .eventsPruned, "Events before block \(oldest) have been pruned.",
+                hint: "Start at \(oldest), or use an archive node.",
                 details: ["oldestHeight": oldest.description])
         }
         var items: [PlacedEventJSON] = []

@@ -19,7 +19,8 @@ extension Handlers {
                 throw Problem(
                     .malformedIntent,
                     error.place.isEmpty ? error.detail : "\(error.place): \(error.detail)",
-                    hint: "The manual shows an example; actions have the form of /v1/txs.",
+                    hint: "Actions have the same format as in /v1/txs. See the manual for an "
+                        + "example.",
                     details: ["place": error.place])
             }
         }

@@ -53,7 +53,7 @@ extension Handlers {
         _ query: Query, _ context: APIContext
     ) async throws -> Page<StorageEntryJSON> {
         guard let table = UInt8(exactly: try context.number("table")) else {
-            throw Problem.badParameter("table", "A table's number is at most 255.")
+            throw Problem.badParameter("table", "A table number must be at most 255.")
         }
         let size = try query.pageSize()
         let last = try query.text("cursor").map { text in
@@ -79,7 +79,7 @@ extension Handlers {
         let caller = try query.caller.map { try address("caller", $0.text) }
         guard let method = await interface(of: view, context, over: state)?[query.method] else {
             throw Problem(
-                .methodNotFound, "The contract describes no such method.",
+                .methodNotFound, "The contract has no such method.",
                 hint: "Its methods are at /v1/contracts/ADDRESS.")
         }
         let terms = CallTerms(

@@ -34,8 +34,8 @@ extension Handlers {
                 limit: DocumentChunk.encodedBytesMax, within: bodyTime, context)
             guard let chunk = try? DocumentChunk(decoding: Array(body.readableBytesView)) else {
                 throw Problem(
-                    .malformedChunk, "The body is no chunk of a document.",
-                    hint: "Send its bytes and then the list of its siblings, in BCS.")
+                    .malformedChunk, "The body is not a document chunk.",
+                    hint: "Send the chunk's bytes followed by its Merkle siblings, in BCS.")
             }
             let document = try await document(context)
             if let fault = await node.documents.take(chunk, index, document) {
@@ -80,24 +80,24 @@ extension Handlers {
         switch fault {
         case .unknown:
             return Problem(
-                .documentNotFound, "No proposal in this node's final state has this document.",
-                hint: "A document is sent after its proposal is final.")
+                .documentNotFound, "No finalized proposal on this node references this document.",
+                hint: "Upload documents after the proposal is finalized.")
         case .refused:
             return Problem(
-                .documentRefused, "This node's operator refuses the document.",
-                hint: "Ask another node.")
+                .documentRefused, "This node's operator has blocked the document.",
+                hint: "Use another node.")
         case .incomplete(let document):
             let text = await node.documents.holding(document).text(chunks: document.chunkCount)
             return Problem(
-                .documentIncomplete, "This node has not all of the document: \(text).",
-                hint: "Try again later, or ask its proposer to send it again.")
+                .documentIncomplete, "This node does not have the complete document: \(text).",
+                hint: "Try again later, or ask the proposer to upload it again.")
         case .wrongChunk:
             return Problem(
-                .wrongChunk, "The document has another chunk at this index, or none.",
-                hint: "Send the file that was proposed.")
+                .wrongChunk, "The chunk does not match the document at this index.",
+                hint: "Upload the file that was attached to the proposal.")
         case .noRoom:
             return Problem(
-                .noRoomForDocument, "This node has no room for the document now.",
+                .noRoomForDocument, "This node currently has no space for the document.",
                 hint: "Try again in a minute, or use another node.")
         }
     }

@@ -87,7 +87,7 @@ extension Handlers {
                 id.revision <= parameters.revision
             else {
                 throw Problem(
-                    .parameterNotFound, "There is no parameter of this name.",
+                    .parameterNotFound, "Unknown parameter.",
                     hint: "The names are at /v1/gov/params.")
             }
             return ParameterJSON(id, of: parameters, node.chain)
@@ -102,7 +102,7 @@ extension Handlers {
         if let name = query.text("status") {
             guard let named = ProposalStatus(name: name) else {
                 let names = ProposalStatus.allCases.map(\.name).joined(separator: ", ")
-                throw Problem.badParameter("status", "A status is one of \(names).")
+                throw Problem.badParameter("status", "The status must be one of \(names).")
             }
             status = named
         }

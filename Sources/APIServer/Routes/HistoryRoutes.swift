@@ -48,7 +48,7 @@ extension Handlers {
         let name = query.text("kind") ?? HistoryKind.all.rawValue
         guard let kind = HistoryKind(rawValue: name) else {
             let names = HistoryKind.allCases.map(\.rawValue).joined(separator: ", ")
-            throw Problem.badParameter("kind", "A kind is one of \(names).")
+            throw Problem.badParameter("kind", "The kind must be one of \(names).")
         }
         let found = await node.history(
             HistoryQuestion(

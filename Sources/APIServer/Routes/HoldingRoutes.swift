@@ -16,7 +16,7 @@ extension Handlers {
             guard let view = Queries.stream(id, at: now, over: state) else {
                 throw Problem(
                     .streamNotFound, "There is no stream \(id).",
-                    hint: "One that is paid or recalled is in the events alone.")
+                    hint: "Fully paid and recalled streams only appear in events.")
             }
             return json(view, over: state)
         }
@@ -30,7 +30,7 @@ extension Handlers {
             guard let view else {
                 throw Problem(
                     .assetNotFound, "There is no such asset.",
-                    hint: "Name its number or its symbol; all are at /v1/assets.")
+                    hint: "Use an asset ID or symbol from /v1/assets.")
             }
             return AssetViewJSON(view, node.chain)
         }

@@ -30,7 +30,7 @@ extension Problem {
         case .forgotten(let oldest):
             self.init(
                 .epochProofPruned, "This node cannot prove epochs before \(oldest).",
-                hint: "Begin with a checkpoint, or ask another node.",
+                hint: "Start from a checkpoint, or use another node.",
                 details: ["oldestEpoch": oldest.description])
         }
     }

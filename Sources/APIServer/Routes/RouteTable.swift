@@ -76,8 +76,8 @@ extension Problem {
         let name = String(name.prefix(64))
         let names = known.sorted().joined(separator: ", ")
         return Problem(
-            .unknownParameter, "There is no parameter `\(name)` here.",
-            hint: known.isEmpty ? "This path takes none." : "This path takes \(names).",
+            .unknownParameter, "Unknown query parameter `\(name)`.",
+            hint: known.isEmpty ? "This route takes no parameters." : "This route takes \(names).",
             details: ["parameter": name])
     }
 }

@@ -17,7 +17,7 @@ extension Handlers {
                 given.unicodeScalars.count <= RequestLimits.queryMax
             else {
                 throw Problem.badParameter(
-                    "q", "q is what to look for, in 1 to \(RequestLimits.queryMax) characters.")
+                    "q", "q must have 1 to \(RequestLimits.queryMax) characters.")
             }
             guard !text.isEmpty else { return SearchJSON([]) }
             let state = await node.state()
@@ -81,7 +81,7 @@ extension Handlers {
         }
         let state = await node.state()
         if Queries.image(digest, over: state) != nil {
-            return [FoundJSON(type: "code", id: digest.hex, title: "Code of contracts")]
+            return [FoundJSON(type: "code", id: digest.hex, title: "Contract code")]
         }
         let key = PublicKey(digest.bytes)
         guard let record = Queries.validator(key: key, over: state) else { return [] }

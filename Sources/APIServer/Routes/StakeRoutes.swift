@@ -40,7 +40,7 @@ extension Handlers {
         let id = try escrowID("id", context.parameter("id"))
         guard let found = StakeQueries.escrow(id, over: await node.state()) else {
             throw Problem(
-                .escrowNotFound, "Nothing is held under this number.",
+                .escrowNotFound, "There is no escrow with this ID.",
                 hint: "See /v1/staking/escrows.")
         }
         return EscrowJSON(found, node.chain, await dates())
@@ -48,7 +48,7 @@ extension Handlers {
 
     private func escrowID(_ name: String, _ text: String) throws(Problem) -> EscrowID {
         guard let number = UInt64(decimal: text) else {
-            throw .badParameter(name, "The number of an escrow is a decimal number.")
+            throw .badParameter(name, "An escrow ID must be a decimal number.")
         }
         return EscrowID(number)
     }

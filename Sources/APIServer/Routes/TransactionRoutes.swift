@@ -48,9 +48,9 @@ extension Handlers {
         if let departure { throw Problem(departure: departure, node.chain, await dates()) }
         let oldest = await node.oldestHeight()
         let isPruned = oldest > Height(1)
-        let older = "It may be in a block before \(oldest), which only an archive has. Or it"
+        let older = "It may be in a pruned block before \(oldest); try an archive node. Or it"
         throw Problem(
-            .transactionNotFound, "This node knows no transaction of this hash.",
+            .transactionNotFound, "Transaction not found on this node.",
             hint: (isPruned ? older : "It")
                 + " may not have reached this node. Resubmitting the same transaction is safe, "
                 + "but a new one could pay twice.",
@@ -93,7 +93,7 @@ extension Handlers {
         // Who waits is written down before the transaction can become final.
         guard let waiter = feed.wait(for: transaction.id) else {
             throw Problem(
-                .tooManyWaiting, "Too many requests wait for transactions.",
+                .tooManyWaiting, "Too many requests are waiting for transactions.",
                 hint: "Send it without wait=final.")
         }
         defer { feed.stopWaiting(for: transaction.id, waiter.id) }
@@ -105,7 +105,7 @@ extension Handlers {
             throw Problem(
                 .transactionTimeout,
                 "The transaction was not final within \(timeout) ms. It may still become final.",
-                hint: "Ask for /v1/txs/\(transaction.id.hex).",
+                hint: "Poll /v1/txs/\(transaction.id.hex).",
                 details: ["hash": transaction.id.hex])
         }
         return jsonResponse(final)
@@ -115,7 +115,7 @@ extension Handlers {
         switch query.text("wait") {
         case nil, "none": false
         case "final": true
-        case .some: throw .badParameter("wait", "wait is none or final.")
+        case .some: throw .badParameter("wait", "wait must be none or final.")
         }
     }
 
@@ -243,7 +243,7 @@ extension Handlers {
             for _ in 0..<count { transactions.append(try SignedTransaction(from: &reader)) }
             try reader.finish()
         } catch {
-            let place = transactions.count < count ? " from index \(transactions.count) on" : ""
+            let place = transactions.count < count ? " at index \(transactions.count)" : ""
             throw Problem(
                 malformed: "a list of signed transactions" + place, .malformedBatch, error)
         }

@@ -27,9 +27,9 @@ extension Handlers {
         let agreed = rights.agreed.flatMap { $0.isStopped ? nil : $0.at }
         return [("signers", rights.planned?.at), ("guardians", agreed)].compactMap { who, time in
             time.map {
-                "The \(who) of this account change who controls it on "
-                    + "\(TimeText.print(dates.date(of: $0))). If you did not ask for that, stop it "
-                    + "(`althing account stop`) and call your guardians."
+                "This account's \(who) have scheduled a key change for "
+                    + "\(TimeText.print(dates.date(of: $0))). If you did not request it, "
+                    + "cancel it with `althing account stop` and contact your guardians."
             }
         }
     }
@@ -51,8 +51,8 @@ extension Handlers {
             }
         }
         return paid.sorted().filter { Queries.contract($0, over: state) != nil }.map {
-            "\($0.text(prefix: node.chain.addressPrefix)) is a contract. Most contracts never give "
-                + "back what they get without a call: pay it with a call instead."
+            "\($0.text(prefix: node.chain.addressPrefix)) is a smart contract. Tokens sent to a "
+                + "contract directly are usually lost: attach the payment to a call instead."
         }
     }
 }

@@ -27,12 +27,12 @@ extension Problem {
         switch absence {
         case .pruned(let oldest):
             self.init(
-                .statePruned, "The state after this block is no longer kept.",
-                hint: "Ask for a newer one, or ask another node.",
+                .statePruned, "The state at this height has been pruned.",
+                hint: "Use a more recent height, or another node.",
                 details: ["oldestHeight": oldest.description])
         case .notFinal(let newest):
             self.init(
-                .blockNotFound, "This block is not final here; the newest is \(newest).",
+                .blockNotFound, "This node has not finalized that block; its latest is \(newest).",
                 details: ["newestHeight": newest.description])
         }
     }

@@ -69,7 +69,7 @@ extension Query {
     fileprivate func height(_ name: String) throws(Problem) -> Height? {
         guard let text = text(name) else { return nil }
         guard let height = UInt64(decimal: text), height > 0 else {
-            throw .badParameter(name, "A height is a whole number from 1 on.")
+            throw .badParameter(name, "The height must be a positive integer.")
         }
         return Height(height)
     }

@@ -31,7 +31,8 @@ public struct Asset: CanonicalCodable, Hashable, Sendable {
             let first = symbol.utf8.first, isLowercaseLetter(first),
             symbol.utf8.allSatisfy({ isLowercaseLetter($0) || isDigit($0) })
         else {
-            return "the symbol is a letter and letters or digits, lower-case, 2 to 12 of them"
+            return "the symbol must be 2 to 12 lower-case letters or digits, starting with a "
+                + "letter"
         }
         guard decimals <= Asset.decimalsMax else {
             return "at most \(Asset.decimalsMax) decimals are allowed, not \(decimals)"

@@ -87,7 +87,7 @@ extension Genesis {
             ("authorities", authorities.count),
         ]
         for (name, count) in lists where count > 0 {
-            problems.add(name, "must be empty: the state that is continued has them")
+            problems.add(name, "must be empty: these come from the continued state")
         }
         if (try? validatorSet()) == nil {
             problems.add("continues.seats", "must have distinct, valid keys with power")

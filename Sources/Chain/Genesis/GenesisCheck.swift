@@ -41,15 +41,15 @@ extension Genesis {
         for (index, account) in accounts.enumerated() {
             let path = "accounts[\(index)]"
             if let first = addresses.insert(account.address, at: index) {
-                problems.add("\(path).address", "is that of accounts[\(first)]")
+                problems.add("\(path).address", "duplicates that of accounts[\(first)]")
             }
             if modules.contains(account.address) {
-                problems.add("\(path).address", "belongs to the ledger itself")
+                problems.add("\(path).address", "is a reserved module account")
             }
             problems += balanceProblems(of: account.balances, at: "\(path).balances")
             guard let name = account.name else { continue }
             if kind != .development {
-                problems.add("\(path).name", "only a dev genesis names accounts")
+                problems.add("\(path).name", "account names are only allowed in a dev genesis")
             }
             if !isPlainText(name, bytesMax: GenesisAccount.nameBytesMax) {
                 problems.add(
@@ -58,7 +58,7 @@ extension Genesis {
                         + "no control characters")
             }
             if let first = names.insert(name, at: index) {
-                problems.add("\(path).name", "is that of accounts[\(first)]")
+                problems.add("\(path).name", "duplicates that of accounts[\(first)]")
             }
         }
         if accounts.count > Genesis.accountsMax {
@@ -79,20 +79,20 @@ extension Genesis {
             let (path, signers) = ("accounts[\(index)].authority", authority.custody.signers)
             if revision < .two { problems.add(path, "needs version \(Revision.two.name)") }
             if operators.contains(authority.address) {
-                problems.add(path, "an operator begins with the key of its entry")
+                problems.add(path, "an operator must start with the key in its entry")
             }
             if !signers.isWellFormed {
                 problems.add(
                     path,
-                    "must have 1 to \(Authority.keysMax) different keys with weights above 0, "
-                        + "and a threshold from 1 to their sum")
+                    "must have 1 to \(Authority.keysMax) distinct keys with positive weights, and "
+                        + "a threshold from 1 to their total weight")
             }
             // Nobody signs along here, so a mistyped key has to show otherwise.
             for (place, signer) in signers.keys.enumerated() where !signer.key.isUsable {
-                problems.add("\(path).keys[\(place)]", "is no key that anybody can sign with")
+                problems.add("\(path).keys[\(place)]", "is not a valid public key")
             }
             if signers.isWellFormed, authority.custody.hasPasskeysAlone {
-                problems.add(path, "needs guardians, or enough keys that are no passkeys")
+                problems.add(path, "needs guardians, or enough keys that are not passkeys")
             }
             guard let guardians = authority.custody.guardians,
                 !guardians.isWellFormed(for: authority.address, on: kind)
@@ -100,8 +100,8 @@ extension Genesis {
             else { continue }
             problems.add(
                 "\(path).guardians",
-                "must be 2 to 8 other accounts, of which more than half are needed, with a delay "
-                    + "of 1 to 30 days")
+                "must be 2 to 8 other accounts, with a majority threshold and a delay of 1 to 30 "
+                    + "days")
         }
         return problems
     }
@@ -116,7 +116,7 @@ extension Genesis {
                 problems.add("\(path)[\(index)].asset", "there is no asset \(balance.asset)")
             }
             if assets.insert(balance.asset, at: index) != nil {
-                problems.add("\(path)[\(index)].asset", "appears for the second time")
+                problems.add("\(path)[\(index)].asset", "is a duplicate")
             }
             if balance.amount == .zero {
                 problems.add("\(path)[\(index)].amount", "is 0")
@@ -139,14 +139,14 @@ extension Genesis {
                 ("networkKey", entry.networkKey),
             ] {
                 if let first = keys.insert(key, at: index), first != index {
-                    problems.add("\(path).\(name)", "is a key of validators[\(first)] already")
+                    problems.add("\(path).\(name)", "is already a key of validators[\(first)]")
                 }
             }
             let moniker =
                 revision >= .two
                 ? ValidatorProfile.likeness(of: entry.moniker) : entry.moniker
             if let first = monikers.insert(moniker, at: index) {
-                problems.add("\(path).moniker", "is that of validators[\(first)]")
+                problems.add("\(path).moniker", "duplicates that of validators[\(first)]")
             }
             if entry.selfBond < parameters.minSelfBond {
                 problems.add(
@@ -179,16 +179,16 @@ extension Genesis {
             let path = "delegations[\(index)]"
             let pair = [delegation.delegator, delegation.validator]
             if let first = pairs.insert(pair, at: index) {
-                problems.add(path, "has the accounts of delegations[\(first)]")
+                problems.add(path, "duplicates delegations[\(first)]")
             }
             if !operators.contains(delegation.validator) {
-                problems.add("\(path).validator", "is no operator of this genesis")
+                problems.add("\(path).validator", "is not an operator in this genesis")
             }
             if delegation.delegator == delegation.validator {
                 problems.add("\(path).delegator", "an operator's own stake is its self-bond")
             }
             if modules.contains(delegation.delegator) {
-                problems.add("\(path).delegator", "belongs to the ledger itself")
+                problems.add("\(path).delegator", "is a reserved module account")
             }
             if delegation.amount < parameters.minDelegation || delegation.amount == .zero {
                 problems.add(
@@ -219,8 +219,8 @@ extension Genesis {
             guard !overflow, bond.value > most else { continue }
             problems.add(
                 "validators[\(index)].selfBond",
-                "makes \(most) count of the \(bond.value) behind the validator: with "
-                    + "delegations at most \(GenesisEntry.backingMax) times the self-bond")
+                "lets only \(most) of the \(bond.value) bonded count: total stake is limited to "
+                    + "\(GenesisEntry.backingMax) times the self-bond")
         }
         guard problems.isEmpty else { return problems }
         var total = Amount.zero

@@ -29,10 +29,11 @@ public struct ParameterProblem: Error, Hashable, Sendable, CustomStringConvertib
     /// What a genesis is refused for.
     public var message: String {
         switch rule {
-        case .unknown: "no parameter has this name"
+        case .unknown: "unknown parameter"
         case .number: "the value must be a number"
         case .ratio: "the value must be a ratio"
-        case .bounds(let value, let least, let most): "\(value) is not within \(least)...\(most)"
+        case .bounds(let value, let least, let most):
+            "\(value) is outside the range \(least)...\(most)"
         case .above(let other): "is above \(other)"
         case .aboveHalf(let other): "is above half of \(other)"
         case .aboveTwice(let other): "is above twice \(other)"

@@ -12,13 +12,13 @@ enum DescriptionCheck {
             methods.count == sizes.count
         else {
             throw .description(
-                problem: "a type is unknown or above 255 bytes, a name or label is empty, "
-                    + "bytes do not stand last, or the whole is above 4,096 bytes")
+                problem: "a type is unknown or exceeds 255 bytes, a name or label is empty, a "
+                    + "bytes field is not last, or the description exceeds 4,096 bytes")
         }
         var names: Set<String> = []
         for (method, found) in zip(methods, sizes) {
             guard names.insert(method.name).inserted else {
-                throw .description(problem: "`\(method.name)` is taken twice")
+                throw .description(problem: "`\(method.name)` is defined twice")
             }
             guard method.name.utf8.count <= Limits.Contract.nameBytesMax else {
                 throw .description(problem: "the name `\(method.name)` is too long")

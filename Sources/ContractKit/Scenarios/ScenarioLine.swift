@@ -37,7 +37,9 @@ struct ScenarioLine {
     /// Double quotes make one word of a text with spaces.
     func words() throws(UnreadableLine) -> [String] {
         let parts = call.split(separator: "\"", omittingEmptySubsequences: false)
-        guard !parts.count.isMultiple(of: 2) else { throw UnreadableLine("a quote does not end") }
+        guard !parts.count.isMultiple(of: 2) else {
+            throw UnreadableLine("the closing quote is missing")
+        }
         return parts.enumerated().flatMap { index, part in
             index.isMultiple(of: 2) ? part.split(whereSeparator: \.isWhitespace) : [part]
         }.map(String.init)

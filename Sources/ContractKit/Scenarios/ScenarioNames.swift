@@ -22,7 +22,7 @@ struct ScenarioNames {
     func address(_ word: String) throws(UnreadableLine) -> Address {
         guard let address = accounts[word] ?? (try? Address(text: word)) else {
             let known = accounts.keys.sorted().joined(separator: ", ")
-            throw UnreadableLine("`\(word)` is no account; there are \(known)")
+            throw UnreadableLine("unknown account `\(word)`; available: \(known)")
         }
         return address
     }
@@ -31,7 +31,7 @@ struct ScenarioNames {
     func tokens(_ word: String) throws(UnreadableLine) -> AssetBalance {
         let number = word.prefix { $0.isNumber || $0 == "." }
         guard !number.isEmpty, number.count < word.count else {
-            throw UnreadableLine("`\(word)` is no amount such as 5alt")
+            throw UnreadableLine("`\(word)` is not an amount such as 5alt")
         }
         let (id, asset) = try asset(String(word.dropFirst(number.count)))
         return AssetBalance(asset: id, amount: try Self.amount(String(number), of: asset))
@@ -85,7 +85,7 @@ struct ScenarioNames {
         let wanted = word == "native" ? ScenarioChain.native.symbol : word.lowercased()
         guard let found = assets.first(where: { name(of: $0.key) == wanted }) else {
             let known = assets.keys.sorted().map(name).joined(separator: ", ")
-            throw UnreadableLine("`\(word)` is no asset; there are \(known)")
+            throw UnreadableLine("unknown asset `\(word)`; available: \(known)")
         }
         return found
     }

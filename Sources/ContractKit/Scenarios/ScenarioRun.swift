@@ -48,9 +48,9 @@ struct ScenarioRun {
         }
         guard let person = ScenarioChain.people.firstIndex(of: words.first ?? "") else {
             let people = ScenarioChain.people.joined(separator: ", ")
-            throw UnreadableLine("a line begins with `later` or one of \(people)")
+            throw UnreadableLine("a line must start with `later` or one of \(people)")
         }
-        guard words.count >= 3 else { throw UnreadableLine("a call is PERSON CONTRACT METHOD") }
+        guard words.count >= 3 else { throw UnreadableLine("expected PERSON CONTRACT METHOD") }
         let key = ScenarioChain.keys[person]
         let step = try step(words[1], words[2], words[3...], by: Address(key))
         callCount += 1
@@ -83,7 +83,7 @@ struct ScenarioRun {
             return Step(actions: [.transfer(to: to, asset: tokens.asset, amount: tokens.amount)])
         case nil:
             guard let interface = contracts[verb]?.interface else {
-                throw UnreadableLine("nobody has deployed `\(verb)`")
+                throw UnreadableLine("`\(verb)` has not been deployed")
             }
             guard let method = interface[object] else {
                 let known = interface.methods.map(\.name).joined(separator: ", ")

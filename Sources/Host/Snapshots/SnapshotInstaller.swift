@@ -107,8 +107,8 @@ extension SnapshotFolder {
             try remove()
             throw .io(
                 path: path,
-                detail: "the validators have signed a state of block \(manifest.height) that is "
-                    + "forged, or of rules that this program does not know")
+                detail: "the signed state of block \(manifest.height) is forged or uses an "
+                    + "unsupported protocol version")
         }
         return true
     }

@@ -117,7 +117,7 @@ public struct SnapshotMaker<State: CommittedState, Disk: Files> {
             bytes += piles[pile].take()
         }
         guard bytes.count == sizes[range].reduce(0, +), let entries = try? StateEntry.all(in: bytes)
-        else { throw .io(path: folder.path, detail: "what was written there has changed") }
+        else { throw .io(path: folder.path, detail: "the file changed after it was written") }
         return entries.map { (StateTree.keyHash($0.key), $0) }.sorted { $0.hash < $1.hash }
     }
 
@@ -143,7 +143,9 @@ public struct SnapshotMaker<State: CommittedState, Disk: Files> {
         guard
             StateChunk(bytes: chunk.bytes, proof: chunk.proof, at: part, under: header.stateRoot)
                 != nil
-        else { throw .corrupt(path: folder.path, detail: "the values do not give the root") }
+        else {
+            throw .corrupt(path: folder.path, detail: "the entries do not match the state root")
+        }
         try folder.write(chunk, as: "\(chunk.index)")
         prefixes.append(part)
     }

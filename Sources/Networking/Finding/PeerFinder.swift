@@ -79,7 +79,7 @@ final class PeerFinder: Sendable {
                 }
             } catch {
                 logger.warning(
-                    "The UDP port cannot be opened, so peers are found over connections only.",
+                    "Cannot open the UDP port; discovering peers over TCP only.",
                     metadata: [
                         "address": "\(Network.describe(listener))",
                         "error": "\(String(cString: strerror(error.errnoCode)))",
@@ -135,9 +135,9 @@ final class PeerFinder: Sendable {
                 state.withLock { $0.translated = address }
                 logger.notice(
                     """
-                    Peers see an address on which this node does not listen, so it calls and is \
-                    not called. If a port is forwarded to it, set p2p.address; else see \
-                    p2p.listen, where [::] takes IPv6 too.
+                    Peers see this node at an address where it does not listen, so it only has \
+                    outbound connections. If you forward a port, set p2p.address. Otherwise check \
+                    p2p.listen; [::] also accepts IPv6.
                     """, metadata: ["seen": "\(address.text)"])
             case .message, .call, .hangUp: return [effect]
             }
@@ -155,9 +155,9 @@ final class PeerFinder: Sendable {
         guard isDue else { return }
         let advice =
             configuration.connections == 0
-            ? "with p2p.outboundConnections 0 it calls only p2p.peers"
-            : "see whether it reaches the network, and name a node of the chain in p2p.known"
-        logger.warning("This node has no peer.", metadata: ["advice": "\(advice)"])
+            ? "with p2p.outboundConnections 0, the node dials only p2p.peers"
+            : "check network connectivity, and add a seed node to p2p.known"
+        logger.warning("This node has no peers.", metadata: ["advice": "\(advice)"])
     }
 
     // MARK: The own address
@@ -193,7 +193,7 @@ final class PeerFinder: Sendable {
         }
         guard let sequence else { return [] }
         let texts = endpoints.map { PeerAddress($0).description }.joined(separator: ", ")
-        logger.info("Peers are told where this node listens.", metadata: ["address": "\(texts)"])
+        logger.info("Advertising this node's address.", metadata: ["address": "\(texts)"])
         let record = PeerRecord(
             key: identity.nodeKey, sequence: sequence, endpoints: endpoints,
             chain: identity.networkID, sign: identity.sign)
@@ -219,7 +219,7 @@ final class PeerFinder: Sendable {
         DispatchQueue.global(qos: .utility).async { [self] in
             let addresses = HostNames.lookUp(name)
             if state.withLock({ $0.names.found(addresses, for: name, at: .now()) }) {
-                logger.warning("A host's name cannot be looked up.", metadata: ["name": "\(name)"])
+                logger.warning("Cannot resolve a host name.", metadata: ["name": "\(name)"])
             }
             // A new record would be told to the connected peers; they get it with the next packet.
             _ = listKnown()
@@ -244,8 +244,8 @@ final class PeerFinder: Sendable {
         for address in refused {
             logger.warning(
                 """
-                A validator is not called: its address is a private one. If that is as it should \
-                be, add its range to p2p.privateNetworks.
+                Not dialing a validator at a private address. To allow it, add its range to \
+                p2p.privateNetworks.
                 """, metadata: ["address": "\(address)"])
         }
         return publish(Array(published.prefix(PeerRecord.endpointsMax)))

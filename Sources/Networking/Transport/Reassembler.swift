@@ -49,7 +49,7 @@ struct Reassembler: Sendable {
         guard total <= channels[header.channel].messageBytesMax else {
             throw .messageOversized(channel: header.channel, bytes: total)
         }
-        guard total > 0 else { throw .fragmentMalformed("a message has no bytes") }
+        guard total > 0 else { throw .fragmentMalformed("empty message") }
         try Self.checkSize(header, bytes.count, missing: total)
         let isKept = isWanted(header.channel, total)
         if header.isLast { return isKept ? Array(bytes) : nil }
@@ -74,7 +74,7 @@ struct Reassembler: Sendable {
     ) throws(PeerFault) -> [UInt8]? {
         let index = Int(header.channel.rawValue)
         guard let known = partials[index], known.messageID == header.messageID else {
-            throw .fragmentMalformed("a fragment continues no message")
+            throw .fragmentMalformed("a fragment belongs to no message")
         }
         try Self.checkSize(
             header, bytes.count, missing: known.messageBytes - known.receivedBytes)
@@ -99,7 +99,7 @@ struct Reassembler: Sendable {
             throw .fragmentMalformed("a fragment of \(count) bytes where \(missing) are missing")
         }
         guard header.isLast == (count == missing) else {
-            throw .fragmentMalformed("the last fragment is the one that ends the message")
+            throw .fragmentMalformed("the last-fragment flag does not match the message length")
         }
     }
 

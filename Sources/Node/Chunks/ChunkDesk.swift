@@ -170,7 +170,7 @@ actor ChunkDesk {
             }
             try sync.handle(input, at: now, into: &outputs)
         } catch {
-            node.logger.error("A snapshot cannot be stored.", metadata: ["cause": "\(error)"])
+            node.logger.error("Cannot store the snapshot.", metadata: ["cause": "\(error)"])
             pausedUntil = now.monotonic.advanced(byMilliseconds: Self.pauseMilliseconds)
         }
         for output in outputs { try perform(output) }
@@ -186,38 +186,38 @@ actor ChunkDesk {
                 // It takes the place of the one that was fetched before.
                 snapshots.refresh()
                 logger.notice(
-                    "A snapshot is being fetched.",
+                    "Downloading a snapshot.",
                     metadata: ["height": "\(manifest.height)", "chunks": "\(chunks)"])
             }
             progress.current = .init(height: manifest.height, fetched: count, chunks: chunks)
             guard count == chunks else { return }
-            logger.notice("The snapshot is whole; the node starts again with its state.")
+            logger.notice("Snapshot downloaded; restarting from its state.")
             throw SnapshotFetched()
         case .abandoned:
             progress.current = nil
-            logger.notice("The snapshot is given up: blocks were faster, or nobody serves it.")
+            logger.notice("Snapshot abandoned: block sync was faster, or no peer serves it.")
         case .unproven(let problem, let peer):
             logger.warning(
-                "A peer's snapshot is not taken: \(problem.text).",
+                "Rejected a peer's snapshot: \(problem.text).",
                 metadata: ["peer": "\(PeerID(peer).short)"])
         case .forgeable:
             logger.warning(
-                "A snapshot is not taken: no recent checkpoint vouches for its history.",
+                "Rejected a snapshot: state sync needs a recent checkpoint.",
                 metadata: [
                     "advice": .string(
-                        "set \(DiskSettings.checkpointKey) to what `althing node status` prints "
-                            + "of a node that you trust, and start again")
+                        "set \(DiskSettings.checkpointKey) from `althing node status` on a "
+                            + "trusted node, and restart")
                 ])
         case .wrongChunk(let peer):
             logger.warning(
-                "A peer sent a wrong chunk; it is not asked for an hour.",
+                "A peer sent an invalid snapshot chunk; skipping that peer for an hour.",
                 metadata: ["peer": "\(PeerID(peer).short)"])
         case .stranded(let height):
             logger.warning(
-                "No peer gives the next block, and an archive takes no snapshot.",
+                "No peer has the next block, and an archive node cannot use state sync.",
                 metadata: [
                     "snapshot": "\(height)",
-                    "advice": "add an archive to p2p.peers, or set disk.keep to default",
+                    "advice": "add an archive node to p2p.peers, or set disk.keep to default",
                 ])
         }
     }
@@ -246,13 +246,13 @@ extension SnapshotTrust.Problem {
     /// For people.
     public var text: String {
         switch self {
-        case .unproven(.otherChain(let hash)): "it is of the chain with the genesis \(hash)"
-        case .unproven(.fromFuture): "its block lies ahead of this machine's clock"
-        case .unproven: "the chain's validators have not signed it"
-        case .otherHistory(let epoch): "it does not fit the end of epoch \(epoch)"
-        case .incomplete: "proofs of epochs are missing, up to its block or to the checkpoint"
+        case .unproven(.otherChain(let hash)): "it belongs to the chain with genesis hash \(hash)"
+        case .unproven(.fromFuture): "its block time is ahead of this machine's clock"
+        case .unproven: "it is not signed by the chain's validators"
+        case .otherHistory(let epoch): "it does not match the last block of epoch \(epoch)"
+        case .incomplete: "epoch proofs up to its block or the checkpoint are missing"
         case .otherCheckpoint(let checkpoint):
-            "its history does not have the checkpoint \(checkpoint)"
+            "its history does not include the checkpoint \(checkpoint)"
         case .tooOld(let checkpoint):
             "it is so much older than the checkpoint \(checkpoint) that it could be forged"
         }

@@ -76,7 +76,7 @@ public struct DevelopmentConditions: Codable, Equatable, Sendable {
         let delays = 0...Self.delayMax
         guard offsets.contains(clockOffsetMilliseconds),
             places.allSatisfy({ delays.contains($0.delayMilliseconds) })
-        else { throw ConditionsError(path: file, problem: "a time in it is too long") }
+        else { throw ConditionsError(path: file, problem: "a duration in it is too long") }
     }
 }
 

@@ -31,7 +31,7 @@ struct Surroundings: Sendable {
         }
         if offset != 0 {
             logger.warning(
-                "The wall clock is not the machine's.", metadata: ["milliseconds": "\(offset)"])
+                "Using a shifted wall clock.", metadata: ["milliseconds": "\(offset)"])
         }
         guard !path.isEmpty else {
             told = nil
@@ -69,7 +69,7 @@ struct Surroundings: Sendable {
                 } catch {
                     if error != problem {
                         logger.warning(
-                            "The conditions of the chain stay as they are.",
+                            "Cannot apply the devnet conditions; keeping the previous ones.",
                             metadata: ["problem": "\(error)"])
                     }
                     problem = error
@@ -90,7 +90,7 @@ struct Surroundings: Sendable {
         clock.set(offsetMilliseconds: conditions.clockOffsetMilliseconds)
         network.setLinks(links)
         logger.notice(
-            "The conditions of the development chain are in force.",
+            "Applied the devnet conditions.",
             metadata: [
                 "clockOffsetMilliseconds": "\(conditions.clockOffsetMilliseconds)",
                 "unheardNodes": "\(links.values.count { $0.isCut })",

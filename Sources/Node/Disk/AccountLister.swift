@@ -13,9 +13,11 @@ enum AccountLister {
     static func run(_ index: AccountIndex<NodeTables>, _ logger: Logger) async {
         guard index.isShort, let from = index.completeFrom else { return }
         logger.notice(
-            "Older blocks are being listed by account; until then histories are shorter.",
+            """
+            Indexing older blocks by account; account histories are incomplete until this finishes.
+            """,
             metadata: ["completeFrom": "\(from)"])
         guard await Chore.run(step: { index.extend(by: blocksPerStep) }) else { return }
-        logger.notice("All blocks are listed by account.")
+        logger.notice("Finished indexing blocks by account.")
     }
 }

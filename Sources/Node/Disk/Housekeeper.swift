@@ -84,10 +84,10 @@ actor Housekeeper {
                 }
                 guard let manifest = try maker?.step() else { return true }
                 logger.info(
-                    "A snapshot is made.",
+                    "Snapshot created.",
                     metadata: ["height": "\(state.height)", "chunks": "\(manifest.prefixes.count)"])
             } catch {
-                logger.warning("No snapshot is made.", metadata: ["cause": "\(error)"])
+                logger.warning("Cannot create a snapshot.", metadata: ["cause": "\(error)"])
             }
             return false
         }
@@ -97,7 +97,7 @@ actor Housekeeper {
         do {
             try home.snapshots.tidy(for: parts.genesis.hash)
         } catch {
-            logger.warning("Old snapshots cannot be removed.", metadata: ["cause": "\(error)"])
+            logger.warning("Cannot remove old snapshots.", metadata: ["cause": "\(error)"])
         }
         desk.send(.shelfChanged)
     }

@@ -113,10 +113,10 @@ struct DocumentExchange {
         case .wrongChunk:
             fetcher.refused(from: peer, at: now)
             logger.warning(
-                "A peer sent a wrong chunk of a document; it is not asked for an hour.",
+                "A peer sent an invalid document chunk; skipping that peer for an hour.",
                 metadata: ["peer": "\(PeerID(peer).short)"])
         case .noRoom:
-            logger.error("A chunk of a document cannot be stored; is the disk full?")
+            logger.error("Cannot store a document chunk. Check the free disk space.")
             pausedUntil = now.advanced(byMilliseconds: Self.pauseMilliseconds)
             want([])
         case .unknown, .refused, .incomplete:

@@ -24,7 +24,7 @@ public struct DocumentSettings: Equatable, Sendable {
         let unit = Self.units.first { text.hasSuffix($0.name) }
         guard let count = UInt32(text.dropLast(unit?.name.count ?? 0).filter { $0 != " " }),
             unit != nil || count == 0
-        else { return "\(Self.roomKey): a size like 4GiB or 500MiB, or 0, not \(text)" }
+        else { return "\(Self.roomKey): expected a size such as 4GiB or 500MiB, or 0, not \(text)" }
         room = UInt64(count) * (unit?.bytes ?? 0)
         return nil
     }
@@ -32,8 +32,8 @@ public struct DocumentSettings: Equatable, Sendable {
     var toml: String {
         """
         [documents]
-        # How much of the disk the documents of proposals may take, like 4GiB or 500MiB. With 0
-        # the node keeps none, and fetches one when its API is asked for it.
+        # Disk space for proposal documents, such as 4GiB or 500MiB. With 0, the node stores
+        # none and fetches them on request.
         room = "\(roomText)"
         """
     }

@@ -96,13 +96,13 @@ final class DocumentShelf: Sendable {
     private func refusals() -> RefusedDocuments? {
         guard let data = FileManager.default.contents(atPath: refusalsPath) else {
             logger.error(
-                "The refused documents cannot be read.", metadata: ["file": "\(refusalsPath)"])
+                "Cannot read the list of refused documents.", metadata: ["file": "\(refusalsPath)"])
             return nil
         }
         let refused = RefusedDocuments(text: String(decoding: data, as: UTF8.self))
         if let line = refused.mistakes.first {
             logger.warning(
-                "A line of the refused documents is no root, and refuses nothing.",
+                "Ignoring an invalid root in the list of refused documents.",
                 metadata: ["file": "\(refusalsPath)", "line": "\(line)"])
         }
         return refused

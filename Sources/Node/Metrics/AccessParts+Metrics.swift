@@ -31,9 +31,9 @@ extension AccessParts {
             ("questions", machinery.questions.count),
         ]
         return [
-            .gauge("node_info", "Always 1; who this node is.", .init(1), labels: info),
+            .gauge("node_info", "Always 1; the labels identify the node.", .init(1), labels: info),
             MetricFamily(
-                name: "node_queue_length", help: "Jobs that wait for a part of the node.",
+                name: "node_queue_length", help: "Queued jobs per node component.",
                 content: .gauge(
                     queues.map { MetricSample(.init($0.1), labels: [("queue", $0.0)]) })),
         ] + aboutDisk()
@@ -43,9 +43,9 @@ extension AccessParts {
         guard let disk = DataFolder.diskBytes(at: dataPath) else { return [] }
         return [
             .gauge(
-                "node_disk_free_bytes", "Room that the disk of the data has left.", .init(disk.free)
+                "node_disk_free_bytes", "Free space on the data disk.", .init(disk.free)
             ),
-            .gauge("node_disk_size_bytes", "Size of that disk.", .init(disk.size)),
+            .gauge("node_disk_size_bytes", "Size of the data disk.", .init(disk.size)),
         ]
     }
 
@@ -55,26 +55,29 @@ extension AccessParts {
         let head = view.current.head
         let behind = max(values.networkHeight, head.height).lowered(by: head.height.value)
         return [
-            .gauge("consensus_height", "Height of the last final block.", .init(head.height.value)),
             .gauge(
-                "consensus_finality_age_seconds", "Seconds since the time of the last final block.",
+                "consensus_height", "Height of the latest finalized block.",
+                .init(head.height.value)),
+            .gauge(
+                "consensus_finality_age_seconds", "Age of the latest finalized block, in seconds.",
                 .init(finalityAge(of: head) / 1_000)),
             .flag(
-                "consensus_block_syncing", "1 while the node fetches blocks that others have.",
+                "consensus_block_syncing", "1 while the node is catching up.",
                 values.isSyncing),
             .gauge(
-                "consensus_blocks_behind", "Final blocks that the node knows of and does not have.",
+                "consensus_blocks_behind",
+                "Known finalized blocks that the node has not synced yet.",
                 .init(behind.value)),
             .flag(
-                "consensus_watching", "1 while the validator listens before it votes.",
+                "consensus_watching", "1 while the validator checks for a duplicate signer.",
                 values.isWatching),
             .flag(
                 "consensus_halted",
-                "1 after a safety halt, an open local divergence or a loss of the only blocks.",
+                "1 after a safety halt, local divergence or a sole validator's loss of blocks.",
                 halt?.notice(at: view.current) != nil),
             .flag(
                 "consensus_outdated",
-                "1 if the chain follows rules that the program does not know.",
+                "1 if this binary does not support the chain's protocol version.",
                 epochs.unknownVersion(over: view.current.snapshot) != nil),
             .gauge("consensus_epoch", "Epoch.", .init(view.current.instance.epoch.value)),
         ]
@@ -86,22 +89,23 @@ extension AccessParts {
         let offenders = values.lastBlock.offenders
         return [
             .gauge(
-                "consensus_validators", "Validators of this epoch.",
+                "consensus_validators", "Validators in the current epoch.",
                 .init(UInt64(validators.count))),
             .gauge(
-                "consensus_validators_power", "Their total power.", .init(validators.totalPower)),
+                "consensus_validators_power", "Total voting power in the current epoch.",
+                .init(validators.totalPower)),
             .gauge(
                 "consensus_missing_validators",
-                "Validators who did not vote for a block some blocks ago.", .init(missing.count)),
+                "Validators that missed a recent block.", .init(missing.count)),
             .gauge(
-                "consensus_missing_validators_power", "Their power.",
+                "consensus_missing_validators_power", "Voting power that missed a recent block.",
                 .init(validators.power(of: missing))),
             .gauge(
                 "consensus_byzantine_validators",
-                "Validators whom the last block proves to have voted twice.",
+                "Validators with double-signing evidence in the latest block.",
                 .init(offenders.count)),
             .gauge(
-                "consensus_byzantine_validators_power", "Their power.",
+                "consensus_byzantine_validators_power", "Voting power that missed a recent block.",
                 .init(validators.power(of: offenders))),
         ]
     }
@@ -124,53 +128,55 @@ extension AccessParts {
         return [
             gauge(
                 "consensus_validator_power",
-                "Power of this node's validator in this epoch; 0 without a seat.",
+                "This validator's voting power; 0 outside the validator set.",
                 .init(current.instance.validators.power(of: seat.map { [$0] } ?? []))),
             gauge(
-                "consensus_validator_jailed", "1 while it is jailed.",
+                "consensus_validator_jailed", "1 while this validator is jailed.",
                 .init(record?.jail == nil ? 0 : 1)),
             gauge(
                 "consensus_validator_last_signed_height",
-                "Last block that is known to have its vote, since the start.",
+                "Latest block known to have this validator's vote, since startup.",
                 .init(attendance.lastVotedHeight?.value ?? 0)),
             gauge(
-                "consensus_validator_missed_blocks", "Blocks without its vote since the start.",
+                "consensus_validator_missed_blocks",
+                "Blocks that this validator missed since startup.",
                 .init(attendance.missedBlocks)),
             gauge(
                 "consensus_validator_expected",
-                "Votes and blocks of its own that were expected of it in this epoch.",
+                "Votes and blocks expected from this validator in this epoch.",
                 .init(counts.map { $0.expected(of: $1) } ?? 0)),
             gauge(
                 "consensus_validator_done",
-                "How many of them came; with less than half at the epoch's end it is jailed.",
+                "Votes and blocks delivered in this epoch; ending below half means jail.",
                 .init(counts.map { $0.done(by: $1) } ?? 0)),
         ]
     }
 
     private func aboutViews(_ values: NodeMetrics.Values) -> [MetricFamily] {
         [
-            .gauge("consensus_view", "View that consensus is in.", .init(values.view.value)),
+            .gauge("consensus_view", "Current consensus view.", .init(values.view.value)),
             .gauge(
-                "consensus_finalized_view", "Last final view.", .init(values.finalizedView.value)),
+                "consensus_finalized_view", "Latest finalized view.",
+                .init(values.finalizedView.value)),
             .gauge(
-                "consensus_view_voters", "Validators that have voted in it, as a validator hears.",
+                "consensus_view_voters", "Validators seen voting in the current view.",
                 .init(values.voters.count)),
             .gauge(
-                "consensus_view_voters_power", "Their power.",
+                "consensus_view_voters_power", "Voting power that missed a recent block.",
                 .init(view.current.instance.validators.power(of: values.voters))),
             .gauge(
-                "consensus_rounds", "Views without a block before the last block.",
+                "consensus_rounds", "Skipped views before the latest block.",
                 .init(values.lastBlock.emptyViews)),
             .counter(
-                "consensus_view_timeouts_total", "Views that timed out here.",
+                "consensus_view_timeouts_total", "Views that timed out on this node.",
                 .init(values.timeouts)),
             .counter(
                 "consensus_leaders_skipped_total",
-                "Views given up at once, as their leaders were silent or may not lead.",
+                "Views skipped because the leader was inactive or ineligible.",
                 .init(values.skippedLeaders)),
             .counter(
                 "consensus_leaders_failed_total",
-                "Views given up at once, as their leaders gave up or proposed what is not valid.",
+                "Views skipped because the leader nullified or proposed an invalid block.",
                 .init(values.failedLeaders)),
             .counter(
                 "consensus_invalid_proposals_total", "Invalid blocks that leaders proposed.",
@@ -180,7 +186,7 @@ extension AccessParts {
                 .init(values.refusedVotes)),
             MetricFamily(
                 name: "consensus_vote_sync_seconds",
-                help: "What the disk takes to keep the record of votes.",
+                help: "Time to sync a vote to disk.",
                 content: .histogram(values.voteSyncs.metric)),
         ]
     }
@@ -188,26 +194,26 @@ extension AccessParts {
     private func aboutBlocks(_ values: NodeMetrics.Values) -> [MetricFamily] {
         [
             .gauge(
-                "consensus_num_txs", "Transactions of the last block.",
+                "consensus_num_txs", "Transactions in the latest block.",
                 .init(values.lastBlock.transactions)),
             .gauge(
-                "consensus_block_size_bytes", "Bytes of the last block.",
+                "consensus_block_size_bytes", "Size of the latest block.",
                 .init(values.lastBlock.bytes)),
             .counter(
-                "consensus_total_txs", "Transactions committed since the start.",
+                "consensus_total_txs", "Transactions committed since startup.",
                 .init(values.transactions)),
             .counter(
-                "consensus_blocks_total", "Blocks committed since the start.",
+                "consensus_blocks_total", "Blocks committed since startup.",
                 .init(values.blocks)),
             .counter(
-                "consensus_block_size_bytes_total", "Bytes of those blocks.",
+                "consensus_block_size_bytes_total", "Block bytes committed since startup.",
                 .init(values.blockBytes)),
             MetricFamily(
                 name: "consensus_block_interval_seconds", help: "Time between two blocks.",
                 content: .histogram(values.blockIntervals.metric)),
             MetricFamily(
                 name: "consensus_finality_seconds",
-                help: "From the time of a block until it is final here.",
+                help: "Time from a block's timestamp to local finalization.",
                 content: .histogram(values.finality.metric)),
         ]
     }
@@ -216,16 +222,18 @@ extension AccessParts {
         [
             .counter(
                 "consensus_compact_proposals_total",
-                "Proposals of others that named their transactions.", .init(counts.proposals)),
+                "Compact block proposals received.", .init(counts.proposals)),
             .counter(
-                "consensus_compact_transactions_total", "Transactions that they named.",
+                "consensus_compact_transactions_total",
+                "Transactions referenced by compact proposals.",
                 .init(counts.transactions)),
             .counter(
                 "consensus_compact_missing_total",
-                "Named transactions that were not in the pool yet.", .init(counts.missing)),
+                "Referenced transactions that were missing from the mempool.", .init(counts.missing)
+            ),
             .counter(
                 "consensus_compact_given_up_total",
-                "Proposals whose blocks were fetched as a whole.", .init(counts.givenUp)),
+                "Proposals whose full block had to be fetched.", .init(counts.givenUp)),
         ]
     }
 
@@ -233,8 +241,10 @@ extension AccessParts {
 
     private func aboutMempool(_ values: NodeMetrics.Values) -> [MetricFamily] {
         [
-            .gauge("mempool_size", "Transactions that wait.", .init(values.mempoolCount)),
-            .gauge("mempool_size_bytes", "Their bytes.", .init(values.mempoolByteCount)),
+            .gauge("mempool_size", "Transactions in the mempool.", .init(values.mempoolCount)),
+            .gauge(
+                "mempool_size_bytes", "Size of the mempool in bytes.",
+                .init(values.mempoolByteCount)),
         ]
     }
 
@@ -245,39 +255,39 @@ extension AccessParts {
             .gauge("p2p_peers", "Connected peers.", .init(network.connectedPeers.count)),
             .gauge(
                 "p2p_peers_reached",
-                "Peers that have answered, and that this node tells to others.",
+                "Verified peers that this node advertises.",
                 .init(network.reachedPeers.entries.count)),
             .gauge(
-                "p2p_peers_heard", "Addresses that peers named and that have not answered yet.",
+                "p2p_peers_heard", "Discovered addresses that are not verified yet.",
                 .init(network.heardCount)),
             .gauge(
                 "p2p_clock_offset_seconds",
-                "By how much this node's clock is ahead of the middle one of its peers.",
+                "Clock offset from the median peer; positive when ahead.",
                 .init(milliseconds: leads.isEmpty ? 0 : leads[leads.count / 2])),
             .counter(
-                "p2p_peer_receive_bytes_total", "Bytes that peers sent.",
+                "p2p_peer_receive_bytes_total", "Bytes received from peers.",
                 .init(statistics.bytesReceived)),
             .counter(
-                "p2p_peer_send_bytes_total", "Bytes that peers were sent.",
+                "p2p_peer_send_bytes_total", "Bytes sent to peers.",
                 .init(statistics.bytesSent)),
             .counter(
                 "p2p_questions_dropped_total",
-                "Questions of peers that were dropped, as too many of theirs waited.",
+                "Peer requests dropped because too many were queued.",
                 .init(machinery.questions.droppedCount)),
             .counter(
                 "p2p_transactions_dropped_total",
-                "Transactions of peers that were dropped, as too many of theirs were refused.",
+                "Peer transactions dropped after too many rejections.",
                 .init(machinery.verifier.droppedCount)),
             .counter(
                 "p2p_messages_dropped_outbound_total",
-                "Messages to peers that their queues had no room for.",
+                "Outbound messages dropped because a queue was full.",
                 .init(statistics.outboundDropped)),
             .counter(
                 "p2p_messages_dropped_inbound_total",
-                "Messages of peers above a rate, or that there was no room for.",
+                "Inbound messages dropped by a rate limit or a full queue.",
                 .init(statistics.inboundDropped)),
             .counter(
-                "p2p_faults_total", "Connections refused or ended by what the peer did.",
+                "p2p_faults_total", "Connections refused or closed for peer faults.",
                 .init(statistics.faults)),
         ]
     }

@@ -36,7 +36,7 @@ public struct UnknownVote: Hashable, Sendable, CustomStringConvertible {
 
     public var description: String {
         let end = recordEnd.map { "ended with \($0)" } ?? "was empty"
-        return "the chain shows a vote of this validator's key in \(place), which the home's own "
-            + "record does not have; as the node started, the record \(end)"
+        return "the chain has a vote by this validator's key in \(place) that is not in the "
+            + "signing record; at startup, the record \(end)"
     }
 }

@@ -72,11 +72,11 @@ struct AccountCommand: ParsableCommand {
                 let account = try await client.get(Routes.account, chain.text(address))
                 if !account.value.isSigned(by: keys, at: address) {
                     guard own.contains(where: { $0.0 == name }) else { continue }
-                    Console.note("warning: no key here signs for \(name) any more")
+                    Console.note("warning: no local key can sign for \(name) any more")
                 }
                 if account.change != nil || account.recovery?.stopped == false {
                     let show = NextCommand.text(["account", "show", name])
-                    Console.note("warning: the keys of \(name) may be about to change: `\(show)`")
+                    Console.note("warning: \(name) may have a pending key change: `\(show)`")
                 }
                 list.append(Owned(field: "name", owner: name, answer: account))
             }

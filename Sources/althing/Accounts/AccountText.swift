@@ -18,7 +18,9 @@ struct AccountText {
     func changes(of account: AccountJSON, called name: String) -> [String] {
         var lines: [String] = []
         if let change = account.change {
-            lines.append("PLANNED   by its keys, for \(WhenText.print(at: change.atMs))")
+            lines.append(
+                "PLANNED   key change requested by the current keys, effective "
+                    + "\(WhenText.print(at: change.atMs))")
             lines += (keys(change.authority) + guardians(change.guardians)).map { "  " + $0 }
         }
         if let recovery = account.recovery { lines += self.recovery(recovery, of: account) }
@@ -32,11 +34,11 @@ struct AccountText {
                 "--keys", keys.joined(separator: ","), "--threshold", "\(agreed.threshold)",
             ]
             let take = NextCommand.text(["account", "authority"] + words, from: [name])
-            lines.append("yours? It counts at once with: \(take)")
+            lines.append("if you requested this, apply it now: \(take)")
         }
         if account.isChanging {
             let stop = NextCommand.text(["account", "stop"], from: [name])
-            lines.append("not yours? Call the guardians, and: \(stop)")
+            lines.append("if you did not request this, contact your guardians and run: \(stop)")
         }
         return lines.isEmpty ? [] : lines + [""]
     }
@@ -47,8 +49,9 @@ struct AccountText {
             let time = WhenText.print(at: recovery.atMs)
             lines.append(
                 recovery.stopped
-                    ? "STOPPED   the keys can still take what the guardians agreed, until \(time)"
-                    : "RECOVERY  agreed by its guardians, for \(time)")
+                    ? "STOPPED   the current keys can still accept the guardians' recovery until "
+                        + "\(time)"
+                    : "RECOVERY  approved by the guardians, effective \(time)")
             lines += keys(authority).map { "  " + $0 }
         }
         for vote in recovery.votes {
@@ -58,7 +61,7 @@ struct AccountText {
                 own.map { "the key \(names.short($0))" }
                 ?? "keys \(RightsText.mark(vote.signersHash))"
             lines.append(
-                "VOTE      of \(names.short(vote.guardian.text)) for \(keys), \(same) of "
+                "VOTE      by \(names.short(vote.guardian.text)) for \(keys), \(same) of "
                     + "\(account.guardians?.needed ?? 0), until \(WhenText.time(vote.until))")
         }
         return lines
@@ -112,7 +115,7 @@ struct AccountText {
                 account.change != nil || account.recovery != nil
             else { continue }
             let name = names.short(ward)
-            lines.append("GUARDS    \(name), whose keys may be about to change:")
+            lines.append("GUARDS    \(name), which may have a pending key change:")
             lines.append("          " + NextCommand.text(["account", "show", name]))
         }
         return lines.isEmpty ? [] : lines + [""]

@@ -54,7 +54,7 @@ extension AccountCommand {
 
         func validate() throws {
             guard (accounts == nil) == none else {
-                throw ValidationError("name the guardians, or give --none")
+                throw ValidationError("list the guardians, or pass --none")
             }
         }
 
@@ -73,17 +73,18 @@ extension AccountCommand {
                 delay: try DurationHint.parse(delay, "--delay"))
             let problem: String? =
                 if !Guardians.counts.contains(all.count) {
-                    "name 2 to 8 guardians, so that none acts alone"
+                    "list 2 to 8 guardians, so that no guardian can act alone"
                 } else if Set(all + [desk.address]).count <= all.count {
-                    "each guardian stands once, and no account guards itself"
+                    "guardians must be distinct, and an account cannot be its own guardian"
                 } else if !Guardians.delays(on: desk.chain.parameters.rulesKind).contains(
                     guardians.delay)
                 {
-                    "--delay is 1d to 30d; on a chain of development from 1s on"
+                    "--delay must be 1d to 30d (at least 1s on a development chain)"
                 } else if !guardians.isWellFormed(
                     for: desk.address, on: desk.chain.parameters.rulesKind)
                 {
-                    "--needed is \(all.count / 2 + 1) to \(all.count): more than half of them"
+                    "--needed must be \(all.count / 2 + 1) to \(all.count), a majority of the "
+                        + "guardians"
                 } else {
                     nil
                 }
@@ -113,7 +114,7 @@ extension AccountCommand {
             let action = AccountAction.create(Custody(try signers.require(keystore)))
             let isTold = options.sends && options.wait == .final
             guard name == nil || isTold || options.dryRun || options.save ?? "-" != "-" else {
-                throw ValidationError("--name needs --save FILE, or waiting until it is final")
+                throw ValidationError("--name requires --save FILE or --wait final")
             }
             try name.map(keystore.checkIsFree)
             let builder = try await RightsDesk(options, hasOtherID: true).builder
@@ -125,7 +126,10 @@ extension AccountCommand {
             guard let name, !options.dryRun else { return }
             if let file = options.save {
                 groups = try SharedTransaction(file: file).transaction.createdAccounts
-                options.note(["\(name) names it here; pay nothing to it before the file is sent"])
+                options.note([
+                    "saved as the contact \(name); do not fund it until the transaction file is "
+                        + "submitted"
+                ])
             }
             for group in groups {
                 try keystore.contacts.add(Contacts.Contact(name: name, address: group))
@@ -159,8 +163,8 @@ extension AccountCommand {
                 .recovery?.votes
             for vote in votes ?? [] where vote.signersHash != new.hash {
                 Console.note(
-                    "warning: \(builder.names.short(vote.guardian.text)) has voted for other keys "
-                        + "than these; compare each digit with the owner")
+                    "warning: \(builder.names.short(vote.guardian.text)) voted for different "
+                        + "keys; confirm the full keys with the account's owner")
             }
             try await builder.send(rights: [.recover(ward, new)])
         }
@@ -176,7 +180,7 @@ extension AccountCommand {
 
         func run() async throws {
             let desk = try await RightsDesk(options, isUrgent: true)
-            if !desk.account.isChanging { Console.note("no change is on its way now") }
+            if !desk.account.isChanging { Console.note("no key change is pending") }
             try await desk.builder.send(rights: [.stop])
             try await desk.checkIsStopped()
         }

@@ -30,8 +30,9 @@ struct RightsDesk {
         let first = try builder.keystore.readableEntries().first { $0.address == address }
         guard let first else {
             throw CommandError(
-                "keys.not_found", "the account has signed nothing yet, and its key is not here",
-                hint: "do this in the home that has the key", exit: .notFound)
+                "keys.not_found",
+                "the account's public key is neither on chain nor in this keystore",
+                hint: "run this command with the --home that holds the key", exit: .notFound)
         }
         return SignerSet(first.publicKey)
     }
@@ -40,8 +41,9 @@ struct RightsDesk {
     func change(to custody: Custody) async throws {
         for key in await returning(in: custody.signers) {
             Console.note(
-                "warning: \(builder.names.short(key)) has signed for this account before. What it "
-                    + "signed then and nobody has sent counts again, until it expires.")
+                "warning: \(builder.names.short(key)) was a signer of this account before. "
+                    + "Unsubmitted transactions that it signed become valid again until they "
+                    + "expire.")
         }
         try await builder.send(rights: [.stop, .setAuthority(custody)])
         let gone = (account.authority.signers?.keys ?? []).filter {
@@ -49,7 +51,7 @@ struct RightsDesk {
         }
         guard !gone.isEmpty, builder.options.sends else { return }
         builder.options.note([
-            "if an old key is lost, replace it also in each group that it signs for"
+            "if an old key is lost, also replace it in every multisig that uses it"
         ])
     }
 
@@ -62,13 +64,15 @@ struct RightsDesk {
             guard !now.isChanging else {
                 throw CommandError(
                     "account.change_returned",
-                    "it was stopped, and a change is on its way again: somebody else has the key",
-                    hint: "stop it once more, and have the guardians vote for a new key")
+                    "the key change was cancelled, but another is already pending: your key is "
+                        + "compromised",
+                    hint: "cancel it again, and ask your guardians to vote for a new key")
             }
             if now.pendingSequence == now.sequence { return }
             try await Task.sleep(for: .milliseconds(250))
         }
-        Console.note("warning: more transactions of the account wait; look at it again in a minute")
+        Console.note(
+            "warning: the account has more pending transactions; check it again in a minute")
     }
 
     /// Keys that signed for the account once, as far as the node's history reaches, and do not now.
@@ -114,16 +118,17 @@ extension TransactionBuilder {
         var lines: [String] = []
         for event in events {
             if case .authorityChanged = event {
-                lines.append("  counts       at once")
+                lines.append("  effective    immediately")
             } else if case .authorityPlanned(_, _, let time) = event {
-                lines.append("  counts       \(WhenText.print(at: time)), unless it is stopped")
+                lines.append("  effective    \(WhenText.print(at: time)), unless cancelled")
             } else if case .changeStopped = event {
-                lines.append("  stops        the change that was on its way")
+                lines.append("  cancels      the pending key change")
             } else if case .recoveryAgreed(_, _, let time) = event {
-                lines.append("  agreed       it counts \(WhenText.print(at: time))")
-                lines.append("               or at once, if the present keys ask for the same")
+                lines.append("  approved     effective \(WhenText.print(at: time))")
+                lines.append(
+                    "               or immediately, if the current keys request the same change")
             } else if case .recoveryVoted = event, !isAgreed {
-                lines.append("  counts       when enough guardians name the same keys")
+                lines.append("  effective    once enough guardians vote for the same keys")
             }
         }
         return lines

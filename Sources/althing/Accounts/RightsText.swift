@@ -13,29 +13,32 @@ struct RightsText {
     func lines(_ action: AccountAction) -> [String] {
         switch action {
         case .setAuthority(let custody):
-            return ["let these keys and guardians alone control the account; session keys end"]
+            return [
+                "give these keys and guardians sole control of the account, and revoke its "
+                    + "session keys"
+            ]
                 + rows(keys(custody.signers) + guardians(custody.guardians))
-        case .stop: return ["stop every change of the account's keys that is on its way"]
+        case .stop: return ["cancel all pending key changes"]
         case .recover(let account, let signers):
-            return ["vote as a guardian that an account, with all that it has, goes to these keys"]
+            return ["vote as a guardian to give these keys control of an account and all its funds"]
                 + rows(
                     [("account", names.long(chain.text(account)))] + keys(signers) + [
-                        ("known as", "keys " + Self.mark(signers.hash))
+                        ("fingerprint", "keys " + Self.mark(signers.hash))
                     ])
         case .create(let custody):
-            return ["create an account that belongs to these keys"]
+            return ["create an account controlled by these keys"]
                 + rows(keys(custody.signers) + guardians(custody.guardians))
         case .grant(let session):
             let may = session.permissions.map(\.name).joined(separator: ", ")
             let sums = session.daily.map { book.text($0.amount, of: $0.asset) }
             let daily = sums.isEmpty ? "nothing" : sums.joined(separator: ", ")
-            return ["let a key act for the account"]
+            return ["grant a session key"]
                 + rows([
                     ("key", names.long(session.key)), ("may", may),
                     ("until", WhenText.print(at: session.until)),
-                    ("in a day", "\(daily) may leave; stake and fees count too"),
+                    ("daily limit", "\(daily), including stake and fees"),
                 ])
-        case .revoke(let key): return ["end a session key"] + rows([("key", names.long(key))])
+        case .revoke(let key): return ["revoke a session key"] + rows([("key", names.long(key))])
         }
     }
 
@@ -53,7 +56,7 @@ struct RightsText {
     func guardians(_ guardians: Guardians?) -> [(name: String, value: String)] {
         guard let guardians else { return [("guardians", "none")] }
         let power =
-            "\(guardians.needed) of \(guardians.accounts.count) can give it other keys after "
+            "\(guardians.needed) of \(guardians.accounts.count) can replace the keys after "
             + DurationText.print(guardians.delay)
         return [("guardians", power)]
             + guardians.accounts.map { ("guardian", names.long(chain.text($0))) }

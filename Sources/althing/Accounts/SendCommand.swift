@@ -48,7 +48,7 @@ struct SendCommand: AsyncParsableCommand {
             (try? book.parse(amount, "")) == nil
         {
             throw CommandError(
-                "amount.order", "the account comes first, then the amount",
+                "amount.order", "put the recipient before the amount",
                 hint: NextCommand.text(["send", amount, to], from: [try options.from()]),
                 exit: .usage)
         }
@@ -68,12 +68,12 @@ struct SendCommand: AsyncParsableCommand {
                 guard let rest = balance.subtracting(maxFee), rest > .zero else {
                     throw CommandError(
                         "bank.insufficient_funds",
-                        "the account has \(builder.chain.text(balance)); the fee may be up to "
+                        "the account has \(builder.chain.text(balance)), but the maximum fee is "
                             + builder.chain.text(maxFee), hint: "nothing was sent", exit: .failed)
                 }
                 return [.transfer(to: recipient, asset: .native, amount: rest)]
             },
-            summary: "send everything but the fee to "
+            summary: "send the whole balance, less the fee, to "
                 + builder.names.long(builder.chain.text(recipient)))
     }
 }

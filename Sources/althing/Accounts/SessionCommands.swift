@@ -45,7 +45,7 @@ extension AccountCommand {
             if signers?.contains(key) ?? key.isFirst(of: desk.address) {
                 throw CommandError(
                     "account.session", "\(self.key) is one of the account's own keys",
-                    hint: "make a key for this alone: `althing keys new NAME`", exit: .usage)
+                    hint: "create a separate session key: `althing keys new NAME`", exit: .usage)
             }
             let session = Session(
                 key: key, may: permissions, until: try end(), lane: try await lane(of: key, desk),
@@ -60,10 +60,11 @@ extension AccountCommand {
                 Session.Permission.allCases.first { $0.name == word }
             }
             guard known.count == words.count, !known.isEmpty else {
-                throw ValidationError("--may takes vote, claim, pay and stake, with commas")
+                throw ValidationError(
+                    "--may takes a comma-separated list of vote, claim, pay and stake")
             }
             guard !daily.isEmpty || !known.contains(.pay) && !known.contains(.stake) else {
-                throw ValidationError("say with --daily how much it may pay or stake in a day")
+                throw ValidationError("set a daily limit for payments and staking with --daily")
             }
             return known
         }
@@ -71,7 +72,7 @@ extension AccountCommand {
         private func end() throws -> Timestamp {
             let isDate = until.hasPrefix("+") || until.contains("-")
             let end = try MomentText.parse(isDate ? until : "+" + until, now: .now, "--until")
-            guard end > .now else { throw ValidationError("--until is over already") }
+            guard end > .now else { throw ValidationError("--until is in the past") }
             return end
         }
 
@@ -98,8 +99,8 @@ extension AccountCommand {
             }
             guard Set(sums.map(\.asset)).count == sums.count, sums.count <= Session.assetsMax else {
                 throw ValidationError(
-                    "--daily names each asset once, and at most \(Session.assetsMax) with the "
-                        + "chain's own")
+                    "--daily accepts each asset once, and at most \(Session.assetsMax) assets "
+                        + "including the native token")
             }
             return sums.sorted { $0.asset < $1.asset }
         }
@@ -120,7 +121,7 @@ extension AccountCommand {
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
-            guard keys.isEmpty == all else { throw ValidationError("name a key, or give --all") }
+            guard keys.isEmpty == all else { throw ValidationError("specify a key, or pass --all") }
         }
 
         func run() async throws {

@@ -24,7 +24,7 @@ extension ContractCommand {
             // The first `test` finds the image ready, or says why there can be none.
             _ = try? created.build()
             let path = created.path
-            output.show(JSON.object(["folder": .string(path)]), id: path) { ["folder  \(path)"] }
+            output.show(JSON.object(["folder": .string(path)]), id: path) { ["created \(path)"] }
             output.note(["to try it: " + Shell.command(["contract", "test", folder])])
         }
     }
@@ -79,18 +79,18 @@ extension ContractCommand {
                 if update, report.updatedText != text {
                     try report.updatedText.write(toFile: path, atomically: true, encoding: .utf8)
                 }
-                show(report, of: path)
+                show(report, of: path, isUpdated: update && report.updatedText != text)
                 failed += report.mismatches.filter { !update || $0.isUnreadable }
             }
             guard !failed.isEmpty else { return }
             throw CommandError(
-                "contract.scenario", "\(failed.count) of the lines failed",
+                "contract.scenario", "\(failed.count) of the scenario lines failed",
                 hint: failed.contains(where: \.isUnreadable)
-                    ? "correct the line that cannot be read"
-                    : "if what was found is right, --update writes it down")
+                    ? "fix the line that cannot be parsed"
+                    : "if the actual results are correct, record them with --update")
         }
 
-        private func show(_ report: ContractScenario.Report, of path: String) {
+        private func show(_ report: ContractScenario.Report, of path: String, isUpdated: Bool) {
             let json = JSON.object([
                 "scenario": .string(path), "calls": .number(report.callCount),
                 "trace": JSON(sent: report.trace),
@@ -102,8 +102,8 @@ extension ContractCommand {
                         ])
                     }),
             ])
-            let count = report.mismatches.count
-            let result = count == 0 ? "ok" : "\(count) \(update ? "changed" : "failed")"
+            let count = report.mismatches.count { !update || $0.isUnreadable }
+            let result = count > 0 ? "\(count) failed" : isUpdated ? "updated" : "ok"
             var lines = (trace ? report.trace : []).flatMap {
                 ["\(path):\($0.line): \($0.call)", "  gas       \($0.gas)"]
                     + $0.events.map { "  event     \($0)" }
@@ -140,8 +140,8 @@ extension ContractCommand {
             let built = try await ContractCode(named: code, build, options, isStrict: false).digest
             guard built == found || isFromEarlierRelease(found) else {
                 throw CommandError(
-                    "contract.differs", "the contract has the code \(found); \(code) is \(built)",
-                    hint: "sources, SDK and toolchain must all be the author's")
+                    "contract.differs", "the deployed code is \(found), but \(code) is \(built)",
+                    hint: "build with the same sources, SDK and toolchain as the author")
             }
             let modified = ContractFolder(path: code).modifiedSDKFiles
             if !modified.isEmpty {
@@ -154,7 +154,7 @@ extension ContractCommand {
                 "code": .string(found.hex), "modifiedSDK": .array(modified.map { .string($0) }),
             ])
             options.output.show(json, id: found.hex) {
-                ["the contract has the code of \(code)", "code  \(found)"]
+                ["the deployed code matches \(code)", "code  \(found)"]
             }
         }
 

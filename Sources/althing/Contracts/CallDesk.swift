@@ -31,8 +31,9 @@ struct CallDesk {
     func contract(_ text: String) async throws -> (address: Address, code: ContractCode) {
         guard let address = try? chain.address(text, home: home) else {
             throw CommandError(
-                "contract.address", "`\(text)` is not the address of a contract",
-                hint: "`\(NextCommand.text(["contract", "list"]))` shows all", exit: .usage)
+                "contract.address", "`\(text)` is not a contract address",
+                hint: "`\(NextCommand.text(["contract", "list"]))` lists the contracts",
+                exit: .usage)
         }
         let digest = try await client.get(Routes.contract, chain.text(address)).code
         return (address, try await ContractCode(digest, client))
@@ -64,13 +65,13 @@ struct CallDesk {
             guard text.contains(where: \.isLetter) else {
                 throw CommandError(
                     "amount.unit", "--pay `\(text)` has no unit",
-                    hint: "write it like 10\(chain.symbol)", exit: .usage)
+                    hint: "use an amount such as 10\(chain.symbol)", exit: .usage)
             }
             terms.payments.append(try await amount(text, "--pay"))
         }
         terms.payments.sort { $0.asset < $1.asset }
         guard terms.payments.count <= Limits.Contract.paymentsMax else {
-            throw ValidationError("--pay at most \(Limits.Contract.paymentsMax) times")
+            throw ValidationError("--pay can be used at most \(Limits.Contract.paymentsMax) times")
         }
         return (terms, texts)
     }

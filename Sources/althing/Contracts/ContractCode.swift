@@ -47,7 +47,8 @@ struct ContractCode {
         self.init(try await client.trusting.get(Routes.code, digest).image.bytes)
         guard self.digest == digest else {
             throw CommandError(
-                "node.answer", "the node sent other code than \(digest)", exit: .notReached)
+                "node.answer", "the code from the node does not match the digest \(digest)",
+                exit: .notReached)
         }
     }
 
@@ -60,8 +61,9 @@ struct ContractCode {
         if let standard = StandardContract(rawValue: name) {
             guard !exists else {
                 throw CommandError(
-                    "contract.ambiguous", "`\(name)` is a standard contract, and a path here",
-                    hint: "write ./\(name) for your own, or go to another folder", exit: .usage)
+                    "contract.ambiguous", "`\(name)` is both a standard contract and a local path",
+                    hint: "use ./\(name) for your own contract, or change directory to use the "
+                        + "standard one", exit: .usage)
             }
             self.init(standard.image)
         } else if isFolder.boolValue {
@@ -74,8 +76,9 @@ struct ContractCode {
                 _ = try Image(checking: bytes)
             } catch {
                 throw CommandError(
-                    "contract.image", "\(name) is no contract: \(KitError.image(error).message)",
-                    hint: "name the contract's folder, or the .image file in it", exit: .usage)
+                    "contract.image",
+                    "\(name) is not a valid contract: \(KitError.image(error).message)",
+                    hint: "pass the contract's directory or its .image file", exit: .usage)
             }
             self.init(bytes)
         } else if let digest = Digest(hex: name) {
@@ -83,8 +86,8 @@ struct ContractCode {
         } else {
             let names = StandardContract.allCases.map(\.rawValue).joined(separator: ", ")
             throw CommandError(
-                "contract.no_source", "there is no folder, file or standard contract `\(name)`",
-                hint: "the standard ones are \(names)", exit: .notFound)
+                "contract.no_source", "no directory, file or standard contract is named `\(name)`",
+                hint: "standard contracts: \(names)", exit: .notFound)
         }
     }
 
@@ -100,7 +103,8 @@ struct ContractCode {
         }
         throw CommandError(
             "contract.unknown_method", "the contract has no method `\(name)`",
-            hint: "it has \(names.isEmpty ? "none" : names.joined(separator: ", "))", exit: .usage)
+            hint: "available methods: \(names.isEmpty ? "none" : names.joined(separator: ", "))",
+            exit: .usage)
     }
 
     /// `init` or `migrate`, which take nothing where the author wrote none.

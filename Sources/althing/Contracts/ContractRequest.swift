@@ -104,8 +104,8 @@ struct ContractRequest {
         let builder = proposer.builder
         guard try await isStored(builder.client) else {
             throw CommandError(
-                "contract.unknown_code", "a proposal names code that the chain has stored",
-                hint: "send it with the command `contract store` first", exit: .notFound)
+                "contract.unknown_code", "a proposal can only use code that is stored on chain",
+                hint: "upload the code with `contract store` first", exit: .notFound)
         }
         let limit = try await depositMax(deposit, after: [], of: [ModuleAccounts.treasury], builder)
         try await proposer.submit([.contract(action(limit))], title: title)

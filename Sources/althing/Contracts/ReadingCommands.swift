@@ -116,11 +116,11 @@ extension ContractCommand {
             let (address, code) = try await desk.contract(name)
             let found = try await desk.client.get(Routes.contract, desk.chain.text(address))
             let names = NameBook(desk.chain, home: options.home)
-            let keeper = found.keeper.map { names.short($0.text) + ", who can change the code" }
+            let keeper = found.keeper.map { names.short($0.text) + ", who can upgrade the code" }
             let lines = [
                 "address  \(printable(found.address))",
                 "creator  \(names.short(found.creator.text)), at height \(found.height)",
-                "keeper   \(keeper ?? "none; the code never changes")",
+                "admin    \(keeper ?? "none; the code never changes")",
                 "storage  \(found.storedBytes.value) bytes, deposit "
                     + desk.chain.text(found.deposit),
             ]
@@ -130,14 +130,14 @@ extension ContractCommand {
 
         private func showLine(at place: String) throws {
             guard let address = UInt32(place.trimmingPrefix("0x"), radix: 16) else {
-                throw ValidationError("a place is like 0x10524")
+                throw ValidationError("expected a code address such as 0x10524")
             }
             let beside = URL(fileURLWithPath: name).deletingLastPathComponent().path
             let folder = ContractFolder(path: name.hasSuffix(".image") ? beside : name)
             guard let line = folder.sourceLine(of: address) else {
                 throw CommandError(
-                    "contract.no_line", "no line of the source is known for \(place)",
-                    hint: "name the folder in which the contract was built", exit: .notFound)
+                    "contract.no_line", "no source line is known for \(place)",
+                    hint: "pass the directory in which the contract was built", exit: .notFound)
             }
             options.output.show(JSON.object(["line": .string(line)]), id: line) { [line] }
         }

@@ -36,14 +36,14 @@ struct TokenCommand: ParsableCommand {
             }
             let name = name ?? asset.symbol
             guard isPlainText(name, bytesMax: AssetCreation.nameBytesMax) else {
-                throw ValidationError("--name is one line of 1 to 64 bytes")
+                throw ValidationError("--name must be a single line of 1 to 64 bytes")
             }
             let supply = try AmountHint.parse(
                 supply, "the supply", symbol: asset.symbol, decimals: decimals)
             let builder = try await TransactionBuilder(options, hasOtherID: true)
             let minter = try builder.account(orMe: minter)
             guard supply > .zero || minter != nil else {
-                throw ValidationError("name a supply above 0, or a --minter")
+                throw ValidationError("specify a supply above 0, or a --minter")
             }
             let results = try await builder.send(
                 telling: [.token(.create(name: name, asset, minter: minter, supply: supply))])
@@ -69,7 +69,7 @@ struct TokenCommand: ParsableCommand {
             let builder = try await TransactionBuilder(options)
             let new = try await CallDesk(builder).amount(amount, "the amount")
             guard let owner = try builder.account(orMe: to) else {
-                throw ValidationError("--to names an account")
+                throw ValidationError("--to must be an account")
             }
             try await builder.send(telling: [.token(.mint(new.asset, new.amount, to: owner))])
         }

@@ -59,7 +59,7 @@ struct BackupCommand: ParsableCommand {
             try work()
         } catch  where !(error is CommandError) {
             let cause = (error as? CocoaError)?.localizedDescription ?? "\(error)"
-            throw CommandError("file.write", "\(path) cannot be written: \(cause)", exit: .storage)
+            throw CommandError("file.write", "cannot write \(path): \(cause)", exit: .storage)
         }
     }
 
@@ -87,13 +87,14 @@ struct BackupCommand: ParsableCommand {
             let names = try? FileManager.default.contentsOfDirectory(atPath: target.path)
             guard !target.exists(target.path) || names == [] else {
                 throw CommandError(
-                    "file.exists", "\(target.path) is there already",
-                    hint: "each backup needs a folder of its own", exit: .refused)
+                    "file.exists", "\(target.path) already exists",
+                    hint: "use a new directory for each backup", exit: .refused)
             }
             guard !target.path.hasPrefix(home.files.path + "/") else {
                 throw CommandError(
-                    "backup.inside", "a backup inside the home would be lost with it",
-                    hint: "name a folder beside the home, or on another disk", exit: .usage)
+                    "backup.inside", "a backup inside the home directory would be lost with it",
+                    hint: "choose a directory outside the home, preferably on another disk",
+                    exit: .usage)
             }
             let part = NodeHome("\(target.path).part-\(getpid())")
             defer { try? FileManager.default.removeItem(atPath: part.path) }
@@ -113,7 +114,7 @@ struct BackupCommand: ParsableCommand {
             }
             guard height != nil else { return }
             options.output.note([
-                "The database was copied unread. Check it before an older backup goes:",
+                "The database copy is not verified. Check it before you delete an older backup:",
                 "  " + Shell.command(["db", "check", "--home", target.path]),
             ])
         }
@@ -179,7 +180,7 @@ struct BackupCommand: ParsableCommand {
         private func checkWhole(_ backup: NodeHome) throws {
             guard let listed = try? GivenText.read(file: "\(backup.path)/\(sumsFile)") else {
                 throw CommandError(
-                    "backup.missing", "\(backup.path) is no backup: it has no \(sumsFile)",
+                    "backup.missing", "\(backup.path) is not a backup: \(sumsFile) is missing",
                     exit: .notFound)
             }
             let found = sums(of: backup).split(separator: "\n")
@@ -187,8 +188,9 @@ struct BackupCommand: ParsableCommand {
             guard !wrong.isEmpty else { return }
             let names = wrong.map { printable(String($0.dropFirst(66))) }.joined(separator: ", ")
             throw CommandError(
-                "backup.damaged", "these are missing or changed in the backup: \(names)",
-                hint: "copy it again, or take another; nothing was changed", exit: .storage)
+                "backup.damaged", "these backup files are missing or modified: \(names)",
+                hint: "copy the backup again, or use another one; nothing was changed",
+                exit: .storage)
         }
 
         /// Reads all of the database before it is the home's.
@@ -205,13 +207,13 @@ struct BackupCommand: ParsableCommand {
                 try? FileManager.default.removeItem(atPath: path)
                 if case StorageError.newerFormat = error {
                     throw CommandError(
-                        "backup.newer", "a newer release has written the backup's database",
-                        hint: "install that, and repeat the command", exit: .storage)
+                        "backup.newer", "the backup's database was written by a newer release",
+                        hint: "install that release and try again", exit: .storage)
                 }
                 throw CommandError(
-                    "backup.damaged", "the backup's database is damaged: \(error)",
-                    hint: "all else is brought back; take another backup, or start without it "
-                        + "where peers have the chain", exit: .storage)
+                    "backup.damaged", "the backup's database is corrupt: \(error)",
+                    hint: "everything else was restored; use another backup, or start the node to "
+                        + "sync from peers", exit: .storage)
             }
         }
 
@@ -232,8 +234,9 @@ struct BackupCommand: ParsableCommand {
             else { return }
             throw CommandError(
                 "backup.other_home",
-                "the backup is of another \(isOtherChain ? "chain" : "node") than \(home.path)",
-                hint: "name a folder that is not there yet; it needs no `init`", exit: .refused)
+                "the backup belongs to a different \(isOtherChain ? "chain" : "node") than "
+                    + "\(home.path)",
+                hint: "restore into a new directory; you do not need to run `init`", exit: .refused)
         }
 
         private func report(_ restored: [String], _ home: NodeHome) {
@@ -245,21 +248,24 @@ struct BackupCommand: ParsableCommand {
             let start = ["node", "start", "--home", home.path]
             options.output.show(json, id: home.path) {
                 restored.isEmpty
-                    ? ["The home lacks nothing; put a damaged part away to get the backup's."]
-                    : ["Brought back: " + restored.joined(separator: ", ")]
+                    ? [
+                        "Nothing to restore. To replace a corrupt part of the home, move it aside "
+                            + "and try again."
+                    ]
+                    : ["Restored: " + restored.joined(separator: ", ")]
             }
             guard lacksRecord else {
                 return options.output.note(["start: " + Shell.command(start)])
             }
             options.output.note([
-                "The record of what the key has signed is lost. See that no other node has the "
-                    + "key. Then, with the API of another validator's node for URL:",
+                "The signing record is missing. Make sure that no other node has the key. Then "
+                    + "run this, where URL is another validator's API:",
                 "  "
                     + Shell.command([
                         "validator", "resume", "--node-home", home.path, "--node", "URL",
                     ]),
-                "A node that is no validator needs nobody. Nor does the chain's only one, but it "
-                    + "then signs other blocks in the place of all that came after the backup:",
+                "A non-validator can start with the command below. So can a chain's only "
+                    + "validator, but it will replace every block created after the backup:",
                 "  " + Shell.command(start + ["--i-lost-state"]),
             ])
         }

@@ -48,7 +48,7 @@ struct ContinueCommand: ParsableCommand {
 
     func run() throws {
         guard !FileManager.default.fileExists(atPath: writeTo) else {
-            throw CommandError("file.exists", "\(writeTo) is there already", exit: .refused)
+            throw CommandError("file.exists", "\(writeTo) already exists", exit: .refused)
         }
         let old = try GenesisFile.readChecked(genesis)
         let file = try SnapshotFile(snapshot)
@@ -56,7 +56,7 @@ struct ContinueCommand: ParsableCommand {
         let path = "\(writeTo).state-\(getpid())"
         defer { try? FileManager.default.removeItem(atPath: path) }
         guard let database = try? Database(path: path) else {
-            throw CommandError("file.write", "\(writeTo) cannot be written")
+            throw CommandError("file.write", "cannot write \(writeTo)")
         }
         let blocks = BlockStore(NodeTables(database: database))
         if old.continuation?.follows(file.manifest.header) != true {
@@ -64,13 +64,14 @@ struct ContinueCommand: ParsableCommand {
         }
         guard let state = blocks.tables.state() else {
             throw CommandError(
-                "snapshot.unproven", "\(genesis) continues \(snapshot) already",
-                hint: "name the genesis of the snapshot's own chain: --genesis FILE", exit: .refused
+                "snapshot.unproven", "\(genesis) already continues \(snapshot)",
+                hint: "pass the genesis of the chain that produced the snapshot: --genesis FILE",
+                exit: .refused
             )
         }
         guard Queries.unknownVersion(to: SoftwareVersions(), over: state) == nil else {
             throw CommandError(
-                "node.outdated", "the chain follows rules that this program does not know",
+                "node.outdated", "this binary does not support the chain's protocol version",
                 exit: .refused)
         }
         let header = file.manifest.header
@@ -98,15 +99,16 @@ struct ContinueCommand: ParsableCommand {
             guard named.count == 1, let record = named.first else {
                 throw CommandError(
                     "validator.not_found",
-                    "\(named.isEmpty ? "no" : "more than one") validator is `\(printable(name))`",
+                    "\(named.isEmpty ? "no" : "more than one") validator is named "
+                        + "`\(printable(name))`",
                     hint: named.isEmpty
-                        ? didYouMean(name, in: records.map(\.moniker)) : "name its operator",
+                        ? didYouMean(name, in: records.map(\.moniker)) : "use the operator address",
                     exit: .notFound)
             }
             return record
         }
         guard !found.isEmpty, found.count <= Continuation.absentMax else {
-            throw ValidationError("--without names 1 to \(Continuation.absentMax) validators")
+            throw ValidationError("--without takes 1 to \(Continuation.absentMax) validators")
         }
         // Naming one that is in jail and has no seat changes nothing, so it changes no hash.
         let changed = found.filter { $0.jail == nil || next.contains($0) }
@@ -131,7 +133,8 @@ struct ContinueCommand: ParsableCommand {
         }
         let restore = ["snapshot", "restore", snapshot, "--genesis", writeTo, "--home", "HOME"]
         output.note([
-            "Compare the hash with the others. Then each stops its node, and goes over:",
+            "Compare the hash with the other operators. Then each operator stops their node and "
+                + "runs:",
             "  " + Shell.command(restore),
         ])
     }

@@ -54,7 +54,7 @@ struct DatabaseCommand: ParsableCommand {
                     "states     \(states.lowerBound) to \(states.upperBound)",
                     "disk       \(sizeText(bytes: total)), of which snapshots "
                         + sizeText(bytes: snapshots), "",
-                ] + TextTable(["column", "size", "rows, about"], rows: rows).lines
+                ] + TextTable(["column", "size", "estimated rows"], rows: rows).lines
             }
         }
     }
@@ -76,7 +76,7 @@ struct DatabaseCommand: ParsableCommand {
                 } catch {
                     let detail =
                         (error as? BlockFault)?.text
-                        ?? "the state after block \(state.height) does not give its root"
+                        ?? "the state after block \(state.height) does not match its root"
                     throw StorageError.corrupt(path: home.folder.database, detail: detail)
                 }
             }
@@ -87,9 +87,9 @@ struct DatabaseCommand: ParsableCommand {
             ])
             options.output.show(json, id: "\(state.status.height)") {
                 [
-                    "The state after block \(state.status.height) is sound: "
-                        + "\(state.entryCount) entries give its root.",
-                    "So are the \(count) blocks that are kept, with their receipts.",
+                    "Verified the state after block \(state.status.height): \(state.entryCount) "
+                        + "entries match its root.",
+                    "Verified \(count) stored blocks and their receipts.",
                 ]
             }
         }
@@ -122,12 +122,15 @@ struct DatabaseCommand: ParsableCommand {
                 retention != .archive
             else {
                 throw CommandError(
-                    "db.keep", keep == nil ? "the home keeps all blocks" : "--keep prunes nothing",
-                    hint: "say what is to stay: --keep default, or --keep small", exit: .usage)
+                    "db.keep",
+                    keep == nil
+                        ? "this is an archive node, which keeps all blocks"
+                        : "this --keep value prunes nothing",
+                    hint: "choose what to retain: --keep default or --keep small", exit: .usage)
             }
             if retention != home.settings.retention, home.settings.retention != .small {
                 try confirmLoss(
-                    "Delete blocks that the home's disk.keep would keep?", isConfirmed: yes)
+                    "Delete blocks that the disk.keep setting would retain?", isConfirmed: yes)
             }
             let before = bytes(below: home.folder.database)
             let snapshot = home.folder.snapshots.all().last?.manifest.height
@@ -150,13 +153,15 @@ struct DatabaseCommand: ParsableCommand {
             ])
             options.output.show(json, id: "\(lowest)") {
                 [
-                    "\(lowest.value - first.value) blocks are deleted; the first is \(lowest) now.",
-                    "The database took \(sizeText(bytes: before)), and takes "
-                        + "\(sizeText(bytes: after)).",
+                    "Deleted \(lowest.value - first.value) blocks; the oldest is now \(lowest).",
+                    "Database size: \(sizeText(bytes: before)) before, \(sizeText(bytes: after)) "
+                        + "after.",
                 ]
             }
             guard snapshot == nil, home.settings.schedule.interval > 0 else { return }
-            options.output.note(["Nothing is pruned before the node has made its first snapshot."])
+            options.output.note([
+                "Pruning starts only after the node has created its first snapshot."
+            ])
         }
     }
 
@@ -186,7 +191,7 @@ struct DatabaseCommand: ParsableCommand {
                 return height
             }
             options.output.show(JSON.object(["height": .string("\(height)")]), id: "\(height)") {
-                ["The state is that after block \(height).", "start: " + home.start]
+                ["The state is now at block \(height).", "start: " + home.start]
             }
         }
     }

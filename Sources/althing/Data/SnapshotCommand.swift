@@ -33,7 +33,7 @@ struct SnapshotCommand: ParsableCommand {
         func run() throws {
             let home = try StoredHome(options.files)
             guard !home.files.exists(file) else {
-                throw CommandError("file.exists", "\(file) is there already", exit: .refused)
+                throw CommandError("file.exists", "\(file) already exists", exit: .refused)
             }
             let manifest = try home.withCopy { copy in
                 try home.open(copy.path) { blocks, state in
@@ -58,9 +58,11 @@ struct SnapshotCommand: ParsableCommand {
             throw CommandError(
                 "snapshot.no_block",
                 height == nil
-                    ? "the home has no final block yet"
-                    : "the home has no block \(wanted) with a finalization of its own",
-                hint: nearest.map { "the nearest one below is --height \($0.header.height)" },
+                    ? "the node has no finalized block yet"
+                    : "the node has no finalization certificate for block \(wanted)",
+                hint: nearest.map {
+                    "the nearest earlier block with one is --height \($0.header.height)"
+                },
                 exit: .notFound)
         }
 
@@ -81,15 +83,15 @@ struct SnapshotCommand: ParsableCommand {
                     let proofs = blocks.epochProofs(from: epoch, limit: limit, over: state)
                     guard !proofs.isEmpty else {
                         throw CommandError(
-                            "snapshot.no_proof", "the home has no proof of epoch \(epoch) yet",
-                            hint: "let its node run until it logs that all epochs have theirs")
+                            "snapshot.no_proof", "the node has no proof for epoch \(epoch) yet",
+                            hint: "run the node until it logs \"All epoch proofs are available\"")
                     }
                     try add(.epochs(from: epoch, EpochProofs(proofs)))
                     epoch = epoch.advanced(by: UInt64(proofs.count))
                 }
                 for index in manifest.prefixes.indices {
                     guard let chunk = folder.chunk(index) else {
-                        throw StorageError.io(path: folder.path, detail: "a chunk is damaged")
+                        throw StorageError.io(path: folder.path, detail: "a chunk is corrupt")
                     }
                     try add(.chunk(set: manifest.id, chunk))
                 }
@@ -122,8 +124,9 @@ struct SnapshotCommand: ParsableCommand {
             guard all.isEmpty else { return }
             options.output.note([
                 schedule.interval == 0
-                    ? "This node makes none: snapshots.interval is 0."
-                    : "The node makes one as an epoch ends, every \(schedule.interval) blocks."
+                    ? "Snapshots are disabled: snapshots.interval is 0."
+                    : "The node creates a snapshot every \(schedule.interval) blocks, at the end "
+                        + "of an epoch."
             ])
         }
     }
@@ -151,8 +154,8 @@ struct SnapshotCommand: ParsableCommand {
                 take: { snapshot.manifest.open($0) != nil })
             let verdict =
                 chain.continuation?.follows(snapshot.manifest.header) == true
-                ? "The genesis names the block, and the state is whole."
-                : "The block is final, and the state is whole."
+                ? "The block matches the genesis, and the state is complete."
+                : "The block is finalized, and the state is complete."
             snapshot.manifest.show(of: file, options.output, then: [verdict])
         }
     }
@@ -186,9 +189,10 @@ struct SnapshotCommand: ParsableCommand {
             let isOther = chain.hash != home.genesis.hash
             guard !isOther || chain.continuation?.genesisHash == home.genesis.hash else {
                 throw CommandError(
-                    "genesis.other_chain", "\(genesis ?? "") does not continue the home's chain",
-                    hint: "go over to each genesis between the two first. To take one back, move "
-                        + "the home's data-… and genesis-….json to their old names", exit: .refused)
+                    "genesis.other_chain", "\(genesis ?? "") does not continue this node's chain",
+                    hint: "switch to each intermediate genesis first. To undo a switch, rename "
+                        + "data-… and genesis-….json in the home directory to their original "
+                        + "names", exit: .refused)
             }
             try home.files.makeFolders()
             try home.files.whileStopped {
@@ -227,8 +231,8 @@ struct SnapshotCommand: ParsableCommand {
             guard !goesOver else {
                 guard height > manifest.height else { return }
                 return try confirmLoss(
-                    "The home has final blocks up to \(height), and the new chain drops those "
-                        + "behind \(manifest.height). Go over to it all the same?", isConfirmed: yes
+                    "The node has finalized blocks up to \(height), and the new chain discards "
+                        + "those after \(manifest.height). Switch anyway?", isConfirmed: yes
                 )
             }
             guard height > home.genesis.height else { return }
@@ -236,12 +240,13 @@ struct SnapshotCommand: ParsableCommand {
             guard height < manifest.height else {
                 throw CommandError(
                     "snapshot.behind",
-                    "the home has block \(height), and the snapshot ends at \(manifest.height)",
-                    hint: "if its database is damaged, put that away first: "
+                    "the node already has block \(height), and the snapshot is at "
+                        + "\(manifest.height)",
+                    hint: "if the database is corrupt, move it aside first: "
                         + Shell.move(home.folder.database, to: home.folder.database + "-damaged"),
                     exit: .refused)
             }
-            try confirmLoss("Delete the home's blocks up to \(height)?", isConfirmed: yes)
+            try confirmLoss("Delete the node's blocks up to \(height)?", isConfirmed: yes)
         }
 
         /// The genesis comes last: until then the same command can be repeated.
@@ -261,7 +266,7 @@ struct SnapshotCommand: ParsableCommand {
             }
             try GenesisFile.write(chain, to: home.files.genesis)
             try FileSystem.syncDirectory(home.files.path)
-            options.output.note(["The old chain's data are kept in \(kept)."])
+            options.output.note(["The old chain's data is kept in \(kept)."])
         }
     }
 }

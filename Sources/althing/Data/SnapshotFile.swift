@@ -30,7 +30,8 @@ struct SnapshotFile {
     ) throws {
         let part = path + ".part"
         guard access(URL(fileURLWithPath: path).deletingLastPathComponent().path, W_OK) == 0 else {
-            throw CommandError("file.write", "the folder of \(path) is missing, or another user's")
+            throw CommandError(
+                "file.write", "the directory for \(path) is missing or belongs to another user")
         }
         defer { unlink(part) }
         do {
@@ -48,7 +49,7 @@ struct SnapshotFile {
             try FileManager.default.moveItem(atPath: part, toPath: path)
         } catch let error as CocoaError {
             throw CommandError(
-                "file.write", "\(path) cannot be written: \(error.localizedDescription)",
+                "file.write", "cannot write \(path): \(error.localizedDescription)",
                 exit: .storage)
         }
     }
@@ -62,17 +63,18 @@ struct SnapshotFile {
             let isThere = FileManager.default.fileExists(atPath: path)
             throw CommandError(
                 isThere ? "file.denied" : "file.missing",
-                "\(path) " + (isThere ? "cannot be read" : "is not there"),
+                "\(path) " + (isThere ? "cannot be read" : "does not exist"),
                 exit: isThere ? .refused : .notFound)
         }
         self.file = file
         guard (try? file.read(upToCount: Self.firstLine.count)) == Data(Self.firstLine) else {
             throw CommandError(
-                "snapshot.invalid", "\(path) is no snapshot that this program knows",
-                hint: "unpack it if it is packed; `althing snapshot create FILE` makes one")
+                "snapshot.invalid", "\(path) is not a supported snapshot file",
+                hint: "decompress it if necessary, or create one with `althing snapshot create "
+                    + "FILE`")
         }
         guard case .snapshots(let all)? = Self.next(in: file), let manifest = all.first else {
-            throw Self.damaged(path, "its beginning")
+            throw Self.damaged(path, "its header")
         }
         self.manifest = manifest
     }
@@ -88,7 +90,7 @@ struct SnapshotFile {
 
     private static func damaged(_ path: String, _ place: String) -> CommandError {
         CommandError(
-            "snapshot.invalid", "\(path) is cut short or damaged at \(place)",
+            "snapshot.invalid", "\(path) is truncated or corrupt at \(place)",
             hint: "copy it again")
     }
 
@@ -111,9 +113,9 @@ struct SnapshotFile {
         {
             throw CommandError(
                 "snapshot.unproven",
-                "\(path) is of block \(manifest.height), and the genesis continues after "
-                    + "\(old.height)",
-                hint: "take the file that the genesis was made of", exit: .refused)
+                "\(path) is a snapshot of block \(manifest.height), but the genesis continues "
+                    + "after \(old.height)",
+                hint: "use the snapshot from which the genesis was created", exit: .refused)
         }
         do throws(SnapshotTrust.Problem) {
             guard isContinued || manifest.header.genesisHash == genesis.hash else {
@@ -132,9 +134,9 @@ struct SnapshotFile {
             }
             guard trust?.nextEpoch == nil else { throw .incomplete }
         } catch {
-            guard message != nil else { throw Self.damaged(path, "the proofs of its epochs") }
+            guard message != nil else { throw Self.damaged(path, "its epoch proofs") }
             throw CommandError(
-                "snapshot.unproven", "\(path) is not taken: \(error.text)", exit: .refused)
+                "snapshot.unproven", "\(path) was rejected: \(error.text)", exit: .refused)
         }
         for index in manifest.prefixes.indices {
             guard case .chunk(_, let chunk)? = message, chunk.index == index, take(chunk) else {
@@ -164,19 +166,19 @@ struct SnapshotFile {
             guard error.path != "continues.stateRoot" else { throw forged(Self.lacksFrame) }
             throw CommandError(
                 "genesis.invalid",
-                "the genesis does not follow from \(path): \(error.path) differs",
-                hint: "take it as `genesis continue` has written it")
+                "the genesis does not match \(path): \(error.path) differs",
+                hint: "use the unmodified output of `genesis continue`")
         }
     }
 
-    private static let lacksFrame = "its rules, validators or epochs are missing or unreadable"
+    private static let lacksFrame = "its parameters, validators or epochs are missing or unreadable"
 
     /// For a state that is whole and vouched for, and that no blocks can have made.
     func forged(_ reason: String) -> CommandError {
         CommandError(
-            "snapshot.forged", "\(path) has a state that no chain can go on from: \(reason)",
-            hint: "the file and the genesis are forged, or of a later release: compare the hash of "
-                + "the genesis with somebody whom you trust; nothing was changed", exit: .refused)
+            "snapshot.forged", "\(path) contains an unusable state: \(reason)",
+            hint: "the snapshot and genesis are forged or from a newer release. Compare the "
+                + "genesis hash with a trusted source; nothing was changed", exit: .refused)
     }
 }
 

@@ -47,13 +47,14 @@ extension SnapshotCommand {
             process.waitUntilExit()
             let (reason, status) = (process.terminationReason, process.terminationStatus)
             if reason == .uncaughtSignal, [SIGILL, SIGTRAP, SIGABRT].contains(status) {
-                throw snapshot.forged("its records are unreadable or contradict each other")
+                throw snapshot.forged("its records are unreadable or inconsistent")
             }
             guard reason == .exit, status == 0 else {
                 throw CommandError(
                     "snapshot.untried",
-                    "the trial of \(snapshot.path) has ended with \(status): \(printable(said))",
-                    hint: "it needs as much disk and memory as the state; nothing was changed")
+                    "the test restore of \(snapshot.path) ended with \(status): \(printable(said))",
+                    hint: "the test needs enough disk space and memory for the whole state; "
+                        + "nothing was changed")
             }
             guard said.isEmpty else { throw snapshot.forged(printable(said)) }
         }

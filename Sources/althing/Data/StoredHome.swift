@@ -43,8 +43,8 @@ struct StoredHome {
                 return Swift.Result { try withExtendedLifetime(copy) { try work(copy) } }
             } catch .locked {
                 throw CommandError(
-                    "node.no_copy", "the node that runs in this home makes no copy of its database",
-                    hint: "one of release 0.1 cannot: stop it, and repeat the command",
+                    "node.no_copy", "the running node did not create a copy of its database",
+                    hint: "release 0.1 cannot do this while running: stop the node and try again",
                     exit: .timedOut)
             }
         }.get()
@@ -114,9 +114,9 @@ struct StoredHome {
             (try? blocks.tables.rollBack(to: height)) != nil
         else {
             throw CommandError(
-                "state.not_kept", "the state after block \(height) is not kept here",
-                hint: "the home has those from \(oldest) to \(state.height)"
-                    + (lacksBlocks ? "; it has no blocks to go with older ones" : ""),
+                "state.not_kept", "the state after block \(height) is not available",
+                hint: "available heights: \(oldest) to \(state.height)"
+                    + (lacksBlocks ? "; the blocks for older states are missing" : ""),
                 exit: .notFound)
         }
     }
@@ -133,7 +133,7 @@ struct StoredHome {
 extension NodeHome {
     func diskSettings() throws -> DiskSettings {
         try settings(
-            hintOfNetwork: "name one of them: --home " + Shell.quoted(path + "/validator1")
+            hintOfNetwork: "choose one with --home " + Shell.quoted(path + "/validator1")
         )
         .disk
     }
@@ -158,7 +158,7 @@ func confirmLoss(_ question: String, isConfirmed: Bool) throws {
     guard !isConfirmed else { return }
     guard Console.isInputTerminal else {
         throw CommandError(
-            "confirm.needed", question, hint: "say so with --yes; nothing was changed",
+            "confirm.needed", question, hint: "confirm with --yes; nothing was changed",
             exit: .refused)
     }
     guard Console.confirm(question) else {

@@ -34,7 +34,7 @@ extension Devnet {
         case .start(let numbers):
             if let running = numbers.first(where: { processes[$0] != nil }) {
                 throw CommandError(
-                    "devnet.running", "validator \(running) runs already", exit: .refused)
+                    "devnet.running", "validator \(running) is already running", exit: .refused)
             }
             try start(nodes.filter { numbers.contains($0.number) })
         case .pause(let numbers):
@@ -64,7 +64,7 @@ extension Devnet {
         try numbers.map { number in
             guard let process = processes[number] else {
                 throw CommandError(
-                    "devnet.stopped", "validator \(number) does not run",
+                    "devnet.stopped", "validator \(number) is not running",
                     hint: Shell.command(["devnet", "start", "\(number)"]) + " starts it",
                     exit: .notFound)
             }
@@ -99,15 +99,15 @@ extension Devnet {
             while await node.status().map({ $0.height < height }) ?? true {
                 guard processes()[node.number] != nil else {
                     throw CommandError(
-                        "devnet.ended", "\(node.name) has ended: \(printable(node.lastWords))",
-                        hint: "all that it said is in \(node.log)")
+                        "devnet.ended", "\(node.name) exited: \(printable(node.lastWords))",
+                        hint: "see the full log in \(node.log)")
                 }
                 guard ContinuousClock.now < end else {
                     throw CommandError(
                         "devnet.no_block",
-                        "\(node.name) has no block \(height) after "
+                        "\(node.name) did not reach block \(height) within "
                             + DurationText.print(milliseconds),
-                        hint: "what it said is in \(node.log)", exit: .timedOut)
+                        hint: "see the log in \(node.log)", exit: .timedOut)
                 }
                 try await Task.sleep(for: .milliseconds(20))
             }

@@ -51,8 +51,8 @@ extension Devnet {
             guard let lock = try? DirectoryLock(folder) else {
                 guard ContinuousClock.now < end else {
                     throw CommandError(
-                        "devnet.busy", "another command works on \(folder)",
-                        hint: "wait until it has ended", exit: .refused)
+                        "devnet.busy", "another command is using \(folder)",
+                        hint: "wait for it to finish", exit: .refused)
                 }
                 try await Task.sleep(for: .milliseconds(50))
                 continue
@@ -72,8 +72,8 @@ extension Devnet {
         let own = DevnetFounder.accounts + nodes.map(\.name)
         if let key = try Keystore(home: path).names().first(where: { !own.contains($0) }) {
             throw CommandError(
-                "devnet.keys", "the devnet in \(path) has the key `\(key)`, which you made",
-                hint: "export what you need elsewhere, then "
+                "devnet.keys", "the devnet in \(path) contains your key `\(key)`",
+                hint: "export the keys that you need, then "
                     + Shell.command(["keys", "delete", key, "--home", path]), exit: .refused)
         }
         try await alone { try stop(within: 0) }

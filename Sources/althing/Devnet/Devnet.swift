@@ -33,7 +33,7 @@ struct Devnet: Sendable {
         guard Devnet.exists(path) else {
             throw CommandError(
                 "devnet.missing", "there is no devnet in \(path)",
-                hint: "make one: " + Shell.command(["devnet", "up"]), exit: .notFound)
+                hint: "create one: " + Shell.command(["devnet", "up"]), exit: .notFound)
         }
         var nodes: [DevnetNode] = []
         while FileManager.default.fileExists(atPath: "\(path)/validator\(nodes.count + 1)") {
@@ -80,8 +80,8 @@ struct Devnet: Sendable {
             return try JSONDecoder().decode(Value.self, from: Data(text.utf8))
         } catch {
             throw CommandError(
-                "devnet.damaged", "\(file) is damaged",
-                hint: "make the devnet anew: " + Shell.command(["devnet", "up", "--new"]))
+                "devnet.damaged", "\(file) is corrupt",
+                hint: "recreate the devnet: " + Shell.command(["devnet", "up", "--new"]))
         }
     }
 
@@ -89,7 +89,7 @@ struct Devnet: Sendable {
         do {
             try JSONEncoder().encode(value).write(to: URL(fileURLWithPath: file), options: .atomic)
         } catch {
-            throw CommandError("file.write", "\(file) cannot be written: \(reason(error))")
+            throw CommandError("file.write", "cannot write \(file): \(reason(error))")
         }
     }
 

@@ -32,12 +32,12 @@ enum DevnetFault: Equatable {
         switch name {
         case "partition": self = .partition(try Self.groups(words, of: count))
         case "heal":
-            guard words.isEmpty else { throw Self.mistake("heal stands alone") }
+            guard words.isEmpty else { throw Self.mistake("heal takes no arguments") }
             self = .heal
         case "delay":
             let time = try Self.time(name, words)
             guard time <= DevelopmentConditions.delayMax else {
-                throw Self.mistake("a delay has at most 20 s: no connection lives longer")
+                throw Self.mistake("the maximum delay is 20 s, after which connections time out")
             }
             let nodes = Array(words.dropFirst())
             self = .delay(
@@ -48,12 +48,14 @@ enum DevnetFault: Equatable {
         case "resume": self = .resume(try Self.nodes(words, count))
         case "warp":
             let time = try Self.time(name, words)
-            guard words.count == 1 else { throw Self.mistake("warp takes one time, like 7d") }
+            guard words.count == 1 else {
+                throw Self.mistake("warp takes one duration, such as 7d")
+            }
             guard time > 0, time <= DevelopmentConditions.clockOffsetMax else {
-                throw Self.mistake("a clock is moved by at least 1ms, and by at most a century")
+                throw Self.mistake("a clock offset must be between 1ms and 100 years")
             }
             self = .warp(milliseconds: time)
-        default: throw Self.mistake("there is no `\(printable(name))`")
+        default: throw Self.mistake("unknown fault `\(printable(name))`")
         }
     }
 
@@ -63,7 +65,7 @@ enum DevnetFault: Equatable {
 
     private static func time(_ name: String, _ words: [String]) throws(CommandError) -> UInt64 {
         guard let text = words.first else {
-            throw mistake("\(name) needs a time, like \(name == "warp" ? "7d" : "200ms")")
+            throw mistake("\(name) needs a duration, such as \(name == "warp" ? "7d" : "200ms")")
         }
         return try DurationHint.parse(text, name, code: "devnet.usage")
     }
@@ -77,12 +79,12 @@ enum DevnetFault: Equatable {
             guard let number = Int(digits), (1...count).contains(number) else {
                 throw mistake(
                     "there is no validator `\(printable(String(word)))`",
-                    hint: count == 1 ? "there is 1" : "there are 1 to \(count), or all")
+                    hint: count == 1 ? "the only validator is 1" : "use 1 to \(count), or all")
             }
             if !numbers.contains(number) { numbers.append(number) }
         }
         guard !numbers.isEmpty else {
-            throw mistake("which validator?", hint: "1 to \(count), or all")
+            throw mistake("specify a validator", hint: "1 to \(count), or all")
         }
         return numbers.sorted()
     }
@@ -113,7 +115,8 @@ enum DevnetFault: Equatable {
         if !rest.isEmpty { groups.append(rest) }
         guard groups.count > 1 else {
             throw mistake(
-                "a partition has two sides", hint: "name one of them: \(count > 1 ? "1,2" : "1")")
+                "a partition needs at least two groups",
+                hint: "list the validators on one side, such as \(count > 1 ? "1,2" : "1")")
         }
         return groups
     }

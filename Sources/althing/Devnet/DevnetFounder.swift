@@ -67,7 +67,7 @@ struct DevnetFounder {
             if !isThere { rmdir(path) }
             throw error is CommandError
                 ? error
-                : CommandError("file.write", "\(path) cannot be made: \(Devnet.reason(error))")
+                : CommandError("file.write", "cannot create \(path): \(Devnet.reason(error))")
         }
     }
 
@@ -188,7 +188,7 @@ struct FreePorts {
         guard let port = (start..<start + 1_000).first(where: PortAdvice.isFree) else {
             throw CommandError(
                 "devnet.ports", "no port is free from \(start) to \(start + 999)",
-                hint: "name other ones with --ports")
+                hint: "choose another range with --ports")
         }
         self[keyPath: path] = port + 1
         return port

@@ -32,8 +32,9 @@ struct DevnetNode: Sendable {
     func checkPorts() throws {
         for endpoint in [settings.listen, settings.api] where !PortAdvice.isFree(endpoint.port) {
             throw CommandError(
-                "devnet.port", "another program has port \(endpoint.port), which is \(name)'s",
-                hint: "stop that program, or make another devnet with --home", exit: .refused)
+                "devnet.port", "port \(endpoint.port), which \(name) needs, is already in use",
+                hint: "stop the process that uses it, or create another devnet with --home",
+                exit: .refused)
         }
     }
 
@@ -42,7 +43,7 @@ struct DevnetNode: Sendable {
     /// - Parameter conditions: the file that it is to follow.
     func start(following conditions: String) throws {
         let file = open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw CommandError("file.write", "\(log) cannot be written") }
+        guard file >= 0 else { throw CommandError("file.write", "cannot write \(log)") }
         let output = FileHandle(fileDescriptor: file, closeOnDealloc: true)
         let process = Process.ofThisProgram(
             NodeProcess.words + [
@@ -60,7 +61,7 @@ struct DevnetNode: Sendable {
     /// Why the last run ended, as far as the log says it.
     var lastWords: String {
         let lines = LogFile(log).lastLines(12)
-        return lines.last { $0.hasPrefix("error[") } ?? lines.last ?? "it said nothing"
+        return lines.last { $0.hasPrefix("error[") } ?? lines.last ?? "its log is empty"
     }
 
     /// Nobody waits long for a node on this machine.

@@ -89,7 +89,7 @@ struct DevnetWatch {
         guard !violations.isEmpty else { return }
         throw CommandError(
             "devnet.violation", violations.joined(separator: "\n  "),
-            hint: "what the validators said: " + Shell.command(["devnet", "logs"]), exit: .halted)
+            hint: "see the validator logs: " + Shell.command(["devnet", "logs"]), exit: .halted)
     }
 
     private static func ask(
@@ -137,8 +137,8 @@ struct DevnetWatch {
                 continue
             }
             forks.append(
-                "a fork: at height \(height) \(first.name) has the block \(first.block.hash) with "
-                    + "the state \(first.block.stateRoot), and \(one.node.name) has \(block.hash) "
+                "fork at height \(height): \(first.name) has block \(first.block.hash) with state "
+                    + "root \(first.block.stateRoot), but \(one.node.name) has \(block.hash) "
                     + "with \(block.stateRoot)")
         }
         return (forks.isEmpty ? first?.block : nil, forks)
@@ -161,7 +161,7 @@ struct DevnetWatch {
             newest.timeMs > changed.advanced(by: DevnetWatch.settling)
         else { return [] }
         return [
-            "block \(newest.height) became final at \(newest.time.text), though \(outlook.text)"
+            "block \(newest.height) was finalized at \(newest.time.text), although \(outlook.text)"
         ]
     }
 
@@ -177,7 +177,9 @@ struct DevnetWatch {
                 seen.map(\.node), seen.reduce(into: [:]) { $0[$1.node.number] = $1.process }
             ).compactMap(\.status?.height)
             guard heights.allSatisfy({ $0 <= newest.height }) else { return [] }
-            return ["no block comes after height \(newest.height), though \(outlook.text)"]
+            return [
+                "no block was finalized after height \(newest.height), although \(outlook.text)"
+            ]
         }
     }
 }

@@ -121,7 +121,7 @@ extension DevnetFaultCommand {
             "time": .string(TimeText.print(watch.time)),
         ])
         options.output.show(json, id: height.map { "\($0)" } ?? "") {
-            height.map { ["block \($0) has come since, at \(TimeText.print(watch.time))"] } ?? []
+            height.map { ["the chain reached block \($0) at \(TimeText.print(watch.time))"] } ?? []
         }
     }
 }

@@ -43,21 +43,21 @@ struct Outlook: Equatable {
     var text: String {
         guard missing != [] else {
             return seats.count == 1
-                ? "the one validator makes blocks"
-                : "all \(seats.count) validators hear each other: blocks come"
+                ? "the only validator produces blocks"
+                : "all \(seats.count) validators are connected: blocks are expected"
         }
         let shares = sides.map { side in
             "\(Outlook.list(side.map(\.node))) with "
                 + PercentText.print(power(of: side), of: totalPower)
         }.joined(separator: ", and ")
         guard !quorum.isEmpty else {
-            return "more than two thirds of the power have to hear each other, and there are only "
-                + "\(shares.isEmpty ? "validators that do not run" : shares): "
-                + "no block can become final, and none may fork"
+            return "consensus needs more than two thirds of the voting power, but the connected "
+                + "groups are: \(shares.isEmpty ? "none" : shares). The chain should stall "
+                + "without forking"
         }
         return
-            "\(Outlook.list(quorum)) have more than two thirds of the power: blocks come, slower "
-            + "when it is the turn of \(Outlook.list(missing)), who will catch up"
+            "\(Outlook.list(quorum)) have more than two thirds of the voting power: blocks are "
+            + "expected, with delays in views led by \(Outlook.list(missing))"
     }
 
     static func list(_ nodes: [Int]) -> String { nodes.map(String.init).joined(separator: ",") }

@@ -44,7 +44,8 @@ extension DevnetCommand {
 
         private func state(_ one: DevnetWatch.Seen, _ watch: DevnetWatch) -> String {
             guard let process = one.process else {
-                return watch.record.lost.contains(one.node.number) ? "ended by itself" : "stopped"
+                return watch.record.lost.contains(one.node.number)
+                    ? "exited unexpectedly" : "stopped"
             }
             return process.isPaused ? "paused" : one.status == nil ? "starting" : "running"
         }
@@ -55,7 +56,7 @@ extension DevnetCommand {
             facts.append([
                 "time",
                 TimeText.print(watch.record.stopped?.moved(byMilliseconds: ahead) ?? watch.time)
-                    + (watch.record.stopped == nil ? "" : ", and stands still")
+                    + (watch.record.stopped == nil ? "" : ", frozen")
                     + (ahead.magnitude < 1_000
                         ? ""
                         : ", \(DurationText.print(ahead.magnitude / 1_000 * 1_000)) "
@@ -74,7 +75,7 @@ extension DevnetCommand {
             if let agreed = watch.agreed {
                 facts.append([
                     "agreed",
-                    "on all blocks up to \(agreed.height), with the state \(agreed.stateRoot)",
+                    "on all blocks up to \(agreed.height), with state root \(agreed.stateRoot)",
                 ])
             }
             return facts

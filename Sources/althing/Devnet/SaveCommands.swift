@@ -20,7 +20,7 @@ extension DevnetCommand {
             let devnet = try options.devnet()
             try await devnet.alone { try devnet.save(as: name) }
             Console.note(
-                "saved; to come back: " + Shell.command(["devnet", "restore", name]))
+                "saved; to restore: " + Shell.command(["devnet", "restore", name]))
         }
     }
 
@@ -41,7 +41,7 @@ extension DevnetCommand {
                 try devnet.restore(name)
                 let numbers = devnet.nodes.map(\.number)
                 let height = try await devnet.awaitBlock(on: numbers)
-                Console.note("the network is as it was saved, and has made block \(height)")
+                Console.note("restored the saved devnet; it has produced block \(height)")
             }
         }
     }
@@ -56,7 +56,7 @@ extension Devnet {
     private func folder(ofSaved name: String) throws -> String {
         guard Keystore.isName(name) else {
             throw CommandError(
-                "devnet.name", "`\(printable(name))` is no name for it",
+                "devnet.name", "`\(printable(name))` is not a valid name",
                 hint: "1 to 32 of a-z, 0-9, - and _", exit: .usage)
         }
         return "\(path)/saved/\(name)"
@@ -86,7 +86,8 @@ extension Devnet {
             let names = (try? manager.contentsOfDirectory(atPath: path + "/saved")) ?? []
             throw CommandError(
                 "devnet.not_saved", "nothing was saved as \(name)",
-                hint: names.isEmpty ? nil : "there is " + names.sorted().joined(separator: ", "),
+                hint: names.isEmpty
+                    ? nil : "saved devnets: " + names.sorted().joined(separator: ", "),
                 exit: .notFound)
         }
         // Without room for the copy the present network goes on.
@@ -114,7 +115,7 @@ extension Devnet {
             }
         } catch {
             try? manager.removeItem(atPath: other)
-            throw CommandError("file.write", "\(other) cannot be written: \(reason(error))")
+            throw CommandError("file.write", "cannot write \(other): \(reason(error))")
         }
     }
 }

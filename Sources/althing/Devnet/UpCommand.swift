@@ -53,7 +53,7 @@ extension DevnetCommand {
 
         func validate() throws {
             guard (1...32).contains(validators ?? 4) else {
-                throw ValidationError("--validators: a number from 1 to 32")
+                throw ValidationError("--validators must be 1 to 32")
             }
             guard rules != .dev || parametersFrom == nil else {
                 throw ValidationError("--parameters-from needs --rules mainnet")
@@ -75,8 +75,9 @@ extension DevnetCommand {
                 try check(Devnet(path))
             } else if let file = try? FileManager.default.contentsOfDirectory(atPath: path).first {
                 throw CommandError(
-                    "devnet.folder", "\(path) has files that are no devnet's, such as \(file)",
-                    hint: "give another --home", exit: .refused)
+                    "devnet.folder",
+                    "\(path) contains files that do not belong to a devnet, such as \(file)",
+                    hint: "choose another --home", exit: .refused)
             }
             let (devnet, lifeline) = try await Devnet.begin(founder)
             try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
@@ -110,10 +111,11 @@ extension DevnetCommand {
                 let stopped = devnet.nodes.map(\.number).filter { !running.contains($0) }
                 throw CommandError(
                     "devnet.running",
-                    "the devnet in \(devnet.path) runs already, with \(devnet.nodes.count) "
+                    "the devnet in \(devnet.path) is already running with \(devnet.nodes.count) "
                         + "validators"
                         + (stopped.isEmpty ? "" : ", \(stopped.count) of them stopped"),
-                    hint: "`\(Shell.command(["devnet", "ps"]))` shows it; `\(again)` begins anew",
+                    hint: "`\(Shell.command(["devnet", "ps"]))` shows its status; `\(again)` "
+                        + "recreates it",
                     exit: .refused)
             }
             let current: RulesOption = try devnet.genesis().parameters.isRehearsal ? .mainnet : .dev
@@ -121,7 +123,7 @@ extension DevnetCommand {
                 validators ?? devnet.nodes.count == devnet.nodes.count
             else {
                 throw CommandError(
-                    "devnet.exists", "the devnet in \(devnet.path) is made already",
+                    "devnet.exists", "the devnet in \(devnet.path) already exists",
                     hint:
                         "omit the options to resume it, or pass them to `\(again)` to replace it",
                     exit: .refused)
@@ -146,8 +148,8 @@ extension DevnetCommand {
                 let faults =
                     count > 2 ? [["partition", "1,2"], ["ps"], ["heal"]] : [["ps"]]
                 return [
-                    "# \(count) validator\(count == 1 ? " makes" : "s make") blocks after \(time); "
-                        + "page and API: " + first
+                    "# \(count) validator\(count == 1 ? "" : "s") started in \(time); web app and "
+                        + "API: " + first
                 ]
                     + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
                     + ([["send", "bob", "12.5alt", "--from", "alice"]] + decision
@@ -192,10 +194,11 @@ extension DevnetCommand {
                 try await devnet.alone { try devnet.stop() }
                 DevnetLinks().remove(devnet.path)
             }
-            let end = erase ? "gone, and \(devnet.path) too" : "stopped"
+            let end = erase ? "stopped, and \(devnet.path) is deleted" : "stopped"
             Console.note(
                 count == 0
-                    ? "nothing of \(devnet.path) ran" + (erase ? "; it is deleted" : "")
+                    ? "no validator was running in \(devnet.path)"
+                        + (erase ? "; the directory is deleted" : "")
                     : "\(count) \(count == 1 ? "validator is" : "validators are") \(end)")
         }
     }
@@ -204,7 +207,7 @@ extension DevnetCommand {
 extension DevnetFounder {
     static func check(firstPort: Int?) throws {
         guard (1_024...64_000).contains(firstPort ?? 1_024) else {
-            throw ValidationError("--ports: a number from 1024 to 64000")
+            throw ValidationError("--ports must be 1024 to 64000")
         }
     }
 }

@@ -21,10 +21,10 @@ struct ChainCheck {
         if let own { await checkOwn(at: own, &checkup) }
         guard let other else {
             if let checkpoint {
-                checkup.unknown("checkpoint", "\(checkpoint) was compared with no other node")
+                checkup.unknown("checkpoint", "\(checkpoint) was not compared with another node")
             }
             return checkup.unknown(
-                "others", "name another node of the chain to compare with: --node URL")
+                "others", "compare with another node: --node URL")
         }
         await compare(with: other, &checkup)
     }
@@ -42,20 +42,22 @@ struct ChainCheck {
     private func checkOwn(at base: String, _ checkup: inout Checkup) async {
         guard let client = try? client(base), let status = try? await client.get(Routes.status)
         else {
-            guard let process else { return checkup.unknown("node", "it does not run") }
+            guard let process else { return checkup.unknown("node", "not running") }
             return checkup.wrong(
-                "node", "it runs as process \(process.id) and does not answer at \(base)",
+                "node", "process \(process.id) is running but does not respond at \(base)",
                 cure:
-                    "read its log; if it says nothing new for a minute: `kill \(process.id)`, and "
+                    "check its log; if there is no new entry for a minute, run `kill "
+                    + "\(process.id)`, then "
                     + Shell.command(["node", "start", "--home", home.path]))
         }
         guard status.nodeID == networkKey, process != nil else {
             return checkup.wrong(
                 "node",
-                "the node that answers at \(base) runs in another home"
-                    + (status.nodeID == networkKey ? ", with the keys of this one" : ""),
+                "the node at \(base) uses a different home directory"
+                    + (status.nodeID == networkKey ? ", with the same keys" : ""),
                 cure: status.nodeID == networkKey
-                    ? "keep one of the two: a key in two homes votes twice and loses stake"
+                    ? "keep only one of them: two nodes with the same key double-sign and are "
+                        + "slashed"
                     : Shell.command(["node", "config", "get", "api.listen", "--home", home.path]))
         }
         if status.version == Node.version {
@@ -63,8 +65,8 @@ struct ChainCheck {
         } else {
             checkup.wrong(
                 "program",
-                "the node runs version \(printable(status.version)), and "
-                    + "\(Node.version) is installed",
+                "the node runs version \(printable(status.version)), but \(Node.version) is "
+                    + "installed",
                 cure: "restart the node")
         }
         await checkReadiness(client, &checkup)
@@ -86,14 +88,14 @@ struct ChainCheck {
     /// What `/readyz` says, each check with what helps.
     private func checkReadiness(_ client: Client, _ checkup: inout Checkup) async {
         guard let answer = try? await client.readiness() else {
-            return checkup.unknown("ready", "the node does not say it")
+            return checkup.unknown("ready", "not reported by the node")
         }
         for check in answer.checks ?? [] where !check.ok {
             checkup.wrong(
-                printable(check.name), printable(check.reason ?? "it fails"),
+                printable(check.name), printable(check.reason ?? "check failed"),
                 cure: ReadinessAdvice.of(check.name))
         }
-        if answer.ready { checkup.fine("ready", "the node keeps up with the chain") }
+        if answer.ready { checkup.fine("ready", "the node is in sync") }
     }
 
     /// By how much clocks may differ before leaders have to be waited for.
@@ -103,12 +105,12 @@ struct ChainCheck {
         let metrics = try? await client.metrics()
         guard let lead = metrics?.milliseconds("p2p_clock_offset_seconds"),
             metrics?.integer("p2p_peers") ?? 0 > 0
-        else { return checkup.unknown("clock", "no peer tells its time") }
-        let difference = "\(lead.magnitude) ms \(lead < 0 ? "behind" : "ahead of") the others'"
+        else { return checkup.unknown("clock", "no peer has reported its time") }
+        let difference = "\(lead.magnitude) ms \(lead < 0 ? "behind" : "ahead of") its peers"
         guard lead.magnitude > ChainCheck.clockMillisecondsMax else {
-            return checkup.fine("clock", "it agrees with the others'")
+            return checkup.fine("clock", "in sync with peers")
         }
-        checkup.wrong("clock", "it is \(difference)", cure: "timedatectl set-ntp true")
+        checkup.wrong("clock", "the clock is \(difference)", cure: "timedatectl set-ntp true")
     }
 
     // MARK: Another node
@@ -123,7 +125,7 @@ struct ChainCheck {
             return checkup.wrong("others", error)
         }
         guard status.nodeID != networkKey || process == nil else {
-            return checkup.unknown("others", "that is the node of this very home")
+            return checkup.unknown("others", "that URL is this node itself")
         }
         if let genesis = try? GenesisFile.read(home.genesis), genesis.hash != status.genesisHash {
             return await explain(genesis, beside: status.genesisHash, client, &checkup)
@@ -131,8 +133,8 @@ struct ChainCheck {
         if ChainCheck.isOlder(Node.version, than: status.version) {
             checkup.wrong(
                 "program",
-                "the others run version \(printable(status.version)), and "
-                    + "\(Node.version) is installed here",
+                "the other node runs version \(printable(status.version)), but \(Node.version) is "
+                    + "installed here",
                 cure: "install that release")
         }
         await checkCheckpoint(client, newest: status.checkpoint, &checkup)
@@ -150,14 +152,15 @@ struct ChainCheck {
         let hasEnded = newest.map { own.epoch <= $0.epoch } ?? false
         let end = hasEnded ? await client.end(of: own.epoch) : nil
         guard end?.hash != own.hash else {
-            return checkup.fine("checkpoint", "the other node's history has it")
+            return checkup.fine("checkpoint", "matches the other node's history")
         }
         guard !hasEnded || end != nil else {
-            return checkup.unknown("checkpoint", "the other node has no end of epoch \(own.epoch)")
+            return checkup.unknown(
+                "checkpoint", "the other node does not have the last block of epoch \(own.epoch)")
         }
         checkup.wrong(
-            "checkpoint", "the other node's history does not have the checkpoint \(own)",
-            cure: "if that is the node that you trust: "
+            "checkpoint", "the other node's history does not include the checkpoint \(own)",
+            cure: "if you trust that node: "
                 + Shell.command([
                     "node", "config", "set", DiskSettings.checkpointKey, newest?.description ?? "",
                     "--home", home.path,
@@ -171,20 +174,22 @@ struct ChainCheck {
         let node = "the node at \(client.displayedBase)"
         guard own.continuation?.genesisHash != hash else {
             return checkup.unknown(
-                "others", "\(node) is left on the old chain, which this home's continues")
+                "others", "\(node) is still on the old chain, which this node's genesis continues")
         }
         let other = (try? await client.bytes(Routes.genesis)).flatMap { try? Genesis(decoding: $0) }
         guard let old = other?.continuation, other?.hash == hash, old.genesisHash == own.hash else {
             return checkup.wrong(
-                "genesis", "\(node) follows another one: \(hash)",
-                cure: "take the file that the others have: "
+                "genesis", "\(node) has a different genesis: \(hash)",
+                cure: "use the same genesis file as the other nodes: "
                     + Shell.move(home.genesis, to: home.genesis + ".old") + ", then "
                     + Shell.command(["init", "--home", home.path, "--genesis", "FILE"]))
         }
         checkup.wrong(
             "genesis",
-            "\(node) says that the chain has been founded anew after block \(old.height): \(hash)",
-            cure: "compare that hash with others, get both files from them, stop the node, and: "
+            "\(node) reports that the chain restarted from a new genesis after block "
+                + "\(old.height): \(hash)",
+            cure: "confirm the hash with other operators, get their genesis and snapshot, stop "
+                + "the node, and run: "
                 + Shell.command([
                     "snapshot", "restore", "SNAPSHOT", "--genesis", "GENESIS", "--home", home.path,
                 ]))
@@ -202,11 +207,11 @@ struct ChainCheck {
         guard peers.contains(where: { $0.nodeID == key }) else {
             guard !hasSeat else { return }
             return checkup.unknown(
-                "copy", "only a validator is connected to all others; ask one whether a copy runs")
+                "copy", "to detect a duplicate of this node, pass a validator's API as --node")
         }
         checkup.wrong(
-            "copy", "a node with the keys of this home runs on another machine",
-            cure: "do not start this one; for a node beside the other: "
+            "copy", "a node with the same keys is running on another machine",
+            cure: "do not start this node; to create a separate one: "
                 + Shell.command(["init", "--home", home.path + "-2", "--genesis", home.genesis]))
     }
 
@@ -228,14 +233,14 @@ struct ChainCheck {
             guard last >= (head.epoch, head.view) else {
                 return checkup.wrong(
                     "record",
-                    "the chain has votes of this key that the home's record lacks: it is "
-                        + "from a backup, or another host uses the key",
+                    "the chain has votes by this key that are not in the signing record: the "
+                        + "record is from a backup, or another host uses the key",
                     cure: "stop the other host if there is one, then "
                         + Shell.command([
                             "validator", "resume", "--node-home", home.path, "--node", client.base,
                         ]))
             }
-            return checkup.fine("record", "it has the votes that the chain has")
+            return checkup.fine("record", "matches the votes on chain")
         }
     }
 }

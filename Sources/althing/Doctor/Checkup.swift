@@ -43,6 +43,6 @@ struct Checkup {
     /// What another command would say of it.
     mutating func wrong(_ check: String, _ error: any Error) {
         let error = error as? CommandError
-        wrong(check, error?.message ?? "it cannot be checked", cure: error?.hint)
+        wrong(check, error?.message ?? "cannot be checked", cure: error?.hint)
     }
 }

@@ -40,7 +40,7 @@ struct DoctorCommand: AsyncParsableCommand {
         guard faults.isEmpty else {
             throw CommandError(
                 "doctor.faults",
-                "\(faults.count) of \(checkup.findings.count) checks found something wrong",
+                "\(faults.count) of \(checkup.findings.count) checks failed",
                 exit: .failed)
         }
     }
@@ -68,7 +68,7 @@ struct DoctorCommand: AsyncParsableCommand {
             guard let cure = finding.cure else { continue }
             // A command that is broken could not be pasted; the terminal puts one together again.
             let width = DoctorCommand.isCommand(cure) ? nil : Console.tableWidth
-            FittedText.lines("       " + "do this".padding(to: 13, gap: 1) + cure, width: width)
+            FittedText.lines("       " + "fix".padding(to: 13, gap: 1) + cure, width: width)
                 .forEach(Console.write)
         }
     }

@@ -14,7 +14,7 @@ struct HomeCheck {
         let first = home.path + "/validator1"
         guard home.exists(home.configuration) || !home.exists(first) else {
             checkup.wrong(
-                "settings", "\(home.path) has the homes of a whole network, and is none of them",
+                "settings", "\(home.path) contains several node homes, but is not one itself",
                 cure: Shell.command(["doctor", "--home", first]))
             return nil
         }
@@ -72,12 +72,15 @@ struct HomeCheck {
             let other = NodeConfiguration.Endpoint(
                 host: api.host, port: peers.port == 7_070 ? 7_071 : 7_070)
             found.append(
-                ("peers and clients cannot share port \(api.port)", "api.listen", "\(other)"))
+                (
+                    "p2p.listen and api.listen cannot share port \(api.port)", "api.listen",
+                    "\(other)"
+                ))
         }
         if settings.connectionsPerSubnet < settings.connectionsPerHost {
             found.append(
                 (
-                    "one address may have more connections than its whole network",
+                    "the connection limit per host exceeds the limit per subnet",
                     "p2p.connectionsPerSubnet", String(settings.connectionsPerHost)
                 ))
         }
@@ -86,19 +89,22 @@ struct HomeCheck {
         {
             let others = settings.peers.filter { $0.id != own }.map(\.description)
             found.append(
-                ("the node is among its own peers", "p2p.peers", others.joined(separator: ",")))
+                ("the node lists itself as a peer", "p2p.peers", others.joined(separator: ",")))
         }
         if let genesis, genesis.kind != .development {
             if settings.clockOffsetMilliseconds != 0 {
                 found.append(
                     (
-                        "only chains for development may have another clock",
+                        "clock overrides are only allowed on development chains",
                         "development.clockOffsetMilliseconds", "0"
                     ))
             }
             if !settings.knownVersions.isEmpty {
                 found.append(
-                    ("only chains for development may name versions", "upgrade.known", ""))
+                    (
+                        "extra protocol versions are only allowed on development chains",
+                        "upgrade.known", ""
+                    ))
             }
         }
         return found
@@ -114,15 +120,16 @@ struct HomeCheck {
             guard home.exists(home.signedVotes) else {
                 checkup.wrong(
                     "signer",
-                    "\(home.signedVotes) is missing, without which the key may vote twice",
-                    cure: "bring it back from where the validator ran last, or let the chain say "
-                        + "where it is, with the API of another validator's node for URL: "
+                    "the signing record \(home.signedVotes) is missing, so the key could "
+                        + "double-sign",
+                    cure: "restore it from the validator's previous host, or rebuild it from the "
+                        + "chain (URL is another validator's API): "
                         + Shell.command([
                             "validator", "resume", "--node-home", home.path, "--node", "URL",
                         ]))
                 return
             }
-            checkup.fine("signer", "the key \(key) with its record")
+            checkup.fine("signer", "key \(key) and its signing record")
         } catch {
             checkup.wrong("signer", error)
         }
@@ -141,11 +148,11 @@ struct HomeCheck {
         }
         guard open.isEmpty else {
             checkup.wrong(
-                "permissions", "others on this machine can reach \(open.joined(separator: ", "))",
+                "permissions", "other users can access \(open.joined(separator: ", "))",
                 cure: "chmod go= " + open.map(Shell.quoted).joined(separator: " "))
             return
         }
-        checkup.fine("permissions", "only their owner can reach the keys")
+        checkup.fine("permissions", "only the owner can access the keys")
     }
 
     private var keyFiles: [String] {

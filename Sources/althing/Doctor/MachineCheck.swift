@@ -32,13 +32,13 @@ struct MachineCheck {
         let limit = process?.files?.limit ?? Int(clamping: limits.rlim_max)
         guard limit >= MachineCheck.filesMin else {
             checkup.wrong(
-                "files", "the system lets the node open \(limit) files",
+                "files", "the open file limit is only \(limit)",
                 cure: "set LimitNOFILE=65536 in the node's service, or `ulimit -Hn 65536` in the "
                     + "shell that starts it")
             return
         }
-        let open = process?.files.map { ", \($0.open) are" } ?? ""
-        checkup.fine("files", "\(limit) may be open\(open)")
+        let open = process?.files.map { ", \($0.open) in use" } ?? ""
+        checkup.fine("files", "open file limit \(limit)\(open)")
     }
 
     /// Under load a node takes about 270 MiB (<doc:Measurements#Scalability>); the system needs
@@ -50,17 +50,18 @@ struct MachineCheck {
             let line = text.split(separator: "\n").first(where: { $0.hasPrefix("MemAvailable:") }),
             let free = line.split(separator: " ").dropFirst().first.flatMap({ UInt64($0) })
         else {
-            checkup.unknown("memory", "the system does not say how much is free")
+            checkup.unknown("memory", "the system does not report how much is free")
             return
         }
         let size = sizeText(bytes: free << 10)
         guard free << 10 >= MachineCheck.memoryMin || process != nil else {
             checkup.wrong(
-                "memory", "\(size) are free, and a node takes up to half a GiB",
-                cure: "end what needs the most: `ps -e -o rss,pid,comm | sort -rn | head`")
+                "memory", "\(size) free, but a node needs up to 512 MiB",
+                cure: "free some memory; to list the largest processes: `ps -e -o rss,pid,comm | "
+                    + "sort -rn | head`")
             return
         }
-        checkup.fine("memory", "\(size) are free")
+        checkup.fine("memory", "\(size) free")
     }
 
     // MARK: The disk
@@ -74,12 +75,12 @@ struct MachineCheck {
         let free = UInt64(disk.f_bavail) * UInt64(disk.f_frsize)
         guard free >= MachineCheck.spaceMin, disk.f_favail > 1_000 || disk.f_files == 0 else {
             checkup.wrong(
-                "disk", "\(sizeText(bytes: free)) and \(disk.f_favail) files are left",
-                cure: "make room on it: `du -xh \(Shell.quoted(home.path)) | sort -h | tail` says "
-                    + "what the node has")
+                "disk", "\(sizeText(bytes: free)) and \(disk.f_favail) inodes free",
+                cure: "free some disk space; to see the node's usage: `du -xh "
+                    + "\(Shell.quoted(home.path)) | sort -h | tail`")
             return
         }
-        checkup.fine("disk", "\(sizeText(bytes: free)) are free")
+        checkup.fine("disk", "\(sizeText(bytes: free)) free")
     }
 
     /// How long half of the votes may wait for the disk.
@@ -88,17 +89,17 @@ struct MachineCheck {
     private func checkDiskSpeed(_ checkup: inout Checkup) {
         guard let microseconds = DiskTrial.syncMicroseconds(in: home.path) else {
             checkup.wrong(
-                "disk speed", "nothing can be written in \(home.path)",
-                cure: "call this as the user whom the home belongs to: "
-                    + "`ls -ld \(Shell.quoted(home.path))`")
+                "disk speed", "cannot write to \(home.path)",
+                cure: "run this command as the directory's owner: `ls -ld "
+                    + "\(Shell.quoted(home.path))`")
             return
         }
         let time =
-            "a vote is on the disk after \(microseconds / 1_000).\(microseconds / 100 % 10) ms"
+            "syncing a vote to disk takes \(microseconds / 1_000).\(microseconds / 100 % 10) ms"
         guard microseconds < MachineCheck.syncMillisecondsMax * 1_000 else {
             checkup.wrong(
                 "disk speed", time,
-                cure: "move the home to a faster disk, or what else uses this one: `iostat -x 1`")
+                cure: "move the home to a faster disk, or reduce other disk load: `iostat -x 1`")
             return
         }
         checkup.fine("disk speed", time)
@@ -125,9 +126,9 @@ struct MachineCheck {
             checkup.fine("ports", "\(endpoint.port) is free for \(key)")
             return
         }
-        let rest = PortAdvice.isFree(endpoint.port) ? " for UDP, over which peers are found" : ""
+        let rest = PortAdvice.isFree(endpoint.port) ? " for UDP, which peer discovery needs" : ""
         checkup.wrong(
-            "ports", "another program has port \(endpoint.port) of \(key)" + rest,
+            "ports", "port \(endpoint.port) (\(key)) is already in use" + rest,
             cure: PortAdvice.command(moving: key, from: endpoint, home: home, isFree: isFree))
     }
 }

@@ -20,7 +20,7 @@ struct Attachments {
             let bytes = try GivenText.bytes(file: path, atMost: limit, missing: "file.read")
             let name = Self.name(of: path)
             guard let whole = WholeDocument(name: name, bytes: bytes) else {
-                throw CommandError("file.too_long", "\(path) has more than 10 MiB", exit: .usage)
+                throw CommandError("file.too_long", "\(path) exceeds 10 MiB", exit: .usage)
             }
             return (path, whole)
         }
@@ -82,8 +82,8 @@ struct Attachments {
         guard all.allSatisfy({ Self.isSpread($0.value) }) else {
             throw CommandError(
                 "document.not_spread",
-                "proposal \(id) stands, but too few peers have its documents yet",
-                hint: "keep the node running; `\(command(String(id)))` waits again",
+                "proposal \(id) was submitted, but too few peers have its documents yet",
+                hint: "keep the node running; to wait again, run `\(command(String(id)))`",
                 exit: .timedOut)
         }
         return all
@@ -100,9 +100,10 @@ struct Attachments {
                 })
             else {
                 throw CommandError(
-                    "document.not_proposed", "\(path) is no document of proposal \(id)",
-                    hint: "a file that was changed is another one; "
-                        + "`\(NextCommand.text(["gov", "show", String(id)]))` lists them",
+                    "document.not_proposed", "\(path) is not a document of proposal \(id)",
+                    hint: "the file must be unmodified; "
+                        + "`\(NextCommand.text(["gov", "show", String(id)]))` lists the "
+                        + "documents",
                     exit: .refused)
             }
             return held
@@ -116,8 +117,8 @@ struct Attachments {
     private static func line(_ held: HeldDocumentJSON) -> String {
         let peers =
             held.peers == 0
-            ? "no peer is connected, so that only this node has it"
-            : "\(held.peersComplete) of \(held.peers) peers hold all of it"
+            ? "no peer is connected, so only this node has it"
+            : "\(held.peersComplete) of \(held.peers) peers have a complete copy"
         return "\(printable(held.name)): \(printable(held.text)); \(peers)"
     }
 }

@@ -71,23 +71,23 @@ extension GovernanceCommand {
             let bytes = try await client.bytes(Routes.document, wanted.root, wanted.length)
             guard WholeDocument(name: wanted.name, bytes: bytes)?.document == wanted.value else {
                 throw CommandError(
-                    "document.differs", "the node sent other bytes than the chain names",
-                    hint: "nothing was saved; --node names another", exit: .refused)
+                    "document.differs", "the downloaded file does not match the hash on chain",
+                    hint: "nothing was saved; try another --node", exit: .refused)
             }
             let path = to ?? Self.fileName(of: wanted.name, proposal: id)
             guard !FileManager.default.fileExists(atPath: path) else {
                 throw CommandError(
-                    "file.exists", "there is a file \(path) already",
-                    hint: "--to names another one", exit: .refused)
+                    "file.exists", "\(path) already exists",
+                    hint: "choose another path with --to", exit: .refused)
             }
             do {
                 try Data(bytes).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)
             } catch {
-                throw CommandError("file.write", "\(path) cannot be written")
+                throw CommandError("file.write", "cannot write \(path)")
             }
             let json = JSON.object(["file": .string(path), "root": .string(wanted.root.hex)])
             options.output.show(json, id: path) {
-                ["\(path)  \(bytes.count) bytes, as the chain names them"]
+                ["\(path)  \(bytes.count) bytes, verified against the chain"]
             }
         }
 
@@ -109,7 +109,8 @@ extension GovernanceCommand {
             let names = all.map { printable($0.name) }.joined(separator: ", ")
             throw CommandError(
                 "document.not_found", "proposal \(id) has no document `\(printable(document))`",
-                hint: all.isEmpty ? "it has none, or none any more" : "it has \(names)",
+                hint: all.isEmpty
+                    ? "the proposal has no documents, or they have expired" : "available: \(names)",
                 exit: .notFound)
         }
     }
@@ -143,8 +144,8 @@ struct DocumentsCommand: ParsableCommand {
         func run() throws {
             guard let root = Digest(hex: root.lowercased()) else {
                 throw CommandError(
-                    "document.root", "`\(printable(root))` is no root",
-                    hint: "it has 64 hexadecimal digits; `gov show` prints it", exit: .usage)
+                    "document.root", "`\(printable(root))` is not a document root",
+                    hint: "expected 64 hexadecimal digits, as printed by `gov show`", exit: .usage)
             }
             let folder = HomeFolder(path: Home.nodePath(home))
             // In a folder that is no node's, the file would keep nothing out.
@@ -161,8 +162,9 @@ struct DocumentsCommand: ParsableCommand {
             }
             guard let wasThere = try? DocumentFiles(folder).remove(root: root) else {
                 throw CommandError(
-                    "file.write", "it is refused, but \(folder.documents) cannot be written",
-                    hint: "the node deletes it by itself", exit: .storage)
+                    "file.write",
+                    "the document is now refused, but \(folder.documents) is not writable",
+                    hint: "the node will delete it automatically", exit: .storage)
             }
             Console.note((wasThere ? "deleted, and refused" : "refused") + " from now on: \(file)")
         }

@@ -58,15 +58,15 @@ struct DocumentList {
             "\(printable(entries[$0].document.name)) is \(Self.text(entries[$0].held))"
         }
         let message =
-            "this node has not all documents of proposal \(id): " + facts.joined(separator: ", ")
+            "this node is missing documents of proposal \(id): " + facts.joined(separator: ", ")
         if Console.isInputTerminal, Console.isErrorTerminal {
             Console.note(message)
             if Console.confirm("Vote yes without them?") { return }
         }
         throw CommandError(
             "document.unread", message,
-            hint: "nothing was sent; try `\(fetch(first))`, also with another --node, "
-                + "or add --unread to vote all the same", exit: .refused)
+            hint: "nothing was sent; try `\(fetch(first))`, with another --node if necessary, or "
+                + "add --unread to vote anyway", exit: .refused)
     }
 
     /// By its number: a name may be anything, also what looks like a flag.
@@ -75,6 +75,6 @@ struct DocumentList {
     }
 
     private static func text(_ held: HeldDocumentJSON?) -> String {
-        held.map { printable($0.text) } ?? "not known here"
+        held.map { printable($0.text) } ?? "unknown to this node"
     }
 }

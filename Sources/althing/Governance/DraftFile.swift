@@ -30,7 +30,7 @@ struct DraftFile {
         do {
             json = try JSON(parsing: bytes)
         } catch {
-            throw CommandError("proposal.file", "\(name) is not JSON: \(error)", exit: .usage)
+            throw CommandError("proposal.file", "\(name) is not valid JSON: \(error)", exit: .usage)
         }
         if json["unsigned"] != nil {
             let draft = try PrintedDraft.parse(bytes, name: name)
@@ -110,13 +110,13 @@ struct DraftReader {
             return nil
         }
         guard let name = json["type"]?.text else {
-            reader.report(place, "the field is missing; it says what happens, like \"spend\"")
+            reader.report(place, "the field is missing; expected an action kind such as \"spend\"")
             return nil
         }
         guard let type = types[name] else {
             let near = nearest(to: name, in: types.keys.sorted())
             reader.report(
-                place, "there is no `\(name)`" + (near.map { "; did you mean `\($0)`?" } ?? ""))
+                place, "unknown kind `\(name)`" + (near.map { "; did you mean `\($0)`?" } ?? ""))
             return nil
         }
         return type
@@ -169,7 +169,7 @@ struct DraftReader {
             if let asset = all.first(where: { $0.type == .asset }) {
                 object[asset.name] = .number(Decimal(sum.asset.value))
             } else if sum.asset != .native {
-                reader.report(StrictReader.path(path, field.name), "it must be of the native asset")
+                reader.report(StrictReader.path(path, field.name), "must be in the native token")
             }
         }
         return object
@@ -251,13 +251,13 @@ struct DraftReader {
 
     /// People write a stream without the API's object `schedule`.
     static let streamFields = [
-        (name: "recipient", text: "account: who may claim it"),
-        ("amount", "amount with its unit: all of it, due in proportion to time"),
-        ("over", "duration: from the start until all is due"),
+        (name: "recipient", text: "account: the recipient"),
+        ("amount", "amount with unit: the total, which vests linearly"),
+        ("over", "duration: from the start until fully vested"),
         ("start", "time, may be left out: from when, like +1d; else from execution"),
-        ("cliff", "duration, may be left out: nothing is due so long after the start"),
-        ("tranches", "list, instead of the four above: parts that are due at once"),
-        ("  time", "time: from when it is due"), ("  amount", "amount with its unit: how much"),
+        ("cliff", "duration, optional: the cliff, before which nothing can be claimed"),
+        ("tranches", "list, instead of the four fields above: tranches that vest on fixed dates"),
+        ("  time", "time: the vesting date"), ("  amount", "amount with unit"),
     ]
 
     private mutating func stream(_ json: JSON, _ path: String) -> Decision? {
@@ -297,7 +297,7 @@ struct DraftReader {
                 let amount = amount(fields, "amount", item.path)
             else { return nil }
             guard asset == nil || asset == amount.asset else {
-                reader.report(place, "the tranches are of more than one asset")
+                reader.report(place, "all tranches must use the same asset")
                 return nil
             }
             asset = amount.asset
@@ -384,7 +384,7 @@ struct DraftReader {
         case .string(let value): text = value
         case .number(let digits): text = digits
         case .null, .bool, .array, .object:
-            reader.report(place, "expected a text, found \(json.kind)")
+            reader.report(place, "expected a string, found \(json.kind)")
             return nil
         }
         do {

@@ -73,7 +73,7 @@ struct EarliestVote {
 
     private func opening(for action: ActionJSON) -> (time: Timestamp, reason: String)? {
         if case .decision(.returnStake(let escrow)) = action {
-            return returns[escrow].map { ($0, "slashed stake does not vote on its own return") }
+            return returns[escrow].map { ($0, "slashed stake cannot vote on its own refund") }
         }
         return EarliestVote.isAboutTreasury(action) ? afterWarmUp : nil
     }

@@ -45,7 +45,7 @@ struct GovernanceCommand: ParsableCommand {
             ).opening(of: proposal)
             let next =
                 opening.map { "\(WhenText.print(opening: $0.time)): \($0.reason)" }
-                ?? "if a place is free"
+                ?? "if a voting slot is free"
             try await builder.send(
                 [.addDeposit(proposal: ProposalID(id), amount: amount)],
                 summary: "add \(text) to the deposit of proposal \(id)",
@@ -86,7 +86,7 @@ struct GovernanceCommand: ParsableCommand {
             let length = reason.unicodeScalars.count
             guard length <= 280, reason.utf8.count <= BallotCast.reasonBytesMax else {
                 throw ValidationError(
-                    "--reason has at most 280 characters, and this one has \(length)")
+                    "--reason is limited to 280 characters, but has \(length)")
             }
         }
 
@@ -134,7 +134,7 @@ struct GovernanceCommand: ParsableCommand {
                 lines.append("\(sender)  votes with \(chain.text(weight.power))")
                 for part in weight.lent where weight.ballot == nil && part.power > .zero {
                     lines.append(
-                        "\(sender)  takes \(chain.text(part.power)) back from "
+                        "\(sender)  overrides \(chain.text(part.power)) delegated to "
                             + names.short(part.representative.text))
                 }
             }
@@ -190,7 +190,7 @@ struct GovernanceCommand: ParsableCommand {
                 details: { simulation in
                     simulation.events.compactMap { event in
                         guard case .depositClaimed(_, _, let amount) = event else { return nil }
-                        return "  comes back   \(builder.chain.text(amount))"
+                        return "  refund       \(builder.chain.text(amount))"
                     }
                 })
         }
@@ -219,8 +219,8 @@ enum GroupVote {
 
     static func excuse(_ result: TransactionJSON, isDecided: Bool) -> String? {
         guard isDecided, result.code == tooLate else { return nil }
-        return "\(printable(result.sender))  decided already by the others' ballots; its fee was "
-            + "charged, nothing else happened"
+        return "\(printable(result.sender))  ballot not counted: the vote was already decided. "
+            + "The fee was charged"
     }
 }
 
@@ -234,25 +234,25 @@ enum BallotText {
         // A comma parts the answers, so that it cannot stand within a number.
         guard !parts.contains(where: { $0.first?.isNumber == true }) else {
             throw invalid(
-                "`\(printable(text))` has a comma within a number",
-                hint: "write parts like yes=60.5%,no=39.5%: a point, not a comma")
+                "`\(printable(text))` contains a decimal comma",
+                hint: "use a decimal point, as in yes=60.5%,no=39.5%")
         }
         for part in parts {
             let pair = part.split(separator: "=", omittingEmptySubsequences: false)
                 .map(String.init)
             guard pair.count <= 2, let option = pair.first, options.contains(option) else {
                 throw invalid(
-                    "`\(part)` is none of yes, no, abstain and veto",
+                    "`\(part)` is not a vote option: use yes, no, abstain or veto",
                     hint: didYouMean(pair.first ?? "", in: options))
             }
-            guard points[option] == nil else { throw invalid("`\(option)` is there twice") }
+            guard points[option] == nil else { throw invalid("`\(option)` appears twice") }
             points[option] = pair.count == 1 ? 10_000 : try basisPoints(pair[1])
         }
         let weights = BallotWeights(
             yes: points["yes"] ?? 0, no: points["no"] ?? 0, abstain: points["abstain"] ?? 0,
             veto: points["veto"] ?? 0)
         guard weights.isComplete else {
-            throw invalid("the parts of `\(text)` do not sum to 100 %")
+            throw invalid("the weights in `\(text)` do not sum to 100 %")
         }
         return weights
     }
@@ -260,13 +260,13 @@ enum BallotText {
     private static func basisPoints(_ text: String) throws -> UInt16 {
         guard let ratio = try? RatioText.parse(text) else {
             throw invalid(
-                "`\(text)` is not a part of a vote",
-                hint: UInt(text).map { "write \($0)%" } ?? "write it like 60% or 3/5")
+                "`\(text)` is not a valid vote weight",
+                hint: UInt(text).map { "write \($0)%" } ?? "use a weight such as 60% or 3/5")
         }
         let (points, rest) = (UInt64(ratio.numerator) * 10_000)
             .quotientAndRemainder(dividingBy: UInt64(ratio.denominator))
         guard rest == 0, points <= 10_000 else {
-            throw invalid("`\(text)` is not a whole number of hundredths of a percent up to 100%")
+            throw invalid("`\(text)` must be a multiple of 0.01%, up to 100%")
         }
         return UInt16(points)
     }

@@ -34,15 +34,15 @@ struct NextText {
         guard missing > .zero else {
             return [
                 opening
-                    ?? "the vote opens as soon as a place of its track is free; a greater deposit "
-                    + "moves it up: " + command("10" + view.chain.symbol)
+                    ?? "the vote opens when its track has a free slot; a larger deposit moves it "
+                    + "up the queue: " + command("10" + view.chain.symbol)
             ]
         }
         let amount = view.chain.text(missing)
         return [
             "\(amount) more \(opening == nil ? "open the vote" : "are needed for the vote"): "
                 + command(amount.replacing(" ", with: "").lowercased()),
-            "without it the proposal expires at \(WhenText.print(at: proposal.depositUntilMs))",
+            "otherwise the proposal expires at \(WhenText.print(at: proposal.depositUntilMs))",
         ] + (opening.map { [$0] } ?? [])
     }
 
@@ -59,18 +59,18 @@ struct NextText {
         guard !proposal.tally.passing else {
             let delay = DurationText.print(proposal.rules.delay.value)
             return [
-                "as it stands it passes, and is executed \(delay) after the end of the vote"
+                "currently passing; it would execute \(delay) after voting ends"
             ] + moved(proposal)
         }
         let count = VoteCount(proposal.tally, total: total)
         let open = count.bars.filter { !$0.isMet }.map(\.name).joined(separator: ", ")
-        let cure = count.missingYes.map { "\(view.chain.text($0)) more of yes would do" }
+        let cure = count.missingYes.map { "it needs \(view.chain.text($0)) more in Yes votes" }
         return [
-            "as it stands it does not pass (\(open)); "
-                + (cure ?? "yes alone cannot pass it any more")
+            "currently failing (\(open)); "
+                + (cure ?? "more Yes votes alone can no longer pass it")
         ]
             + (proposal.rules.endsEarly == true
-                ? ["it closes in the first block in which it passes"] : [])
+                ? ["voting ends as soon as it passes"] : [])
             + (proposal.tally.secondCall?.met == true
                 ? ["otherwise it gets a second call: one more period, with a reduced test"] : [])
             + [howToVote(proposal)] + moved(proposal)
@@ -103,7 +103,7 @@ struct NextText {
             (hardEnd.value - end.value) / 5 < proposal.rules.confirm.value
         else { return [] }
         return [
-            "a late change of the outcome moved the end; it never goes beyond "
+            "voting was extended because the outcome changed late; it ends no later than "
                 + WhenText.print(at: hardEnd)
         ]
     }
@@ -114,23 +114,23 @@ struct NextText {
                 proposal.petitions.reopen.open
                 ? ("have the vote reopened, or `cancel` it", "reopen") : ("cancel it", "cancel")
             return [
-                "it is executed at \(WhenText.print(at: proposal.etaMs))",
+                "it executes at \(WhenText.print(at: proposal.etaMs))",
                 "until then holders can \(offer): "
                     + NextCommand.text(
                         ["gov", "petition", kind, "\(proposal.id)"], from: hands),
             ]
         }
         return [
-            "it is tried again at the next starts of an epoch, three times, and whenever somebody "
-                + "asks for it: " + command(["gov", "execute", "\(proposal.id)"], proposal),
-            "it is given up at \(WhenText.print(at: failure.untilMs))",
+            "execution is retried at the start of the next three epochs, and on request: "
+                + command(["gov", "execute", "\(proposal.id)"], proposal),
+            "it fails permanently at \(WhenText.print(at: failure.untilMs))",
         ]
     }
 
     /// What of the deposit comes back to whom.
     private func refund(_ proposal: ProposalJSON, _ depositors: [DepositorJSON]?) -> [String] {
         let refund = proposal.deposit.refund
-        if refund == "none" { return ["the deposit is lost"] }
+        if refund == "none" { return ["the deposit is forfeited"] }
         guard let depositors, !depositors.isEmpty else { return [] }
         let isWhole = refund == "all"
         let parts = depositors.prefix(NextText.depositorsShown).map { depositor in
@@ -141,8 +141,8 @@ struct NextText {
         let own = depositors.compactMap { view.names.signer(of: $0.account.text) }
         return [
             (isWhole
-                ? "the deposit comes back: "
-                : "four fifths of the deposit come back, as the quorum was not met: ")
+                ? "the deposit is refundable: "
+                : "80 % of the deposit is refundable, because the quorum was not met: ")
                 + parts.joined(separator: ", ") + (others > 0 ? " and \(others) others" : "")
                 + ", by: "
                 + NextCommand.text(

@@ -31,8 +31,9 @@ enum OutageText {
         else { return nil }
         // A vote may end by a ballot; only its deadline can have come in between.
         guard proposal.endsAtMs.map({ $0 > before && $0 <= time }) ?? true else { return nil }
-        return "it ended while no block was made, from \(WhenText.time(before)) to "
-            + "\(WhenText.time(time)): a chain of kind dev goes by the clock"
+        return "it ended while the chain was down, from \(WhenText.time(before)) to "
+            + "\(WhenText.time(time)): development chains do not extend deadlines after an "
+            + "outage"
     }
 
     /// The step that ended the vote, or the time for deposits.

@@ -66,7 +66,7 @@ extension GovernanceCommand {
                 effects: [
                     "signed by    \(builder.chain.text(petition.power)) of "
                         + "\(builder.chain.text(petition.needed)) so far",
-                    "counts       your own stake, once; what you are lent does not",
+                    "counts       your own stake, once; votes delegated to you do not count",
                 ],
                 details: { simulation in
                     for case .proposalStatusChanged in simulation.events {
@@ -96,8 +96,8 @@ extension GovernanceCommand {
         }
 
         private static func excuse(for result: TransactionJSON) -> String {
-            "\(printable(result.sender))  not needed: the others' stake was enough; its fee was "
-                + "charged, nothing else happened"
+            "\(printable(result.sender))  signature not needed: the petition had already "
+                + "succeeded. The fee was charged"
         }
     }
 

@@ -100,7 +100,7 @@ extension GovernanceCommand {
             let names = ProposalStatus.allCases.map(\.name)
             guard let until, !names.contains(until) else { return }
             let near = didYouMean(until, in: names).map { ": " + $0 } ?? ""
-            throw ValidationError("--until `\(until)` is not a state of a proposal\(near)")
+            throw ValidationError("--until `\(until)` is not a proposal status\(near)")
         }
 
         func run() async throws {
@@ -139,7 +139,8 @@ extension GovernanceCommand {
                 }
                 if let deadline, clock.now >= deadline {
                     throw CommandError(
-                        "gov.timeout", "proposal \(id) has not come so far: " + Watch.state(status),
+                        "gov.timeout",
+                        "timed out waiting for proposal \(id): " + Watch.state(status),
                         exit: .timedOut)
                 }
                 Console.checkReader()

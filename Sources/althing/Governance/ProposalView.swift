@@ -28,7 +28,7 @@ struct ProposalView {
                 + (proposal.tally.secondCall?.started == true ? " (second call)" : "")
         case .queued:
             return proposal.failure.map {
-                "queued, its execution failed; given up at \(time($0.untilMs))"
+                "queued, execution failed; can be retried until \(time($0.untilMs))"
             } ?? "queued until \(time(proposal.etaMs))"
                 + (proposal.history.last?.code == "gov.outflow_wait" ? " (outflow limit)" : "")
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil:
@@ -178,15 +178,15 @@ struct ProposalView {
         let missing = proposal.deposit.missing
         var lines = [
             "  track        \(printable(proposal.track)), topic \(printable(proposal.group))",
-            "  passes with  quorum \(ratio(rules.quorum)), yes above \(ratio(rules.approve)) of the"
-                + " answers"
+            "  passes with  quorum \(ratio(rules.quorum)), yes above \(ratio(rules.approve)) of "
+                + "non-abstaining votes"
                 + (rules.minYes.numerator == 0
-                    ? "" : " and at least \(ratio(rules.minYes)) of all")
+                    ? "" : " and at least \(ratio(rules.minYes)) of all voting power")
                 + ", veto at most 1/3",
             "  takes        \(DurationText.print(rules.period.value)) of voting"
                 + (proposal.track == .fast ? ", or until it passes" : "")
                 + (proposal.actions.isEmpty
-                    ? "" : ", then \(DurationText.print(rules.delay.value)) until the execution")
+                    ? "" : ", then a timelock of \(DurationText.print(rules.delay.value))")
                 + dates(rules, from: opening?.time ?? .now),
             "  deposit      \(deposit(proposal))",
         ]
@@ -201,7 +201,7 @@ struct ProposalView {
         }
         if missing > .zero {
             lines.append(
-                "  next         \(chain.text(missing)) more must be deposited until "
+                "  next         \(chain.text(missing)) more must be deposited by "
                     + WhenText.print(at: proposal.depositUntilMs))
         }
         if let opening {
@@ -209,7 +209,7 @@ struct ProposalView {
                 "  next         the vote opens \(WhenText.print(opening: opening.time)): "
                     + opening.reason)
         } else if missing == .zero {
-            lines.append("  next         the vote opens in the next block if a place is free")
+            lines.append("  next         the vote opens in the next block if a slot is free")
         }
         return lines
     }
@@ -241,7 +241,7 @@ struct ProposalView {
         guard let run = proposal.dryRun else { return [] }
         let isPast = proposal.isOver && !isPresent
         let verb =
-            proposal.status == .executed ? "did       " : isPast ? "meant to  " : "would do  "
+            proposal.status == .executed ? "did       " : isPast ? "proposed  " : "would do  "
         var lines = changes(of: proposal).map { verb + $0 }
         guard !isPast else { return lines }
         if run.changesOmitted > 0 { lines.append("          and \(run.changesOmitted) more") }
@@ -257,7 +257,7 @@ struct ProposalView {
         }
         return lines
             + run.unknownRecipients.map {
-                "WARNING   nobody has used the account \(printable($0)) yet"
+                "WARNING   the account \(printable($0)) has never been used"
             }
     }
 
@@ -311,7 +311,7 @@ struct ProposalView {
                 lines.append("contract \(printable(contract)): no longer paused")
             } else if case .contract(.setKeeper(let contract, let keeper)) = action {
                 let name = keeper.wrappedValue.map { names.long($0.text) } ?? "nobody"
-                lines.append("contract \(printable(contract)): kept by \(name)")
+                lines.append("contract \(printable(contract)): admin \(name)")
             }
         }
         let isAll = !lines.isEmpty && lines.count == proposal.actions.count

@@ -53,7 +53,7 @@ extension ProposeCommand {
                 lines.append("\(owner) gets \(shown)")
             }
             lines.append(
-                mintable ? "later proposals may mint more" : "nobody can ever mint more of it")
+                mintable ? "later proposals may mint more" : "the supply is fixed permanently")
             try await proposer.submit(
                 [
                     .createAsset(
@@ -69,7 +69,7 @@ extension ProposeCommand {
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "mint",
-            abstract: "Add to the supply of an asset that governance may mint.",
+            abstract: "Mint more of an asset that governance controls.",
             discussion: "Example:\n  althing gov propose mint 500gold --to bob --from alice")
 
         @Argument(help: "An amount with the asset's symbol, like 500gold.")
@@ -93,7 +93,7 @@ extension ProposeCommand {
                             asset: parsed.asset, amount: parsed.amount, recipient: recipient))
                 ],
                 title: "Mint \(shown) for \(to)",
-                effects: ["\(shown) are made, and \(to) gets them"])
+                effects: ["\(shown) are minted for \(to)"])
         }
     }
 }

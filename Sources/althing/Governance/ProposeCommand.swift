@@ -49,10 +49,10 @@ struct ProposeCommand: ParsableCommand {
         func validate() throws {
             guard onlyIf.count <= ProposalCondition.countMax else {
                 throw ValidationError(
-                    "--only-if at most \(ProposalCondition.countMax) times")
+                    "--only-if can be used at most \(ProposalCondition.countMax) times")
             }
             guard body == nil || bodyFile == nil else {
-                throw ValidationError("give --body or --body-file, not both")
+                throw ValidationError("pass --body or --body-file, not both")
             }
         }
 
@@ -109,7 +109,7 @@ struct ProposeCommand: ParsableCommand {
 
         func validate() throws {
             guard payments.count % 2 == 0 else {
-                throw ValidationError("write pairs: an account and an amount")
+                throw ValidationError("specify each payment as an account followed by an amount")
             }
             guard payments.count / 2 <= TreasurySpend.paymentsMax else {
                 throw ValidationError("at most \(TreasurySpend.paymentsMax) payments")
@@ -159,7 +159,7 @@ struct ProposeCommand: ParsableCommand {
             for id in escrows {
                 let escrow = try await proposer.builder.client.get(Routes.escrow, id)
                 lines.append(
-                    "its holders can claim \(chain.text(escrow.left)) that was cut with "
+                    "the affected holders can claim \(chain.text(escrow.left)) slashed from "
                         + "\(printable(escrow.validator)) at height \(escrow.height)")
             }
             try await proposer.submit(
@@ -187,7 +187,7 @@ struct ProposeCommand: ParsableCommand {
 
         func validate() throws {
             guard question == nil || options.title == nil else {
-                throw ValidationError("give the question or --title, not both")
+                throw ValidationError("pass the question or --title, not both")
             }
         }
 
@@ -195,7 +195,7 @@ struct ProposeCommand: ParsableCommand {
             let proposer = try await Proposer(options)
             guard let title = question ?? options.title else {
                 throw CommandError(
-                    "proposal.title", "a text needs a question",
+                    "proposal.title", "a text proposal needs a question",
                     hint: NextCommand.text(
                         ["gov", "propose", "text", "A logo?"], from: [try options.write.from()]),
                     exit: .usage)
@@ -232,7 +232,7 @@ struct Proposer {
         guard body.utf8.count <= ProposalDraft.bodyBytesMax else {
             throw CommandError(
                 "proposal.body",
-                "a body has at most \(ProposalDraft.bodyBytesMax) bytes, and this one has "
+                "the body is limited to \(ProposalDraft.bodyBytesMax) bytes, but has "
                     + "\(body.utf8.count)",
                 hint: "keep a summary in the body, and --attach the rest", exit: .usage)
         }
@@ -265,7 +265,9 @@ struct Proposer {
             try await report(result, view, earliest)
         }
         if results.isEmpty, !documents.isEmpty, !options.write.dryRun {
-            Console.note("once it is final, send its documents: \(attachments.command("NUMBER"))")
+            Console.note(
+                "once the transaction is final, upload the documents: "
+                    + "\(attachments.command("NUMBER"))")
         }
     }
 
@@ -275,13 +277,13 @@ struct Proposer {
     private func idleChanges(_ decisions: [Decision]) throws -> [String] {
         let chain = builder.chain
         let same = chain.unchanged(by: decisions)
-        let facts = same.map { "\($0.name) is \(chain.text(chain.parameters[$0], of: $0)) already" }
+        let facts = same.map { "\($0.name) is already \(chain.text(chain.parameters[$0], of: $0))" }
         guard let first = same.first, same.count == decisions.count else {
-            return facts.map { $0 + ": that part changes nothing" }
+            return facts.map { $0 + ": this change has no effect" }
         }
         throw CommandError(
             "gov.nothing_changes", facts.joined(separator: ", ") + ": the proposal changes nothing",
-            hint: "`\(NextCommand.text(["gov", "params", first.name]))` shows what it may be",
+            hint: "`\(NextCommand.text(["gov", "params", first.name]))` shows the allowed range",
             exit: .refused)
     }
 
@@ -315,8 +317,11 @@ struct Proposer {
                 of: id.value, to: builder.client, patience: patience, options.write.client.output)
         } catch let error as CommandError where error.code != "document.not_spread" {
             throw CommandError(
-                error.code, "proposal \(id) stands, but without its documents: \(error.message)",
-                hint: "do not propose it again; `\(attachments.command("\(id)"))` goes on",
+                error.code,
+                "proposal \(id) was submitted, but its documents were not uploaded: "
+                    + "\(error.message)",
+                hint: "do not submit it again; resume the upload with "
+                    + "`\(attachments.command("\(id)"))`",
                 exit: error.exit)
         }
     }
@@ -414,8 +419,8 @@ extension ParameterChange {
         guard value.isBelow(least) || most.isBelow(value) else { return }
         throw CommandError(
             "gov.parameter_invalid",
-            "\(id.name) `\(chain.text(value, of: id))` is not within "
+            "\(id.name) `\(chain.text(value, of: id))` is outside the range "
                 + "\(chain.text(least, of: id)) to \(chain.text(most, of: id))",
-            hint: "no decision may go beyond these bounds", exit: .usage)
+            hint: "proposals cannot exceed these bounds", exit: .usage)
     }
 }

@@ -22,7 +22,7 @@ extension ProposeCommand {
             let proposer = try await Proposer(options)
             let request = try await words.request(proposer.builder)
             try await request.propose(
-                proposer, deposit, title: "Create a contract of the code \(request.code.digest)")
+                proposer, deposit, title: "Deploy a contract with code \(request.code.digest)")
         }
     }
 
@@ -43,7 +43,7 @@ extension ProposeCommand {
             let proposer = try await Proposer(options)
             let request = try await words.request(proposer.builder)
             try await request.propose(
-                proposer, deposit, title: "Call \(words.method) of \(words.contract)")
+                proposer, deposit, title: "Call \(words.method) on \(words.contract)")
         }
     }
 
@@ -64,7 +64,7 @@ extension ProposeCommand {
             let proposer = try await Proposer(options)
             let request = try await words.request(proposer.builder)
             try await request.propose(
-                proposer, deposit, title: "Change the code of \(words.contract)")
+                proposer, deposit, title: "Upgrade the code of \(words.contract)")
         }
     }
 
@@ -85,8 +85,8 @@ extension ProposeCommand {
             try await proposer.submit(
                 [.contract(words.action(proposer.builder))],
                 title: words.keeper == "none"
-                    ? "Fix the code of \(words.contract) for ever"
-                    : "Let another account change the code of \(words.contract)")
+                    ? "Make \(words.contract) immutable"
+                    : "Change the admin of \(words.contract)")
         }
     }
 

@@ -31,8 +31,9 @@ extension ProposeCommand {
                 (1...ModulePause.durationMax).contains(milliseconds)
             else {
                 throw CommandError(
-                    "pause.duration", "`\(duration)` is not a time of at most 7 days",
-                    hint: DurationHint.of(duration) ?? "write it like 2d or 12h", exit: .usage)
+                    "pause.duration", "`\(duration)` is not a duration of at most 7 days",
+                    hint: DurationHint.of(duration) ?? "use a duration such as 2d or 12h",
+                    exit: .usage)
             }
             try await Proposer(options).submit(
                 [.pause(ModulePause(module: module, duration: milliseconds))],
@@ -52,7 +53,7 @@ extension ProposeCommand {
 
         func run() async throws {
             let module = try PausableModule(argument: module)
-            try await Proposer(options).submit([.resume(module)], title: "Resume \(module.name)")
+            try await Proposer(options).submit([.resume(module)], title: "Unpause \(module.name)")
         }
     }
 
@@ -93,7 +94,7 @@ extension ProposeCommand {
         @OptionGroup var options: Options
 
         func validate() throws {
-            guard options.file != nil else { throw ValidationError("name the --file") }
+            guard options.file != nil else { throw ValidationError("--file is required") }
         }
 
         func run() async throws {
@@ -112,7 +113,7 @@ extension ProposeCommand {
             guard let title = options.title ?? draft.title else {
                 throw CommandError(
                     "proposal.file", "\(path): title: the field is missing",
-                    hint: "add it, or give --title", exit: .usage)
+                    hint: "add it, or pass --title", exit: .usage)
             }
             let own = options.body != nil || options.bodyFile != nil
             try await proposer.submit(
@@ -148,7 +149,7 @@ extension PausableModule {
         guard let module = PausableModule(name: argument) else {
             let names = PausableModule.allCases.map(\.name)
             throw CommandError(
-                "pause.module", "there is no module `\(argument)` that can be paused",
+                "pause.module", "`\(argument)` is not a module that can be paused",
                 hint: didYouMean(argument, in: names) ?? names.joined(separator: ", "),
                 exit: .usage)
         }
@@ -189,7 +190,7 @@ enum PrintedDraft {
 
     static func parse(_ bytes: [UInt8], name: String) throws -> ProposalDraft {
         let malformed = CommandError(
-            "proposal.file", "\(name) is not what `--dry-run -o json` prints of a proposal",
+            "proposal.file", "\(name) is not a proposal's `--dry-run -o json` output",
             exit: .usage)
         guard let json = try? JSON(parsing: bytes),
             let unsigned = json["unsigned"]?.text.flatMap({ [UInt8](hex: $0) }),
@@ -200,7 +201,8 @@ enum PrintedDraft {
             throw malformed
         }
         throw CommandError(
-            "proposal.file", "\(name) is of a proposal with documents, which it does not contain",
-            hint: "print it without --attach, and give --attach here", exit: .usage)
+            "proposal.file", "\(name) refers to documents that it does not contain",
+            hint: "create the file without --attach, and pass --attach to this command",
+            exit: .usage)
     }
 }

@@ -43,7 +43,7 @@ extension ProposeCommand {
 
         func validate() throws {
             guard tranche.isEmpty == (amount != nil), tranche.isEmpty == (over != nil) else {
-                throw ValidationError("give AMOUNT and --over, or --tranche")
+                throw ValidationError("pass AMOUNT and --over, or --tranche")
             }
             guard tranche.count <= StreamSchedule.tranchesMax else {
                 throw ValidationError("at most \(StreamSchedule.tranchesMax) tranches")
@@ -59,7 +59,7 @@ extension ProposeCommand {
             let times = tranche.isEmpty ? [start] : tranche.map { String($0.prefix { $0 != "=" }) }
             let clock = StreamClock(for: times, today: now, proposer.builder.chain)
             let (asset, schedule) = try schedule(book, clock.now)
-            let total = schedule.total.map { book.text($0, of: asset) } ?? "too much"
+            let total = schedule.total.map { book.text($0, of: asset) } ?? "an out-of-range amount"
             var lines = ["the treasury puts \(total) aside for \(to)"]
             if !clock.isRelative {
                 lines += [
@@ -94,7 +94,7 @@ extension ProposeCommand {
                 let parsed = try book.parse(sum, "--tranche")
                 guard asset == nil || asset == parsed.asset else {
                     throw CommandError(
-                        "stream.assets", "the tranches are of more than one asset", exit: .usage)
+                        "stream.assets", "all tranches must use the same asset", exit: .usage)
                 }
                 asset = parsed.asset
                 tranches.append(
@@ -126,9 +126,10 @@ extension ProposeCommand {
             try await proposer.submit(
                 [.recallStream(StreamID(id))], title: "Recall stream \(id)",
                 effects: [
-                    "\(printable(stream.recipient)) is paid what is due then, now "
+                    "\(printable(stream.recipient)) receives the vested amount, currently "
                         + book.text(stream.claimable, of: stream.asset),
-                    "the rest goes back to the treasury, now " + book.text(rest, of: stream.asset),
+                    "the rest returns to the treasury, currently "
+                        + book.text(rest, of: stream.asset),
                 ])
         }
     }

@@ -62,9 +62,9 @@ extension ProposeCommand {
                     "if it comes to none, the window is repeated twice, and then the upgrade is "
                         + "dropped",
                     known
-                        ? "this program knows the version"
-                        : "this program does not know the version: nodes that do not either stop "
-                            + "voting when it begins",
+                        ? "this binary supports the version"
+                        : "this binary does not support the version; nodes without support stop "
+                            + "voting when it activates",
                 ])
         }
 
@@ -72,9 +72,9 @@ extension ProposeCommand {
             guard let hash else {
                 guard let revision = Revision(name: name) else {
                     throw CommandError(
-                        "upgrade.unknown_version", "this program has no version `\(name)`",
-                        hint: "it knows \(ProtocolVersion.names.joined(separator: ", ")); name the "
-                            + "hash of any other", exit: .usage)
+                        "upgrade.unknown_version", "unknown protocol version `\(name)`",
+                        hint: "use \(ProtocolVersion.names.joined(separator: ", ")), or the "
+                            + "hash of another version", exit: .usage)
                 }
                 return revision.version
             }

@@ -35,7 +35,8 @@ struct RepresentCommand: ParsableCommand {
         func run() async throws {
             let desk = try await RepresentDesk(options)
             let added = try parts.map { try desk.representative($0) }
-            try await desk.change(topics.groups, summary: "name representatives") { list in
+            try await desk.change(topics.groups, summary: "delegate votes to representatives") {
+                list in
                 var list = list
                 for new in added {
                     if let index = list.firstIndex(where: { $0.account == new.account }) {
@@ -73,7 +74,7 @@ struct RepresentCommand: ParsableCommand {
                 throw CommandError(
                     "gov.not_a_representative",
                     "\(desk.name(missing)) does not represent this account",
-                    hint: "`\(desk.listCommand)` shows who does", exit: .notFound)
+                    hint: "`\(desk.listCommand)` lists the representatives", exit: .notFound)
             }
             try await desk.change(topics.groups, summary: "remove representatives") { list in
                 all ? [] : list.filter { !removed.contains($0.account) }
@@ -118,7 +119,7 @@ struct TopicOptions: ParsableArguments {
         for name in topic where !names.contains(name) {
             let near = didYouMean(name, in: names).map { ": " + $0 } ?? ""
             throw ValidationError(
-                "--topic `\(name)` is none of \(names.joined(separator: ", "))\(near)")
+                "--topic `\(name)` is not one of \(names.joined(separator: ", "))\(near)")
         }
     }
 }
@@ -159,12 +160,12 @@ struct RepresentDesk {
         let pair = text.split(separator: "=", omittingEmptySubsequences: false).map(String.init)
         guard pair.count == 2 else {
             throw CommandError(
-                "represent.invalid", "`\(text)` does not say who gets which part",
-                hint: "write it like bob=60%", exit: .usage)
+                "represent.invalid", "`\(text)` is not ACCOUNT=PERCENT",
+                hint: "for example, bob=60%", exit: .usage)
         }
         return Representative(
             account: try builder.address(named: pair[0]),
-            weight: try PercentText.basisPoints(pair[1], "the part of \(pair[0])"))
+            weight: try PercentText.basisPoints(pair[1], "the share of \(pair[0])"))
     }
 
     /// Sends one action for each topic whose list changes; what the chain would refuse it refuses
@@ -185,10 +186,11 @@ struct RepresentDesk {
         }
         guard !actions.isEmpty else {
             throw CommandError(
-                "gov.nothing_changes", "that is how it is already",
-                hint: "`\(listCommand)` shows it", exit: .refused)
+                "gov.nothing_changes", "this would not change your representatives",
+                hint: "`\(listCommand)` lists them", exit: .refused)
         }
-        let topics = groups.count == TopicGroup.allCases.count ? "all topics" : "the topics named"
+        let topics =
+            groups.count == TopicGroup.allCases.count ? "all topics" : "the selected topics"
         try await builder.send(
             actions, summary: "\(summary) for \(topics)",
             effects: effects + RepresentDesk.effects)
@@ -197,7 +199,7 @@ struct RepresentDesk {
     /// `treasury  bob 60 %, carol 40 %; the rest stays with you`.
     private func line(_ group: TopicGroup, _ list: [Representative]) -> String {
         let label = group.name.padding(to: 13, gap: 1)
-        guard !list.isEmpty else { return label + "nobody: all of it is yours alone" }
+        guard !list.isEmpty else { return label + "nobody: you keep all your voting power" }
         let parts = list.map {
             name($0.account) + " " + PercentText.print(basisPoints: $0.weight)
         }
@@ -210,10 +212,9 @@ struct RepresentDesk {
 
     /// What follows for any representative.
     static let effects = [
-        "counts       in votes whose snapshot comes after this; those that are open keep what they"
-            + " have",
-        "to override  vote yourself, before or after them: your part leaves their ballots at once",
-        "not passed   on: they cannot lend what you lend them",
-        "your stake   stays yours, with its rewards and its risks; only its votes are lent",
+        "applies to   proposals whose snapshot is taken later; open votes are not affected",
+        "to override  vote yourself at any time; your ballot replaces theirs for your stake",
+        "limit        representatives cannot delegate your votes further",
+        "your stake   stays yours, with its rewards and risks; only voting power is delegated",
     ]
 }

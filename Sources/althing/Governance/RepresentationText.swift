@@ -21,8 +21,8 @@ struct RepresentationText {
             }
             if topic.refusedPlaces > 0 {
                 lines.append(
-                    "           \(topic.refusedPlaces) places more lend to it than count; their "
-                        + "owners vote with them")
+                    "           \(topic.refusedPlaces) more delegated positions exceed the limit; "
+                        + "their owners keep those votes")
             }
             return lines
         }
@@ -35,12 +35,12 @@ struct RepresentationText {
         first += ": own \(chain.text(weight.own))"
         if weight.received > .zero { first += ", received \(chain.text(weight.received))" }
         if weight.received > .zero, weight.takenBack > .zero {
-            first += " of which \(chain.text(weight.takenBack)) was taken back"
+            first += " of which delegators overrode \(chain.text(weight.takenBack))"
         }
         let isForgotten = weight.isForgotten == true
         if isForgotten {
             first =
-                name.padding(to: 10, gap: 2) + "the chain no longer keeps the stake of this vote"
+                name.padding(to: 10, gap: 2) + "the stake snapshot for this vote has been pruned"
         }
         if let ballot = weight.ballot {
             let answer = RepresentationText.answer(ballot.weights)

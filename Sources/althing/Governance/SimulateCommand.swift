@@ -62,8 +62,8 @@ extension GovernanceCommand {
             let names = try Keystore.open(home: home).names()
             guard let name = try Profile.read(home: home).from ?? names.first else {
                 throw CommandError(
-                    "keys.none", "there is no key whose proposal it could be",
-                    hint: "give --from, or make one: "
+                    "keys.none", "no key is available to act as the proposer",
+                    hint: "pass --from, or create a key: "
                         + NextCommand.text(["keys", "new", "NAME"], isOfHome: true),
                     exit: .notFound)
             }
@@ -97,10 +97,11 @@ extension GovernanceCommand {
                     return ["proposal  \(id)  \(printable(proposal.title)): \(when)"]
                         + view.actionLines(proposal)
                         + view.dryRunLines(of: proposal, isPresent: true)
-                        + (proposal.actions.isEmpty ? ["nothing   it is a text"] : [])
+                        + (proposal.actions.isEmpty
+                            ? ["nothing   a text proposal has no effects"] : [])
                 }
                 let failures = [
-                    (run.error, "it would stay queued, be tried again, and fail at last"),
+                    (run.error, "the proposal would stay queued for retries, and eventually fail"),
                     (run.falseGuard, "it would expire"),
                 ]
                 for case (let reason?, let hint) in failures {
@@ -139,7 +140,7 @@ extension GovernanceCommand {
                 ) { item in
                     [
                         printable(item.kind), printable(item.group),
-                        item.track.map { printable($0) } ?? "by its size or name",
+                        item.track.map { printable($0) } ?? "depends on the action",
                         Kinds.fields(of: item.value).filter { !$0.name.hasPrefix(" ") }.map(\.name)
                             .joined(separator: " "),
                         printable(item.summary),
@@ -150,7 +151,7 @@ extension GovernanceCommand {
             guard let found = kinds.first(where: { [$0.kind, $0.action].contains(kind) }) else {
                 let names = kinds.map(\.kind)
                 throw CommandError(
-                    "proposal.kind", "there is no kind `\(kind)`",
+                    "proposal.kind", "unknown kind `\(kind)`",
                     hint: didYouMean(kind, in: names) ?? names.joined(separator: ", "),
                     exit: .usage)
             }
@@ -177,8 +178,8 @@ extension GovernanceCommand {
             fields.filter { $0.type != .asset }.flatMap { field in
                 let choices = field.choices?.map(printable).joined(separator: " | ")
                 let text =
-                    field.type.rawValue + (field.type == .amount ? " with its unit" : "")
-                    + (field.required ? "" : ", may be left out")
+                    field.type.rawValue + (field.type == .amount ? " with unit" : "")
+                    + (field.required ? "" : ", optional")
                     + ": \(printable(field.description))" + (choices.map { " (\($0))" } ?? "")
                 return [(indent + printable(field.name), text)]
                     + lines(field.fields ?? [], indent: indent + "  ")

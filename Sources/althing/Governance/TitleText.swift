@@ -22,7 +22,7 @@ enum TitleText {
                 + (rest > 0 ? " … and \(rest) more" : "")
             if title.unicodeScalars.count <= charactersMax { return title }
         }
-        return "\(opening) … \(facts.count) in all"
+        return "\(opening) … \(facts.count) in total"
     }
 
     /// Refuses what the chain would refuse, before anything is sent: a person's own words are never
@@ -32,8 +32,8 @@ enum TitleText {
         guard (1...charactersMax).contains(count) else {
             throw CommandError(
                 "proposal.title",
-                "a title has 1 to \(charactersMax) characters, and this one has \(count)",
-                hint: count == 0 ? nil : "say the rest in the body: --body or --body-file",
+                "the title must have 1 to \(charactersMax) characters, but has \(count)",
+                hint: count == 0 ? nil : "put the details in --body or --body-file",
                 exit: .usage)
         }
     }

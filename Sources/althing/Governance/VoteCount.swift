@@ -30,10 +30,11 @@ struct VoteCount {
             let found = percentText(part, of: whole)
             let limit = percentText(UInt128(line.numerator), of: UInt128(line.denominator))
             return switch name {
-            case "quorum": "\(found) of all power took part, \(limit) are needed"
-            case "approve": "\(found) of the answers were yes, more than \(limit) are needed"
-            case "min yes": "\(found) of all power said yes, \(limit) are needed"
-            default: "\(found) of the answers were vetoes, \(limit) are too many"
+            case "quorum": "\(found) of the voting power voted; \(limit) is required"
+            case "approve":
+                "\(found) of non-abstaining votes were yes; more than \(limit) is required"
+            case "min yes": "\(found) of the voting power voted yes; \(limit) is required"
+            default: "\(found) of non-abstaining votes were vetoes; the limit is \(limit)"
             }
         }
 

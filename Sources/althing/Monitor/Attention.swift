@@ -14,9 +14,9 @@ struct Attention: Equatable, Sendable {
             let seconds = now.lowered(by: since.value).value / 1_000
             return [
                 Attention(
-                    message: "The node at \(facts.node) has not answered for "
+                    message: "The node at \(facts.node) has not responded for "
                         + "\(DurationText.print(max(1, seconds) * 1_000)).",
-                    advice: "See why: " + Shell.command(["doctor"]))
+                    advice: "Diagnose it: " + Shell.command(["doctor"]))
             ]
         }
         return ofNode(facts) + ofValidator(facts) + ofMachine(facts) + ofProposals(facts)
@@ -31,9 +31,9 @@ struct Attention: Equatable, Sendable {
             missing > 0 && facts.status?.standstill == nil
             ? [
                 Attention(
-                    message: "\(missing) of the validators did not vote for the last blocks. "
-                        + "Without a third of the power no block comes.",
-                    advice: "Who it is: " + Shell.command(["validator", "list"]))
+                    message: "\(missing) of the validators missed recent blocks. The chain stalls "
+                        + "if a third of the voting power is offline.",
+                    advice: "List them: " + Shell.command(["validator", "list"]))
             ] : []
         let failed = facts.checks.filter { !$0.ok && ($0.name != "halt" || halt == nil) }
         return (halt.map { [$0] } ?? []) + absent
@@ -60,16 +60,16 @@ struct Attention: Equatable, Sendable {
         {
             found.append(
                 Attention(
-                    message: "The validator has done \(uptime.done.value) of "
-                        + "\(uptime.expected.value) votes and blocks in this epoch; with less than "
-                        + "half it is jailed.",
-                    advice: "Look at peers, clock and disk: " + Shell.command(["doctor"])))
+                    message: "The validator delivered \(uptime.done.value) of "
+                        + "\(uptime.expected.value) expected votes and blocks in this epoch. "
+                        + "Below half, it will be jailed.",
+                    advice: "Check peers, clock and disk: " + Shell.command(["doctor"])))
         }
         if facts.metrics?.integer("consensus_refused_votes_total") ?? 0 > 0 {
             found.append(
                 Attention(
-                    message: "The signer has refused votes since the start.",
-                    advice: "Is this home from a backup? " + Shell.command(["doctor"])))
+                    message: "The signer has refused to sign votes since the node started.",
+                    advice: "Was this home restored from a backup? " + Shell.command(["doctor"])))
         }
         return found
     }
@@ -83,7 +83,7 @@ struct Attention: Equatable, Sendable {
             found.append(
                 Attention(
                     message: "The disk has \(free >> 20) MiB left.",
-                    advice: "Make room: the node ends when it is full."))
+                    advice: "Free some disk space: the node stops when the disk is full."))
         }
         if let lead = metrics.milliseconds("p2p_clock_offset_seconds"),
             lead.magnitude > ChainCheck.clockMillisecondsMax
@@ -91,7 +91,7 @@ struct Attention: Equatable, Sendable {
             found.append(
                 Attention(
                     message: "The clock is \(lead.magnitude) ms "
-                        + (lead < 0 ? "behind" : "ahead of") + " the others'.",
+                        + (lead < 0 ? "behind" : "ahead of") + " its peers.",
                     advice: "timedatectl set-ntp true"))
         }
         return found
@@ -115,14 +115,15 @@ enum ReadinessAdvice {
         switch check {
         case "started": "Wait a moment."
         case "behind":
-            "It fetches blocks by itself; see whether it gets on. A checkpoint that the others "
-                + "have not come to either is wrong: take what `node status` prints of one that "
-                + "you trust."
-        case "peers": "Can others reach the port of p2p.listen? Is it open in the firewall?"
-        case "finality": "Talk to the operators of who is missing."
-        case "version": "Install a release that knows them, and restart the node."
-        case "disk": "Make room on the disk."
-        case "halt": "See what to do: " + Shell.command(["node", "status"])
+            "The node syncs automatically; check that its height increases. If other nodes have "
+                + "not reached its checkpoint either, use the checkpoint that `node status` "
+                + "prints on a trusted node."
+        case "peers": "Check that the p2p.listen port is reachable and open in the firewall."
+        case "finality": "Contact the operators of the offline validators."
+        case "version":
+            "Install a release that supports the protocol version, and restart the node."
+        case "disk": "Free some disk space."
+        case "halt": "For recovery steps, run: " + Shell.command(["node", "status"])
         case "genesis": "Wait until then."
         default: nil
         }

@@ -37,7 +37,7 @@ struct MonitorCommand: AsyncParsableCommand {
     func run() async throws {
         let pause = try DurationHint.parse(every, "--every")
         guard pause >= 100 else {
-            throw CommandError("duration.invalid", "--every is at least 100ms", exit: .usage)
+            throw CommandError("duration.invalid", "--every must be at least 100ms", exit: .usage)
         }
         let client = try Client(base: options.address(), patience: 10)
         let voter = try voter ?? Profile.read(home: options.home).from
@@ -142,7 +142,7 @@ struct MonitorCommand: AsyncParsableCommand {
             "height \($0.height)  view \($0.view)  peers \($0.peers.value)  "
         }
         let words =
-            attention.isEmpty ? "all is well" : attention.map(\.message).joined(separator: " ")
+            attention.isEmpty ? "healthy" : attention.map(\.message).joined(separator: " ")
         return "\(TimeJSON(.now).text)  \(figures ?? "")\(words)"
     }
 }

@@ -27,7 +27,7 @@ struct MonitorView {
     private func title(_ width: Int) -> [Span] {
         let chain = facts.status.map { printable($0.chainID) + "  " } ?? ""
         let left = " \(chain)\(facts.node)"
-        let right = "\(WhenText.time(now).dropFirst(11))  q ends "
+        let right = "\(WhenText.time(now).dropFirst(11))  q quits "
         let gap = width - left.columnCount - right.columnCount
         guard gap > 0 else { return [Span(left.cut(to: width).filled(to: width), .title)] }
         return [Span(left + String(repeating: " ", count: gap) + right, .title)]
@@ -39,7 +39,7 @@ struct MonitorView {
         let list = Attention.list(facts, now: now)
         guard !list.isEmpty else {
             return [
-                [facts.status == nil ? Span("asking the node ...") : Span("all is well", .good)]
+                [facts.status == nil ? Span("connecting to the node ...") : Span("healthy", .good)]
             ]
         }
         var rows: [[Span]] = []

@@ -60,7 +60,7 @@ extension NodeCommand.Config {
             let settings = try NodeSettings.load(options.file)
             guard let value = settings.value(of: key) else {
                 throw CommandError(
-                    "config.unknown", "there is no setting `\(key)`",
+                    "config.unknown", "unknown setting `\(key)`",
                     hint: didYouMean(key, in: NodeConfiguration.keys), exit: .usage)
             }
             Console.write(value)
@@ -133,7 +133,7 @@ enum NodeSettings {
             guard error.code == "home.missing" else { throw error }
             throw CommandError(
                 error.code, error.message,
-                hint: "make a home: "
+                hint: "create a home directory: "
                     + Shell.command([
                         "init", "--home",
                         URL(fileURLWithPath: file).deletingLastPathComponent().path,

@@ -36,15 +36,16 @@ struct InitCommand: ParsableCommand {
     @Flag(name: .shortAndLong, help: "Print nothing.")
     var quiet = false
 
-    private static let newHomeHint = "only a new home takes published keys: give another --home"
+    private static let newHomeHint =
+        "published keys can only be installed in a new home: choose another --home"
 
     func run() throws {
         let node = NodeHome(home)
         let isNew = !node.exists(node.configuration)
         guard isNew || genesis != nil else {
             throw CommandError(
-                "home.exists", "\(node.path) is a home already; nothing was changed",
-                hint: "to give it a genesis: --genesis FILE", exit: .refused)
+                "home.exists", "\(node.path) is already initialized; nothing was changed",
+                hint: "to add a genesis, pass --genesis FILE", exit: .refused)
         }
         guard !node.exists(node.genesis) else {
             throw try hasGenesis(node)
@@ -53,7 +54,8 @@ struct InitCommand: ParsableCommand {
         let chain = try genesis.map { try GenesisFile.readChecked($0) }
         guard isNew || validator == nil else {
             throw CommandError(
-                "home.no_published_key", "\(node.path) has keys of its own; nothing was changed",
+                "home.no_published_key",
+                "\(node.path) already has its own keys; nothing was changed",
                 hint: Self.newHomeHint, exit: .notFound)
         }
         let published = try isNew ? publishedKeys(chain) : nil
@@ -80,9 +82,9 @@ struct InitCommand: ParsableCommand {
         }
         guard !quiet else { return }
         if let published {
-            Console.note("The keys are public, from \(published.file): for tests only.")
+            Console.note("These keys are published in \(published.file). Use them for tests only.")
             if validator == nil, published.validators.count > 1 {
-                Console.note("They are the first validator's; --validator names another.")
+                Console.note("They belong to the first validator; select another with --validator.")
             }
         }
         if !isNew { noteWhatStayed(in: node, chain) }
@@ -95,13 +97,13 @@ struct InitCommand: ParsableCommand {
         guard let genesis, try GenesisFile.readChecked(genesis).hash != own else {
             let start = Shell.command(["node", "start", "--home", node.path])
             return CommandError(
-                "home.has_genesis", "\(node.genesis) is there already; nothing was changed",
+                "home.has_genesis", "\(node.genesis) already exists; nothing was changed",
                 hint: validator == nil ? "start the node: " + start : Self.newHomeHint,
                 exit: .refused)
         }
         return CommandError(
-            "home.has_genesis", "\(node.genesis) is of another chain; nothing was changed",
-            hint: "to take the new one, put the other away first, and repeat the command: "
+            "home.has_genesis", "\(node.genesis) belongs to a different chain; nothing was changed",
+            hint: "to use the new genesis, move the old one aside and try again: "
                 + Shell.move(node.genesis, to: "\(node.path)/genesis-\(own.hex.prefix(8)).json"),
             exit: .refused)
     }
@@ -134,7 +136,8 @@ struct InitCommand: ParsableCommand {
         let seat = published?.validators.first { validator == nil || $0.moniker == validator }
         if let validator, seat == nil {
             throw CommandError(
-                "home.no_published_key", "no keys of \(validator) are published beside the genesis",
+                "home.no_published_key",
+                "no keys for \(validator) are published next to the genesis",
                 exit: .notFound)
         }
         return seat
@@ -160,8 +163,8 @@ struct InitCommand: ParsableCommand {
             let present = try node.readKey(key).publicKey
             guard seed == nil || seed.map({ SigningKey(seed: $0).publicKey }) == present else {
                 throw CommandError(
-                    "home.other_key", "\(file) has another key than \(published?.file ?? "")",
-                    hint: "make another home", exit: .refused)
+                    "home.other_key", "the key in \(file) does not match \(published?.file ?? "")",
+                    hint: "create another home directory", exit: .refused)
             }
         }
         let keystore = try Keystore.open(home: node.path)
@@ -182,12 +185,12 @@ struct InitCommand: ParsableCommand {
     /// A home that was there takes the genesis alone, and its operator may have expected more.
     private func noteWhatStayed(in node: NodeHome, _ chain: Genesis?) {
         if (try? publishedKeys(chain)) != nil {
-            Console.note("The home keeps its keys; " + Self.newHomeHint + ".")
+            Console.note("The existing keys were kept; " + Self.newHomeHint + ".")
         }
         let settings = try? node.settings()
         for (flag, key, value) in options.given where settings?.value(of: key) != value {
             Console.note(
-                "warning: \(flag) is for a new home; to change this one: "
+                "warning: \(flag) only applies to a new home; to change this one: "
                     + Shell.command(["node", "config", "set", key, value, "--home", node.path]))
         }
     }

@@ -54,11 +54,11 @@ struct NodeCommand: ParsableCommand {
             lines += status.checkpoint.map { ["checkpoint \($0)"] } ?? []
             if let snapshot = status.snapshot {
                 lines.append(
-                    "snapshot   of block \(snapshot.height): \(snapshot.fetched.value) of "
-                        + "\(snapshot.chunks.value) chunks are here")
+                    "snapshot   block \(snapshot.height): \(snapshot.fetched.value) of "
+                        + "\(snapshot.chunks.value) chunks downloaded")
             }
             if let oldest = status.oldestHeight, oldest > Height(1) {
-                lines.append("blocks     kept from \(oldest) on")
+                lines.append("blocks     stored from \(oldest) onward")
             }
             // Why the node's validator is not elected.
             if let absence = status.validator.absence {
@@ -66,7 +66,7 @@ struct NodeCommand: ParsableCommand {
                 lines += absence.advice.map { ["what to do \(printable($0))"] } ?? []
             }
             if let standstill = status.standstill {
-                lines.append("standstill \(printable(standstill.message))")
+                lines.append("stalled    \(printable(standstill.message))")
             }
             // Why the node stopped by itself, where that stands.
             if let halt = status.halt {
@@ -79,7 +79,7 @@ struct NodeCommand: ParsableCommand {
         /// Until when the node waits for the chain's first moment.
         private func start(_ status: StatusJSON) -> String {
             guard let time = status.startsAt else { return "" }
-            return "  (the chain starts at \(WhenText.time(time)); until then nobody makes blocks)"
+            return "  (waiting for the genesis time, \(WhenText.time(time)))"
         }
 
         /// How far a node is that has not all blocks yet.
@@ -91,7 +91,7 @@ struct NodeCommand: ParsableCommand {
         private func validator(_ seat: StatusJSON.Seat) -> String {
             guard let index = seat.index else { return "no" }
             return "\(index)  \(seat.publicKey?.description ?? "-")"
-                + (seat.watching ? "  (listens before it votes)" : "")
+                + (seat.watching ? "  (checking for a duplicate signer before voting)" : "")
         }
     }
 

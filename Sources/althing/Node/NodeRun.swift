@@ -38,7 +38,7 @@ struct NodeRun {
         for name in NodeConfiguration.unknownVariables(in: ProcessInfo.processInfo.environment) {
             let known = NodeConfiguration.keys.map(NodeConfiguration.environmentVariable)
             logger.warning(
-                "The variable \(name) is no setting, and has no effect.",
+                "Ignoring the environment variable \(name): no such setting.",
                 metadata: didYouMean(name, in: known).map { ["advice": "\($0)"] })
         }
         // A node lives on when the terminal closes that it was started from.
@@ -102,8 +102,10 @@ struct NodeRun {
         } catch NodeError.noState {
             let restore = Shell.command(["snapshot", "restore", "FILE", "--home", home.path])
             logger.notice(
-                "The genesis continues another chain: the node waits for a snapshot from a peer.",
-                metadata: ["advice": "if the chain has not begun, it needs its file: \(restore)"])
+                "The genesis continues an earlier chain. Waiting for a snapshot from a peer.",
+                metadata: [
+                    "advice": "if the chain has not started, restore its snapshot file: \(restore)"
+                ])
             let first = try FirstState(
                 configuration: configuration, home: folder, genesis: genesis,
                 networkKey: try home.readKey(.network), logger: logger)
@@ -120,10 +122,10 @@ struct NodeRun {
         let manager = ServiceManager(
             socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])
         return { port in
-            let line = "The API answers at http://\(host):\(port)."
+            let line = "API listening at http://\(host):\(port)."
             logger.info("\(line)")
             if manager?.sayReady(line) == false {
-                logger.warning("The service manager does not listen at NOTIFY_SOCKET.")
+                logger.warning("Cannot reach the service manager at NOTIFY_SOCKET.")
             }
         }
     }
@@ -155,7 +157,7 @@ struct NodeRun {
             throw CommandError(
                 "node.outdated",
                 "the node had stopped voting: \(NodeFailure.outdated(version))",
-                hint: "install a release that knows the version and start again",
+                hint: "install a release that supports this version and restart the node",
                 exit: .refused)
         } catch NodeFailure.keyInUse(let vote) {
             throw StartCommandError.of(vote, home: home.path)
@@ -181,19 +183,19 @@ extension NodeHome {
         guard access(path, X_OK) == 0 || errno != EACCES else {
             throw CommandError(
                 "home.denied", "\(path) belongs to another user",
-                hint: "start the node as that user, or give the home with all that is in it to "
-                    + "this one with chown -R", exit: .refused)
+                hint: "start the node as that user, or take ownership of the home directory with "
+                    + "chown -R", exit: .refused)
         }
         guard exists(configuration) else {
             let first = path + "/validator1"
             guard !exists(first) else {
                 throw CommandError(
-                    "home.network", "\(path) has the homes of a whole network",
+                    "home.network", "\(path) contains several node homes",
                     hint: hintOfNetwork ?? Shell.command(["node", "start", "--home", first]),
                     exit: .notFound)
             }
             throw CommandError(
-                "home.missing", "\(path) is not the home of a node",
+                "home.missing", "\(path) is not a node home directory",
                 hint: Shell.command(["init", "--home", path]), exit: .notFound)
         }
         return try NodeSettings.load(configuration)

@@ -16,7 +16,7 @@ enum PortAdvice {
         let key = isOfPeers ? "p2p.listen" : "api.listen"
         let taken = isOfPeers ? configuration.listen : configuration.api
         return command(moving: key, from: taken, home: home, isFree: isFree).map {
-            "take another: " + $0
+            "choose another port: " + $0
         }
     }
 

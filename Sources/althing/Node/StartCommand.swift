@@ -85,33 +85,34 @@ enum StartCommandError {
             CommandError(
                 "node.genesis_mismatch", error.description,
                 hint:
-                    "if \(home.genesis) is the right one, put the other chain's data away and "
-                    + "start again; the folder signer stays as it is: "
+                    "if \(home.genesis) is correct, move the other chain's data aside and "
+                    + "restart; do not touch the signer directory: "
                     + putAway(home, of: found),
                 exit: .refused)
         case .otherHistory(let history):
             CommandError(
                 "checkpoint.other", error.description,
-                hint: "compare the checkpoint again, and correct it: "
+                hint: "check the checkpoint and correct it: "
                     + Shell.command([
                         "node", "config", "set", DiskSettings.checkpointKey, "EPOCH:HASH", "--home",
                         home.path,
-                    ]) + "\nIf it is right, the peers have lied: name others in p2p.known, and put "
-                    + "their blocks away: " + putAway(home, of: history.end),
+                    ]) + "\nIf it is correct, your peers served a false history. List other peers "
+                    + "in p2p.known and move the data aside: " + putAway(home, of: history.end),
                 exit: .refused)
         case .signerRecordMissing:
             CommandError(
                 "signer.record_missing", error.description,
-                hint: "bring the record back from where the validator ran last; if it is lost and "
-                    + "nothing else uses the key, --i-lost-state votes from the next epoch on (the "
-                    + "only validator of a chain at once), and where the chain stands still "
-                    + "without this one of several, this lets it vote at once, with the API of "
-                    + "another validator's node for URL: " + resume(home.path),
+                hint: "restore the signing record from the validator's previous host. If it is "
+                    + "lost and no other host uses the key, start with --i-lost-state to vote "
+                    + "from the next epoch (immediately, for a chain's only validator). If "
+                    + "the chain has stalled without this validator, run this to vote "
+                    + "immediately (URL is another validator's API): " + resume(home.path),
                 exit: .refused)
         case .signerRecordDamaged:
             CommandError(
                 "signer.record_damaged", error.description,
-                hint: "bring the record back from a copy; without it this key could vote twice",
+                hint: "restore the signing record from a copy; without it, this key could "
+                    + "double-sign",
                 exit: .refused)
         }
     }
@@ -128,17 +129,17 @@ enum StartCommandError {
         guard vote.isBeyondRecord else {
             return CommandError(
                 "node.keyInUse",
-                "the node stopped: another host votes with this validator's key: \(vote)",
-                hint: "find and stop the other host before you start this one again",
+                "the node stopped: another host is voting with this validator's key: \(vote)",
+                hint: "find and stop the other host before you restart this node",
                 exit: .halted)
         }
         return CommandError(
             "node.keyInUse",
-            "the node stopped: this home was put back from a backup, or another host votes with "
-                + "this validator's key: \(vote)",
-            hint: "stop the other host if there is one; if this home is from a backup, let all the "
-                + "other validators run and bring it up to date, with the API of another "
-                + "validator's node for URL: " + resume(home),
+            "the node stopped: this home was restored from a backup, or another host is voting "
+                + "with this validator's key: \(vote)",
+            hint: "stop the other host if there is one. After restoring a backup, make sure that "
+                + "all other validators are running, then update the signing record (URL is "
+                + "another validator's API): " + resume(home),
             exit: .halted)
     }
 
@@ -157,8 +158,7 @@ enum StartCommandError {
 
     /// Votes are safe without log and database, as long as the signer has its record.
     private static func advice(toMove path: String) -> String {
-        "check the disk, move \(path) away and start again: what is missing is fetched from the"
-            + " peers; leave the folder signer as it is. The only validator of a chain has nobody"
-            + " to ask: it needs a copy of the folder"
+        "check the disk, move \(path) aside and restart to sync from peers; do not touch the "
+            + "signer directory. A chain's only validator needs a backup instead"
     }
 }

@@ -28,7 +28,9 @@ struct OpenCommand: AsyncParsableCommand {
     @OptionGroup var options: ClientOptions
 
     func validate() throws {
-        guard (1...65_535).contains(port) else { throw ValidationError("--port is 1 to 65535") }
+        guard (1...65_535).contains(port) else {
+            throw ValidationError("--port must be 1 to 65535")
+        }
     }
 
     func run() async throws {
@@ -45,7 +47,7 @@ struct OpenCommand: AsyncParsableCommand {
             "http://localhost:\(port)/" + (options.checkpoint.map { "?checkpoint=\($0)" } ?? "")
         let server = PageServer(port: port, ask: forwarder.ask) { [noBrowser] in
             Console.write(address)
-            Console.note("the page of \(printable(chain)), until you press Ctrl-C")
+            Console.note("serving the web app for \(printable(chain)); press Ctrl-C to stop")
             if !noBrowser { Browser.open(address) }
         }
         do {
@@ -54,7 +56,7 @@ struct OpenCommand: AsyncParsableCommand {
             let free = (port..<65_536).dropFirst().first(where: PortAdvice.isFree) ?? 7071
             throw CommandError(
                 "page.port", error.description,
-                hint: "take another port: "
+                hint: "choose another port: "
                     + Shell.command(["open", "--port", "\(free)"]),
                 exit: .refused)
         }

@@ -31,9 +31,9 @@ struct Profile: Equatable {
         } catch {
             throw CommandError(
                 "profile.invalid", "\(file), line \(error.line): \(error.problem)",
-                hint: "a line is like from = \"alice\"; "
-                    + "`\(NextCommand.text(["profile", "set", "--from", "NAME"], isOfHome: true))` "
-                    + "writes it", exit: .usage)
+                hint: "expected lines such as from = \"alice\", as written by "
+                    + "`\(NextCommand.text(["profile", "set", "--from", "NAME"], isOfHome: true))`",
+                exit: .usage)
         }
     }
 
@@ -52,7 +52,7 @@ struct Profile: Equatable {
         let parts = line.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             .map { $0.trimmingCharacters(in: .whitespaces) }
         guard parts.count == 2, let quote = parts[1].first else {
-            throw LineError(line: number, problem: "expected a key and a value in quotes")
+            throw LineError(line: number, problem: "expected a key and a quoted value")
         }
         let value: Substring
         var rest: Substring
@@ -60,7 +60,7 @@ struct Profile: Equatable {
             value = parts[1].dropFirst().prefix { $0 != quote }
             rest = parts[1].dropFirst(value.count + 1)
             guard rest.popFirst() == quote else {
-                throw LineError(line: number, problem: "the value's quotes do not end")
+                throw LineError(line: number, problem: "the closing quote is missing")
             }
         } else {
             // Release 0.1 took values without quotes.
@@ -69,7 +69,7 @@ struct Profile: Equatable {
         }
         rest = rest.drop(while: \.isWhitespace)
         guard rest.isEmpty || rest.hasPrefix("#") else {
-            throw LineError(line: number, problem: "there is more behind the value")
+            throw LineError(line: number, problem: "unexpected text after the value")
         }
         return (parts[0], String(value))
     }
@@ -115,7 +115,7 @@ extension Profile {
             default:
                 let near = didYouMean(key, in: Profile.keys).map { "; " + $0 }
                 throw LineError(
-                    line: index + 1, problem: "there is no setting `\(key)`" + (near ?? ""))
+                    line: index + 1, problem: "unknown setting `\(key)`" + (near ?? ""))
             }
         }
     }

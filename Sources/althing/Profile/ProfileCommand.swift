@@ -66,7 +66,7 @@ struct ProfileCommand: ParsableCommand {
 
         func validate() throws {
             guard node != nil || from != nil || prefix != nil else {
-                throw ValidationError("give --node, --from or --prefix")
+                throw ValidationError("pass --node, --from or --prefix")
             }
         }
 
@@ -106,8 +106,8 @@ struct ProfileCommand: ParsableCommand {
             guard !prefix.isEmpty else { return nil }
             guard prefix.wholeMatch(of: /[a-z]{1,16}/) != nil else {
                 throw CommandError(
-                    "profile.prefix", "`\(printable(prefix))` is not a prefix of addresses",
-                    hint: "it has 1 to 16 letters from a to z", exit: .usage)
+                    "profile.prefix", "`\(printable(prefix))` is not a valid address prefix",
+                    hint: "use 1 to 16 letters from a to z", exit: .usage)
             }
             return prefix
         }

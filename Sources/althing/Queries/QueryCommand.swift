@@ -76,7 +76,7 @@ struct QueryCommand: ParsableCommand {
                         "min    \(least ?? JSON(sent: parameter.min).shown)",
                         "max    \(most ?? JSON(sent: parameter.max).shown)",
                         "track  \(printable(parameter.track))",
-                        "to propose another one, for instance: "
+                        "to propose a change, for example: "
                             + NextCommand.text(
                                 ["gov", "propose", "param", "\(name)=\(other ?? "VALUE")"],
                                 from: [NameBook(chain, home: options.home).signer ?? "NAME"]),
@@ -115,16 +115,16 @@ struct QueryCommand: ParsableCommand {
                 guard let scheduled = upgrade.scheduled else { return [now, "scheduled  nothing"] }
                 return [
                     now,
-                    "scheduled  \(printable(scheduled.name))  \(scheduled.version), of proposal "
+                    "scheduled  \(printable(scheduled.name))  \(scheduled.version), by proposal "
                         + "\(scheduled.proposal)",
                     "window     \(scheduled.window), now "
                         + "\(upgrade.epoch), postponed \(scheduled.postponements) of "
                         + "\(scheduled.postponementsMax) times",
-                    "ready      \(scheduled.share) of the power; 80 % are needed",
+                    "ready      \(scheduled.share) of the voting power; 80 % is required",
                     "this node  "
                         + (scheduled.known
-                            ? "knows the version"
-                            : "does not know the version: it will stop voting"),
+                            ? "supports the version"
+                            : "does not support the version and will stop voting"),
                 ]
                     + scheduled.seats.map { seat in
                         "seat \(seat.seat)     \(seat.moniker.map { printable($0) } ?? "-")  "

@@ -39,8 +39,8 @@ struct StakeCommand: ParsableCommand {
 
         private func effectsOfVote(_ desk: StakeDesk) -> [String] {
             [
-                "represented  on every topic, with all stake of the account wherever it rests,"
-                    + " in place of whom it names now; this ends it: "
+                "represented  on all topics, for all your stake with any validator; this replaces "
+                    + "your current representatives. To undo: "
                     + desk.command("gov", "represent", "remove", "all")
             ] + RepresentDesk.effects
         }
@@ -49,7 +49,7 @@ struct StakeCommand: ParsableCommand {
             guard amount != "all" else {
                 throw CommandError(
                     "amount.invalid", "`all` would leave nothing for fees",
-                    hint: "write an amount like 100alt", exit: .usage)
+                    hint: "use an amount such as 100alt", exit: .usage)
             }
             let desk = try await StakeDesk(options)
             let amount = try desk.chain.amount(amount, "the amount")
@@ -65,7 +65,7 @@ struct StakeCommand: ParsableCommand {
                             representatives: [Representative(account: address, weight: 10_000)]))
                 },
                 summary: "delegate \(desk.chain.text(amount)) to \(desk.book.title(target))"
-                    + (withVote ? ", and name it as representative" : ""),
+                    + (withVote ? ", and make it your representative" : ""),
                 effects: desk.effects(ofStakeTo: target)
                     + (withVote ? effectsOfVote(desk) : []))
         }
@@ -128,7 +128,7 @@ struct StakeCommand: ParsableCommand {
             let bucket = try await desk.bucket(with: target, origin)
             try await desk.send(
                 .cancel(bucket, amount: amount),
-                summary: "put \(desk.text(amount)) that is leaving back to "
+                summary: "cancel unbonding \(desk.text(amount)) from "
                     + desk.book.title(target),
                 effects: desk.effects(ofReturnTo: target, from: bucket))
         }
@@ -164,7 +164,7 @@ struct StakeCommand: ParsableCommand {
             try await desk.send(
                 .redelegate(
                     from: place, to: try desk.chain.address(target.operator), amount: amount),
-                summary: "move \(desk.text(amount)) from \(desk.book.title(source)) to "
+                summary: "redelegate \(desk.text(amount)) from \(desk.book.title(source)) to "
                     + desk.book.title(target),
                 effects: desk.effects(ofMoveFrom: source, place, to: target))
         }
@@ -195,10 +195,10 @@ struct StakeCommand: ParsableCommand {
             let effect =
                 switch mode {
                 case .paying:
-                    "then         rewards from now on wait for `\(desk.command("stake", "claim"))`"
+                    "then         new rewards accumulate until you run "
+                        + "`\(desk.command("stake", "claim"))`"
                 case .compounding:
-                    "then         rewards stay in the position and earn; so does what could be"
-                        + " claimed now"
+                    "then         new and unclaimed rewards are restaked automatically"
                 }
             try await desk.send(
                 .setMode(validator: try desk.chain.address(target.operator), mode),
@@ -218,7 +218,7 @@ struct StakeCommand: ParsableCommand {
         func run() async throws {
             let desk = try await StakeDesk(options)
             try await desk.send(
-                .claim, summary: "claim rewards, and what has become free",
+                .claim, summary: "claim rewards and unbonded stake",
                 effects: try await desk.effectsOfClaim())
         }
     }

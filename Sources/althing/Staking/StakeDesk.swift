@@ -64,8 +64,8 @@ struct StakeDesk {
         if let own = book.validator(AddressJSON(try sender)) { return own }
         let from = try builder.options.from()
         throw CommandError(
-            "staking.not_an_operator", "\(from) has no validator",
-            hint: "sign with the operator's key, or make one: "
+            "staking.not_an_operator", "\(from) does not operate a validator",
+            hint: "sign with the operator's key, or create a validator: "
                 + NextCommand.text(
                     ["validator", "create", "--node-home", "HOME", "--self-bond", "AMOUNT"],
                     from: [from]), exit: .notFound)
@@ -92,9 +92,12 @@ struct StakeDesk {
         guard let lot = try one("lot", of: mine, flags) else {
             // The chain says that there is none, with its own code.
             guard isNamed else { return .pool(address) }
-            throw none("no stake of that origin is with \(book.title(validator))")
+            throw none(
+                "you have no stake with \(book.title(validator)) that was redelegated from there")
         }
-        guard let origin = try origin(of: lot) else { throw none("a lot has no origin") }
+        guard let origin = try origin(of: lot) else {
+            throw none("a redelegation has no source validator")
+        }
         return .lot(LotID(validator: address, origin: origin))
     }
 
@@ -102,13 +105,13 @@ struct StakeDesk {
     func bucket(with validator: ValidatorJSON, _ flags: OriginOptions) async throws -> BucketID {
         let mine = try await holdings(with: validator)
         guard let bucket = try one("bucket", of: mine, flags), let exit = bucket.exitEpoch else {
-            throw none("nothing of yours is leaving \(book.title(validator))")
+            throw none("you have no stake unbonding from \(book.title(validator))")
         }
         guard bucket.free?.wrappedValue?.isFree != true else {
             throw CommandError(
                 "stake.already_free",
-                "\(chain.text(bucket.value)) that left \(book.title(validator)) are free",
-                hint: "delegate them anew after `\(command("stake", "claim"))`",
+                "\(chain.text(bucket.value)) have finished unbonding from \(book.title(validator))",
+                hint: "run `\(command("stake", "claim"))`, then delegate again",
                 exit: .refused)
         }
         return BucketID(
@@ -133,8 +136,8 @@ struct StakeDesk {
                 + "--exit \(holding.exitEpoch ?? .zero)"
         }
         throw CommandError(
-            "stake.ambiguous", "\(found.count) records are meant",
-            hint: "name one: \(ways.joined(separator: " | "))", exit: .usage)
+            "stake.ambiguous", "\(found.count) records match",
+            hint: "choose one: \(ways.joined(separator: " | "))", exit: .usage)
     }
 
     private func origin(of holding: HoldingJSON) throws -> StakeOrigin? {
@@ -146,7 +149,7 @@ struct StakeDesk {
     private func none(_ message: String) -> CommandError {
         CommandError(
             "staking.no_position", message,
-            hint: "`\(NextCommand.text(["stake", "list"]))` shows what there is",
+            hint: "`\(NextCommand.text(["stake", "list"]))` lists your stake",
             exit: .notFound)
     }
 }
@@ -156,13 +159,13 @@ extension StakeDesk {
     func effects(ofStakeTo validator: ValidatorJSON) -> [String] {
         var lines = [
             "commission   " + commission(validator),
-            "counts       from the election of epoch \(election.epoch) on, "
+            "active       from the election for epoch \(election.epoch), "
                 + WhenText.print(election.expected),
         ]
         if chain.parameters.rulesKind != .development, validator.counted != nil {
             lines.append(
-                "             little by little: of all new stake together a tenth of the power "
-                    + "a day"
+                "             gradually: new stake adds at most 10 % to the total voting power "
+                    + "per day"
             )
         }
         if chain.parameters.warmUp > 0 {
@@ -171,14 +174,14 @@ extension StakeDesk {
                     + " from now or later")
         }
         lines += [
-            shares(validator, "also for a fault of the past that is proven later"),
-            "to leave     takes \(unbonding) after the end of the epoch after the exit; now that"
-                + " would be \(release)",
+            shares(validator, "including for past offences that are proven later"),
+            "unbonding    takes \(unbonding), counted from the end of the epoch after you exit; "
+                + "if you left now: \(release)",
         ]
         if let jail = validator.jail {
             lines.append(
-                "jailed       for \(printable(jail.reason)): it earns nothing until its operator "
-                    + "ends that, from \(WhenText.time(jail.until)) on")
+                "jailed       for \(printable(jail.reason)): no rewards until the operator "
+                    + "unjails it, which is possible from \(WhenText.time(jail.until))")
         }
         return lines + cap(of: validator)
     }
@@ -186,27 +189,26 @@ extension StakeDesk {
     func effects(ofExitFrom source: ValidatorJSON, _ place: StakePlace) -> [String] {
         var liable = printable(source.moniker)
         if case .lot(let id) = place {
-            liable += " and of " + book.name(id.origin.validator)
+            liable += " and " + book.name(id.origin.validator)
         }
         return part(place) + [
-            "leaves       at the end of epoch \(exit.epoch), and earns and votes no more"
-                + " from now on",
-            "paid         \(release), by `\(command("stake", "claim"))` or "
-                + "with the account's next transaction after that",
-            "until then   it stays liable for faults of \(liable) up to the"
-                + " end of the epoch after the exit, and this puts it back: "
+            "exits        at the end of epoch \(exit.epoch); rewards and voting power stop now",
+            "paid         \(release), with `\(command("stake", "claim"))` or your first "
+                + "transaction after that",
+            "until then   slashable for offences by \(liable) up to the end of the epoch after "
+                + "the exit. To cancel: "
                 + command("stake", "cancel", printable(source.operator), "all"),
         ]
     }
 
     func effects(ofReturnTo validator: ValidatorJSON, from bucket: BucketID) -> [String] {
         var lines = [
-            "then         it earns and votes again, as the rest of the position does",
+            "then         the stake earns rewards and has voting power again",
             shares(validator),
         ]
         if let origin = bucket.origin {
             lines.append(
-                "liable       for \(book.name(origin.validator)) too, as while it was leaving")
+                "slashable    also for \(book.name(origin.validator)), as it was while unbonding")
         }
         return lines
     }
@@ -216,12 +218,13 @@ extension StakeDesk {
     ) -> [String] {
         part(place) + [
             "commission   " + commission(target),
-            "counts       for \(printable(target.moniker)) from the election of epoch "
-                + "\(election.epoch) on, \(WhenText.print(election.expected))",
-            "stays liable for faults of \(printable(source.moniker)) up to the end of epoch "
-                + "\(exit.epoch.advanced(by: 1)), until \(release)",
-            "until then   it can only go back to \(printable(source.moniker)), or be undelegated",
-            shares(target, "also for a fault of the past that is proven later"),
+            "active       with \(printable(target.moniker)) from the election for epoch "
+                + "\(election.epoch), \(WhenText.print(election.expected))",
+            "slashable    until \(release) for offences by \(printable(source.moniker)) up to the "
+                + "end of epoch \(exit.epoch.advanced(by: 1))",
+            "until then   you can only redelegate it back to \(printable(source.moniker)) or "
+                + "undelegate it",
+            shares(target, "including for past offences that are proven later"),
         ] + cap(of: target)
     }
 
@@ -231,15 +234,15 @@ extension StakeDesk {
         for name in builder.senders {
             let address = try builder.address(of: name)
             let sums = try await builder.client.get(Routes.accountStake, address)
-            lines.append("rewards      \(chain.text(sums.claimable)) of \(name)")
+            lines.append("rewards      \(chain.text(sums.claimable)) from \(name)")
             for item in try await builder.client.list(
                 Routes.accountStake, address, limit: 10_000)
             where item.free?.wrappedValue?.isFree == true {
                 let isBucket = item.type == "bucket"
                 lines.append(
-                    (isBucket ? "free         " : "settled      ")
+                    (isBucket ? "unbonded     " : "settled      ")
                         + "\(chain.text(item.value.value)) that "
-                        + (isBucket ? "left " : "moved to ") + book.name(item.validator))
+                        + (isBucket ? "left " : "was redelegated to ") + book.name(item.validator))
             }
         }
         return lines
@@ -249,8 +252,8 @@ extension StakeDesk {
     private func part(_ place: StakePlace) -> [String] {
         guard case .lot(let id) = place else { return [] }
         return [
-            "the part     that was moved from \(book.name(id.origin.validator)) and left it in "
-                + "epoch \(id.origin.exit), for whose faults it stays liable"
+            "applies to   stake redelegated from \(book.name(id.origin.validator)) in epoch "
+                + "\(id.origin.exit), still slashable for that validator"
         ]
     }
 
@@ -266,7 +269,7 @@ extension StakeDesk {
     private var unbonding: String { DurationText.print(chain.parameters.unbonding) }
 
     private func shares(_ validator: ValidatorJSON, _ more: String? = nil) -> String {
-        "shares       every loss of \(printable(validator.moniker)) from now on"
+        "risk         your stake is slashed whenever \(printable(validator.moniker)) is"
             + (more.map { ", " + $0 } ?? "")
     }
 
@@ -274,7 +277,7 @@ extension StakeDesk {
         PercentText.print(basisPoints: validator.commission) + " of its rewards"
             + (validator.rise.map {
                 ", and \(PercentText.print(basisPoints: $0.commission)) from "
-                    + "\(WhenText.time($0.notBefore)) on"
+                    + "\(WhenText.time($0.notBefore))"
             } ?? "")
     }
 
@@ -288,8 +291,8 @@ extension StakeDesk {
         let name = printable(validator.moniker)
         if validator.weight < validator.bonded {
             lines.append(
-                "no power     \(name) has the most that 20 times its self-bond allows: more stake"
-                    + " adds no power")
+                "capped       \(name) has reached 20 times its self-bond: more stake adds no "
+                    + "consensus power")
         }
         if let seat = validator.nextSeat,
             let share = multiplyDividingUp(
@@ -297,8 +300,8 @@ extension StakeDesk {
             share > saturation
         {
             lines.append(
-                "earns less   \(name) has \(seat.share) of the power, and what is above "
-                    + "\(PercentText.print(basisPoints: saturation)) earns nothing")
+                "saturated    \(name) has \(seat.share) of the voting power; stake above "
+                    + "\(PercentText.print(basisPoints: saturation)) earns no rewards")
         }
         return lines
     }
@@ -319,36 +322,37 @@ struct StakeReport {
     private func line(_ event: EventJSON) -> String? {
         switch event {
         case .delegated(_, let validator, let amount):
-            "\(chain.text(amount)) are with \(book.name(validator))"
+            "delegated \(chain.text(amount)) to \(book.name(validator))"
         case .undelegated(_, let validator, let amount, let exit):
-            "\(chain.text(amount)) leave \(book.name(validator)) at the end of epoch \(exit)"
+            "\(chain.text(amount)) start unbonding from \(book.name(validator)) at the end of "
+                + "epoch \(exit)"
         case .unbondingCancelled(_, let validator, let amount):
-            "\(chain.text(amount)) are back with \(book.name(validator))"
+            "rebonded \(chain.text(amount)) to \(book.name(validator))"
         case .redelegated(_, let source, let target, let amount, _):
-            "\(chain.text(amount)) moved from \(book.name(source)) to \(book.name(target))"
+            "redelegated \(chain.text(amount)) from \(book.name(source)) to \(book.name(target))"
         case .stakeModeChanged(_, let validator, let mode):
-            "rewards of the stake with \(book.name(validator)) "
+            "rewards from \(book.name(validator)) "
                 + (mode == .paying
-                    ? "can be claimed from now on" : "stay in it and earn from now on")
+                    ? "are now paid when you claim them" : "are now restaked automatically")
         case .rewardsClaimed(_, let validator, let amount):
-            "\(chain.text(amount)) of rewards from \(book.name(validator)) were paid"
+            "claimed \(chain.text(amount)) in rewards from \(book.name(validator))"
         case .unbonded(_, let validator, let amount):
-            "\(chain.text(amount)) that left \(book.name(validator)) were paid"
+            "received \(chain.text(amount)) unbonded from \(book.name(validator))"
         case .stakeMerged(_, let validator, let amount):
-            "\(chain.text(amount)) with \(book.name(validator)) are no longer liable for where "
-                + "they came from"
+            "\(chain.text(amount)) with \(book.name(validator)) are no longer slashable for the "
+                + "previous validator"
         case .slashReturned(_, let validator, _, let amount):
-            "\(chain.text(amount)) that were cut with \(book.name(validator)) were paid back"
-        case .validatorCreated(let validator, _): "\(book.name(validator)) is a validator now"
+            "refunded \(chain.text(amount)) slashed from \(book.name(validator))"
+        case .validatorCreated(let validator, _): "\(book.name(validator)) is now a validator"
         case .validatorEdited: "the validator was edited"
         case .commissionAnnounced(_, let commission, let time, _):
-            "the commission will be \(PercentText.print(basisPoints: commission)) from the first "
-                + "end of an epoch after \(WhenText.time(time))"
+            "the commission changes to \(PercentText.print(basisPoints: commission)) at the first "
+                + "epoch boundary after \(WhenText.time(time))"
         case .commissionChanged(_, let commission):
             "the commission is \(PercentText.print(basisPoints: commission))"
         case .keyRotated(_, let key): "the consensus key is \(key)"
-        case .validatorUnjailed: "the validator is out of jail"
-        case .validatorLeaving: "the validator is leaving"
+        case .validatorUnjailed: "the validator is unjailed"
+        case .validatorLeaving: "the validator is retiring"
         case .transferred, .setElected, .offenceProven, .validatorJailed, .validatorRemoved,
             .slashed, .slashReleased, .slashReleaseFailed, .validatorRewarded, .rewardsPaid,
             .inflated, .proposalSubmitted, .deposited, .proposalStatusChanged, .ballotCast,

@@ -31,14 +31,15 @@ extension StakeCommand {
                 guard options.format == .table, !options.quiet, account != nil || !items.isEmpty
                 else { continue }
                 Console.note(
-                    "\(name): bonded \(chain.text(sums.bonded)), leaving "
-                        + "\(chain.text(sums.unbonding)), rewards \(chain.text(sums.claimable)), "
-                        + "votes \(chain.text(sums.votingPower)) (height \(sums.snapshot))")
+                    "\(name): bonded \(chain.text(sums.bonded)), unbonding "
+                        + "\(chain.text(sums.unbonding)), rewards "
+                        + "\(chain.text(sums.claimable)), votes "
+                        + "\(chain.text(sums.votingPower)) (height \(sums.snapshot))")
             }
             let names = try self.names(chain)
             options.output.show(
                 list: rows, id: { printable($0.answer.validator) },
-                header: ["account", "validator", "what", "value", "to claim", "until"]
+                header: ["account", "validator", "what", "value", "claimable", "until"]
             ) { row in
                 let holding = row.answer.value
                 return [
@@ -77,7 +78,7 @@ private enum StakeRow {
             + ", exit \(holding.exitEpoch ?? .zero)"
         return switch holding.type {
         case "pool": holding.mode.map { printable($0) } ?? "-"
-        case "bucket": "leaving" + rest
+        case "bucket": "unbonding" + rest
         case "lot": "moved" + rest
         default: printable(holding.type)
         }
@@ -91,7 +92,7 @@ private enum StakeRow {
     static func until(_ holding: HoldingJSON) -> String {
         guard let free = holding.free?.wrappedValue else { return "" }
         let isBucket = holding.type == "bucket"
-        if free.isFree { return isBucket ? "free: claim it" : "free" }
-        return (isBucket ? "paid " : "liable until ") + WhenText.print(free)
+        if free.isFree { return isBucket ? "unbonded: claim it" : "free" }
+        return (isBucket ? "paid " : "slashable until ") + WhenText.print(free)
     }
 }

@@ -27,7 +27,7 @@ extension StakeCommand {
             let rows = try await client.list(Routes.accountLosses, address, limit: 10_000)
             options.output.show(
                 list: rows, id: { "\($0.escrow.id)" },
-                header: ["escrow", "validator", "epoch", "lost", "to claim", "status"]
+                header: ["escrow", "validator", "epoch", "lost", "claimable", "status"]
             ) { row in
                 [
                     "\(row.escrow.id)", book.name(row.escrow.validator), "\(row.escrow.epoch)",
@@ -40,11 +40,11 @@ extension StakeCommand {
         private func status(of escrow: EscrowJSON) -> String {
             switch escrow.status {
             case "held" where escrow.proposals.isEmpty:
-                "held; a proposal can name it until \(WhenText.time(escrow.nameableUntil))"
+                "in escrow; a refund can be proposed until \(WhenText.time(escrow.nameableUntil))"
             case "held":
-                "held; proposal " + escrow.proposals.map { "\($0)" }.joined(separator: ", ")
+                "in escrow; proposal " + escrow.proposals.map { "\($0)" }.joined(separator: ", ")
                     + " decides"
-            case "returned": "returned; claim it until \(WhenText.time(escrow.releasedAt))"
+            case "returned": "refund approved; claim it by \(WhenText.time(escrow.releasedAt))"
             default: printable(escrow.status)
             }
         }
@@ -76,7 +76,7 @@ extension StakeCommand {
             guard !ids.isEmpty else {
                 throw CommandError(
                     "staking.nothing_to_return", "nothing can be claimed now",
-                    hint: "what was cut: "
+                    hint: "to list your slashed stake: "
                         + NextCommand.text(["stake", "losses", try options.from()]),
                     exit: .notFound)
             }
@@ -85,10 +85,10 @@ extension StakeCommand {
             }
             let names = actions.count == 1 ? "escrow \(ids[0])" : "\(actions.count) escrows"
             try await desk.send(
-                actions, summary: "claim returned stake from \(names)",
+                actions, summary: "claim refunded stake from \(names)",
                 effects: open.map { row in
-                    "pays         \(desk.chain.text(row.claimable)) that was cut of the"
-                        + " stake with \(desk.book.name(row.escrow.validator))"
+                    "refunds      \(desk.chain.text(row.claimable)) slashed from your stake with "
+                        + "\(desk.book.name(row.escrow.validator))"
                 })
         }
     }

@@ -34,7 +34,7 @@ struct ValidatorBook {
         throw CommandError(
             "staking.unknown_validator", "there is no validator `\(printable(name))`",
             hint: near.map { "did you mean `\(printable($0))`?" }
-                ?? "`\(NextCommand.text(["validator", "list"]))` shows them",
+                ?? "`\(NextCommand.text(["validator", "list"]))` lists the validators",
             exit: .notFound)
     }
 
@@ -54,12 +54,12 @@ struct ValidatorBook {
         // A moniker is no proof of anything: any validator can take one that is there.
         guard called.count <= 1 else {
             let operators = called.map {
-                "\(printable($0.operator)) (\(chain.text($0.bonded)) of stake)"
+                "\(printable($0.operator)) (\(chain.text($0.bonded)) bonded)"
             }
             throw CommandError(
                 "validator.ambiguous",
-                "\(called.count) validators call themselves \(printable(name))",
-                hint: "name one by its operator's address: \(operators.joined(separator: ", "))",
+                "\(called.count) validators are named \(printable(name))",
+                hint: "use an operator address: \(operators.joined(separator: ", "))",
                 exit: .usage)
         }
         let own = (try? chain.address(name, home: home)).map { chain.text($0) }
@@ -67,9 +67,9 @@ struct ValidatorBook {
         if let ofKey, let other = called.first, other.operator.text != own {
             throw CommandError(
                 "validator.ambiguous",
-                "`\(name)` is the name of a key, and another validator calls itself so",
-                hint: "name it by its operator: \(printable(ofKey.operator)) or"
-                    + " \(printable(other.operator))", exit: .usage)
+                "`\(name)` is both a key name and another validator's moniker",
+                hint: "use an operator address: \(printable(ofKey.operator)) or "
+                    + "\(printable(other.operator))", exit: .usage)
         }
         return ofKey ?? called.first
     }

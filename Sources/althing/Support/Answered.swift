@@ -16,8 +16,8 @@ struct Answered<Value: Codable & Sendable>: JSONConvertible {
             value = try JSONDecoder().decode(Value.self, from: Data(json.compact.utf8))
         } catch {
             throw CommandError(
-                "node.answer", "the node's answer is not as this program knows it",
-                hint: "is it of another version?", exit: .notReached)
+                "node.answer", "cannot decode the node's response",
+                hint: "check that the node and the CLI run compatible versions", exit: .notReached)
         }
     }
 

@@ -27,8 +27,8 @@ final class ChainInfo: Sendable {
             answer.asset.decimals <= Asset.decimalsMax
         else {
             throw CommandError(
-                "node.answer", "the node's answer about its chain is none that can be",
-                hint: "is it of another version?", exit: .notReached)
+                "node.answer", "the node returned invalid chain information",
+                hint: "check that the node and the CLI run compatible versions", exit: .notReached)
         }
         self.chainID = chainID
         genesisHash = answer.genesisHash
@@ -80,8 +80,9 @@ final class ChainInfo: Sendable {
         guard Console.isInputTerminal, Console.isErrorTerminal else {
             guard kind == .main else { return }
             throw CommandError(
-                "confirm.required", "this would be sent to a main chain without a question",
-                hint: "add --yes if that is meant", exit: .refused)
+                "confirm.required",
+                "a mainnet transaction needs confirmation, but no terminal is available",
+                hint: "add --yes to confirm", exit: .refused)
         }
         guard Console.confirm(question) else {
             throw CommandError("confirm.declined", "nothing was sent", exit: .refused)
@@ -94,7 +95,7 @@ final class ChainInfo: Sendable {
     func address(_ text: AddressJSON) throws -> Address {
         guard let address = try? Address(text: text.text, prefix: prefix) else {
             throw CommandError(
-                "node.answer", "the node names an account that is none", exit: .notReached)
+                "node.answer", "the node returned an invalid address", exit: .notReached)
         }
         return address
     }
@@ -111,8 +112,8 @@ final class ChainInfo: Sendable {
         guard let own = try? keystore.address(named: Keystore.treasury) else { return treasury }
         throw CommandError(
             "address.ambiguous",
-            "`treasury` is the chain's own account, and a key here is called so",
-            hint: "write the address: the chain's is \(self.text(treasury)), your key's is "
+            "`treasury` is ambiguous: it is both the chain's treasury and a local key",
+            hint: "use the address: the treasury is \(self.text(treasury)), and your key is "
                 + self.text(own), exit: .usage)
     }
 }

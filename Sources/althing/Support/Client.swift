@@ -25,7 +25,7 @@ final class Client: Sendable {
         guard let connection = NodeConnection(base, patience: patience) else {
             throw CommandError(
                 "node.address", "`\(base.withoutPassword)` is not the address of a node's API",
-                hint: "write it as http://127.0.0.1:7070", exit: .usage)
+                hint: "use a URL such as http://127.0.0.1:7070", exit: .usage)
         }
         self.init(connection, check: check)
     }
@@ -229,11 +229,11 @@ final class Client: Sendable {
             case .cannotFindHost?: "check the host name in --node"
             default:
                 NextCommand.start(nodeAt: base).map { "start it: \($0)" }
-                    ?? "is it running? --node names another"
+                    ?? "check that the node is running, or select another with --node"
             }
         return CommandError(
             "node.unreachable",
-            "no node answers at \(displayedBase): \(printable(error.localizedDescription))",
+            "cannot reach the node at \(displayedBase): \(printable(error.localizedDescription))",
             hint: hint, exit: .notReached)
     }
 
@@ -255,8 +255,8 @@ final class Client: Sendable {
     private func value(of data: Data) throws -> JSON {
         guard let body = try? JSON(parsing: Array(data)) else {
             throw CommandError(
-                "node.answer", "the node at \(displayedBase) answers with something else than JSON",
-                hint: "is this the API of a node?", exit: .notReached)
+                "node.answer", "the node at \(displayedBase) did not return JSON",
+                hint: "check that the URL is a node's API", exit: .notReached)
         }
         return body
     }
@@ -287,7 +287,7 @@ final class Client: Sendable {
         // A node repeats what strangers wrote, and may itself be one's.
         return CommandError(
             printable(problem.code ?? "http.\(status)"),
-            printable(problem.detail ?? problem.title ?? "the node answers \(status)"),
+            printable(problem.detail ?? problem.title ?? "the node returned status \(status)"),
             hint: problem.hint.map(printable), exit: exit)
     }
 }

@@ -29,7 +29,7 @@ struct NameBook {
         for module in ModuleID.allCases {
             names[chain.text(module.address)] = NameBook.title(of: module)
         }
-        names[chain.text(ModuleAccounts.deposits)] = "the deposits for storage"
+        names[chain.text(ModuleAccounts.deposits)] = "the storage deposits"
         for number in 1...NameBook.streamsMax {
             names[chain.text(StreamID(number).account)] = "the account of stream \(number)"
         }
@@ -55,8 +55,8 @@ struct NameBook {
         switch module {
         case .treasury: "the treasury"
         case .bondedPool: "the bonded pool"
-        case .depositEscrow: "the escrow of deposits"
-        case .slashEscrow: "the escrow of slashes"
+        case .depositEscrow: "the deposit escrow"
+        case .slashEscrow: "the slashing escrow"
         case .feeCollector: "the collected fees"
         }
     }

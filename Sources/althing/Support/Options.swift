@@ -30,6 +30,9 @@ final class ClientOptions: ParsableArguments {
             """)
     var checkpoint: String?
 
+    @Option(help: "A second node's API, used to cross-check verified blocks and detect a fork.")
+    var witness: String?
+
     @OptionGroup var output: OutputOptions
 
     var format: OutputFormat { output.format }
@@ -47,16 +50,20 @@ final class ClientOptions: ParsableArguments {
         let checkpoint = try checkpoint.map { text in
             guard let checkpoint = Checkpoint(text) else {
                 throw CommandError(
-                    "checkpoint.invalid", "`\(printable(text))` is no checkpoint",
-                    hint: "it is like 12:3f0c…, an epoch and 64 digits", exit: .usage)
+                    "checkpoint.invalid", "`\(printable(text))` is not a checkpoint",
+                    hint: "expected EPOCH:HASH, such as 12:3f0c…", exit: .usage)
             }
             return checkpoint
         }
         let isOwn = ProxyExemption.isThisMachine(URL(string: base)?.host ?? "")
-        guard verify ?? (checkpoint != nil || !isOwn) else { return nil }
+        guard witness == nil || verify != false else {
+            throw ValidationError("--witness cannot be used with --no-verify")
+        }
+        let isDemanded = verify == true || checkpoint != nil || witness != nil
+        guard verify ?? (isDemanded || !isOwn) else { return nil }
         return AnswerCheck(
-            home: Home.path(home), isDemanded: verify == true || checkpoint != nil,
-            from: checkpoint)
+            home: Home.path(home), isDemanded: isDemanded, from: checkpoint,
+            witness: try witness.map { Witness(node: try Client(base: $0)) })
     }
 
     /// A client, and what its node says of the chain.
@@ -156,12 +163,11 @@ final class WriteOptions: ParsableArguments {
             throw ValidationError("--valid needs --save or --write-to")
         }
         guard save == nil || writeTo == nil else {
-            throw ValidationError("give --save or --write-to, not both")
+            throw ValidationError("pass --save or --write-to, not both")
         }
         guard memo.utf8.count <= Limits.memoBytesMax else {
             throw ValidationError(
-                "--memo has at most \(Limits.memoBytesMax) bytes, and this one has "
-                    + "\(memo.utf8.count)")
+                "--memo is limited to \(Limits.memoBytesMax) bytes, but has \(memo.utf8.count)")
         }
     }
 
@@ -175,11 +181,11 @@ final class WriteOptions: ParsableArguments {
         let new = NextCommand.text(["keys", "new", "NAME"], isOfHome: true)
         let keep = NextCommand.text(["profile", "set", "--from", "NAME"], isOfHome: true)
         throw CommandError(
-            "from.missing", "which key signs?",
+            "from.missing", "no signing key is selected",
             hint: names.isEmpty
-                ? "make one: `\(new)`"
-                : "give --from with one of \(names.prefix(8).joined(separator: ", ")); "
-                    + "`\(keep)` keeps it", exit: .usage)
+                ? "create one: `\(new)`"
+                : "pass --from with one of \(names.prefix(8).joined(separator: ", ")); `\(keep)` "
+                    + "sets a default", exit: .usage)
     }
 
     func timeoutMilliseconds() throws -> UInt64 {

@@ -25,7 +25,7 @@ extension String {
         do {
             try write(toFile: file, atomically: true, encoding: .utf8)
         } catch {
-            throw CommandError("file.write", "\(file) cannot be written")
+            throw CommandError("file.write", "cannot write \(file)")
         }
     }
 

@@ -28,7 +28,7 @@ enum Suggestion {
                 if path.isEmpty, word.hasPrefix("completion") {
                     "the flag --generate-completion-script takes bash, zsh or fish"
                 } else if meant.isEmpty {
-                    "it has: \(names.joined(separator: ", "))"
+                    "available commands: \(names.joined(separator: ", "))"
                 } else {
                     "did you mean \(meant.joined(separator: " or "))?"
                 }

@@ -43,7 +43,7 @@ enum WhenText {
 
     /// When a vote begins at the earliest.
     static func print(opening time: Timestamp, now: Timestamp = .now) -> String {
-        "about \(WhenText.time(time))\(wait(until: time, now)), and not before"
+        "about \(WhenText.time(time))\(wait(until: time, now)) at the earliest"
     }
 
     /// The greatest unit alone: nobody counts the seconds of an hour that is over.

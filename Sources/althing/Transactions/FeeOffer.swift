@@ -29,12 +29,12 @@ struct FeeOffer {
         guard let least = Fees.minimumFee(gasLimit: gas, floor: floor),
             let fee = toExceed.map({ $0.raised(forGas: gas) }) ?? least
         else {
-            throw CommandError("fee.overflow", "the fee for \(gas) gas is above any amount")
+            throw CommandError("fee.overflow", "the fee for \(gas) gas exceeds the maximum amount")
         }
         guard let named else { return max(fee, least) }
         guard named >= least else {
             throw CommandError(
-                "fee.below_floor", "--fee is \(text(named)); the least for this is \(text(least))",
+                "fee.below_floor", "--fee is \(text(named)), but the minimum fee is \(text(least))",
                 hint: "nothing was sent", exit: .usage)
         }
         return named

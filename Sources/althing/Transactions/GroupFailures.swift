@@ -42,7 +42,7 @@ struct GroupFailures {
         let isSame = failures.allSatisfy { $0.error.message == first.message }
         guard !isSame || failures.count < count else { return first }
         let message =
-            "\(failures.count) of \(count) accounts could not do it:\n  "
+            "the command failed for \(failures.count) of \(count) accounts:\n  "
             + lines.joined(separator: "\n  ")
         // A hint is for one of them, and may say that nothing was sent.
         return CommandError(first.code, message, exit: first.exit)

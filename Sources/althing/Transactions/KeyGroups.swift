@@ -41,7 +41,7 @@ struct KeyGroups {
         }
         guard !names.isEmpty else {
             throw CommandError(
-                "group.empty", "the keystore has no key of \(group)", exit: .notFound)
+                "group.empty", "the keystore has no key in \(group)", exit: .notFound)
         }
         return names
     }
@@ -53,7 +53,7 @@ struct KeyGroups {
         }
         guard !names.isEmpty else {
             throw CommandError(
-                "from.missing", "which key signs?", hint: "give --from the name of a key",
+                "from.missing", "no signing key is selected", hint: "pass a key name to --from",
                 exit: .usage)
         }
         for name in names where name == "validators" || name == "accounts" {

@@ -71,8 +71,8 @@ final class TransactionBuilder {
     func onlySender(orElse code: String) throws -> String {
         guard senders.count == 1 else {
             throw CommandError(
-                code, "this command acts for one account at a time",
-                hint: "give --from one name", exit: .usage)
+                code, "this command supports only one account at a time",
+                hint: "pass a single name to --from", exit: .usage)
         }
         return senders[0]
     }
@@ -136,7 +136,7 @@ final class TransactionBuilder {
             Console.note("warning: " + warning)
         }
         try await show(plans, summary: summary, effects: effects, details: details)
-        options.note(failures.lines.map { "  not for      \($0)" })
+        options.note(failures.lines.map { "  skipped      \($0)" })
         guard !options.dryRun else {
             for plan in plans {
                 showDryRun(plan)
@@ -183,7 +183,7 @@ final class TransactionBuilder {
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"
                     + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
                     + "  sequence \(transaction.sequence)",
-                "  highest fee  \(chain.text(transaction.maxFee))"
+                "  maximum fee  \(chain.text(transaction.maxFee))"
                     + (transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
                         ?? ""),
             ])
@@ -194,7 +194,9 @@ final class TransactionBuilder {
             if let end = transaction.expiresAt {
                 options.note(["  expires      \(WhenText.print(at: end))"])
             }
-            if plan.replaces { options.note(["  replaces     what waits with this sequence"]) }
+            if plan.replaces {
+                options.note(["  replaces     the pending transaction with this sequence"])
+            }
         }
     }
 
@@ -281,7 +283,7 @@ final class TransactionBuilder {
                 try await planner.moveOn(&plan)
                 Console.note("sequence \(transaction.sequence) is taken; once more with the next")
                 guard plan.transaction.maxFee > transaction.maxFee else { continue }
-                Console.note("  highest fee  \(chain.text(plan.transaction.maxFee))")
+                Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
                 try confirm()
             } catch let error as CommandError where error.code == "pool.full" {
                 try await raise(&plan, after: error)
@@ -294,7 +296,8 @@ final class TransactionBuilder {
             }
         }
         throw CommandError(
-            "tx.sequence_taken", "others send from \(plan.sender) all the time")
+            "tx.sequence_taken",
+            "concurrent transactions from \(plan.sender) keep taking the next sequence")
     }
 
     private func missing(_ shared: SharedTransaction, _ plan: TransactionPlan) -> String {
@@ -305,9 +308,9 @@ final class TransactionBuilder {
     private func tooFew(_ shared: SharedTransaction, _ plan: TransactionPlan) -> CommandError {
         CommandError(
             "tx.signatures_missing",
-            "the keys here are too few; more must sign \(missing(shared, plan))",
-            hint: "--save FILE makes a file that the others can sign; a session key that was "
-                + "revoked or has ended signs nothing", exit: .refused)
+            "the local keys are not enough; more signatures are needed \(missing(shared, plan))",
+            hint: "use --save FILE to create a file for the other signers. Revoked or expired "
+                + "session keys cannot sign", exit: .refused)
     }
 
     private func checkLimit(of transaction: Transaction) throws {
@@ -338,7 +341,7 @@ final class TransactionBuilder {
         try SharedTransaction.checkLoss(in: file, keeping: signers)
         try Self.write(lines, to: file)
         guard file != "-" else { return }
-        options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
+        options.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
     }
 
     private func reserveLane(of plan: TransactionPlan, for file: String) {
@@ -360,8 +363,8 @@ final class TransactionBuilder {
     {
         guard senders.count == 1 else {
             throw CommandError(
-                "tx.signatures_missing", "a file for other signers holds one transaction",
-                hint: "write one for \(plan.sender) alone", exit: .refused)
+                "tx.signatures_missing", "a transaction file holds only one transaction",
+                hint: "create a separate file for \(plan.sender)", exit: .refused)
         }
         try SharedTransaction.checkLoss(
             in: file, keeping: shared.keys, sparesOthers: options.save != nil)
@@ -371,16 +374,16 @@ final class TransactionBuilder {
                 + shared.keys.map { "  signed by    \(names.short($0))" })
         if shared.transaction.lane == 0 {
             options.note([
-                "it ends when the account sends something else in lane 0; with a shorter --valid "
-                    + "it would have a lane of its own"
+                "any other lane 0 transaction from this account invalidates the file; a shorter "
+                    + "--valid gives it its own lane"
             ])
         }
         guard shared.signed(plan.parties) == nil else {
-            return options.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
+            return options.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
         }
         options.note([
-            "more must sign \(missing(shared, plan))",
-            "each on the page, or with: "
+            "more signatures are needed \(missing(shared, plan))",
+            "each signer can use the web app, or run: "
                 + NextCommand.text(["tx", "sign", file, "--key", "NAME"]),
         ])
     }
@@ -401,14 +404,14 @@ final class TransactionBuilder {
             let more = fee > plan.transaction.maxFee ? fee : Amount(double)
             throw CommandError(
                 error.code, error.message,
-                hint: "offer more, for instance with --fee "
+                hint: "raise the fee, for example with --fee "
                     + AmountText.number(more, decimals: chain.decimals) + chain.symbol
                     + ", or wait",
                 exit: error.exit)
         }
         try plan.offer(fee)
-        Console.note("the node's pool is full; this gets in:")
-        Console.note("  highest fee  \(chain.text(fee))")
+        Console.note("the mempool is full; it currently accepts:")
+        Console.note("  maximum fee  \(chain.text(fee))")
         try confirm()
     }
 

@@ -125,8 +125,8 @@ struct TransactionCommand: ParsableCommand {
                 }
             }
             throw CommandError(
-                "tx.nothing_to_build", "`\(Shell.command(words))` sends nothing",
-                hint: "name one that does: `althing tx build send TO AMOUNT --from NAME`",
+                "tx.nothing_to_build", "`\(Shell.command(words))` does not create a transaction",
+                hint: "use a transaction command: `althing tx build send TO AMOUNT --from NAME`",
                 exit: .usage)
         }
     }
@@ -160,7 +160,7 @@ struct TransactionCommand: ParsableCommand {
                 } catch {
                     throw CommandError(
                         "tx.malformed", "\(file) is not a signed transaction: \(error)",
-                        hint: "make one: althing tx build send TO AMOUNT --from NAME > FILE",
+                        hint: "create one: althing tx build send TO AMOUNT --from NAME > FILE",
                         exit: .usage)
                 }
             }
@@ -190,7 +190,9 @@ struct TransactionCommand: ParsableCommand {
                 if options.quiet { show() }
                 for address in signed.transaction.createdAccounts {
                     let text = try await ChainInfo(client).text(address)
-                    options.output.note(["when it is final, the new account is \(text)"])
+                    options.output.note([
+                        "once the transaction is final, the new account is \(text)"
+                    ])
                 }
             }
         }
@@ -209,8 +211,9 @@ struct TransactionCommand: ParsableCommand {
                 let names = NameBook(chain, home: options.home)
                 let missing = parties.missing(beside: shared.keys, for: shared.transaction, names)
                 throw CommandError(
-                    "tx.signatures_missing", "more must sign " + missing.joined(separator: "; "),
-                    hint: "each adds a signature with the command `tx sign`", exit: .refused)
+                    "tx.signatures_missing",
+                    "more signatures are needed " + missing.joined(separator: "; "),
+                    hint: "each signer adds a signature with `tx sign`", exit: .refused)
             }
             // The very same bytes may be sent again: a script asks so what became of them.
             if trial.code != "ok",

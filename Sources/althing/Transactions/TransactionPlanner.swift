@@ -198,7 +198,7 @@ struct TransactionPlanner {
                 parts.append("\(alone?.group.name ?? "unknown") (action \(index + 1))")
             }
         }
-        return "The actions are of more than one topic: \(parts.joined(separator: ", "))."
+        return "The actions belong to different topics: \(parts.joined(separator: ", "))."
     }
 
     /// Why a dry run failed. A node tells amounts of other assets in base units.
@@ -268,8 +268,9 @@ struct TransactionPlanner {
         {
             throw CommandError(
                 "tx.signatures_missing",
-                "the keys here sign for \(name) from \(WhenText.print(at: account.recovery?.atMs))",
-                hint: "until then only its present keys do", exit: .refused)
+                "the local keys can only sign for \(name) from "
+                    + "\(WhenText.print(at: account.recovery?.atMs))",
+                hint: "until then, use the account's current keys", exit: .refused)
         }
         let session = session(for: draft, of: account, among: own)
         standing.parties.session = session?.accountKey
@@ -302,7 +303,7 @@ struct TransactionPlanner {
         let named = try list.split(separator: ",").map { try keystore.entry(String($0)) }
         if let stranger = named.first(where: { !isOfAccount($0) }) {
             throw CommandError(
-                "tx.wrong_signers", "the key \(stranger.name) does not sign for \(name)",
+                "tx.wrong_signers", "the key \(stranger.name) is not a signer of \(name)",
                 hint: "`\(NextCommand.text(["account", "show", name]))` lists the keys that do; "
                     + "a session key may have expired or been revoked")
         }
@@ -424,8 +425,10 @@ struct TransactionPlanner {
         let trial = try await client.simulate(beside)
         guard trial.code == "ok", trial.pool == nil else {
             throw CommandError(
-                pool.code, "what waits in this account's place offers much, and no lane is free",
-                hint: "try again in a few blocks, or outbid it: --fee "
+                pool.code,
+                "a pending transaction with a high fee holds this sequence, and no lane is "
+                    + "free",
+                hint: "try again in a few blocks, or replace it with --fee "
                     + AmountText.number(fee, decimals: chain.decimals) + chain.symbol,
                 exit: .refused)
         }

@@ -68,7 +68,7 @@ struct TransactionView {
         guard transaction.status == "failed" else { return }
         throw CommandError(
             transaction.code ?? "tx.failed",
-            transaction.error.map(printable) ?? "the transaction failed on the chain",
+            transaction.error.map(printable) ?? "the transaction failed on chain",
             hint: (transaction.hint.map { printable($0) + " " } ?? "")
                 + "Its fee was charged, and none of its actions took effect.")
     }

@@ -22,7 +22,7 @@ struct TransactionWaiter {
         let deadline = start + .milliseconds(Int64(clamping: timeoutMilliseconds))
         var pause: Duration = .milliseconds(20)
         while true {
-            var reason = "it may still become so"
+            var reason = "it may still be included"
             var pending: TransactionJSON?
             var unknown: CommandError?
             do {
@@ -45,7 +45,7 @@ struct TransactionWaiter {
             } catch let error as CommandError
                 where error.exit == .notReached || error.code.hasPrefix("http.5")
             {
-                reason = "the node does not answer"
+                reason = "the node is not responding"
             }
             guard clock.now < deadline else {
                 // It may be final already, in a block that this node has pruned or not yet synced.
@@ -55,7 +55,7 @@ struct TransactionWaiter {
                         exit: .timedOut)
                 }
                 if let pending, let missing = await missingSequence(before: pending) {
-                    reason = "it has sequence \(pending.sequence.value), and \(missing) is missing"
+                    reason = "it has sequence \(pending.sequence.value), but \(missing) is missing"
                 } else if pending != nil,
                     (try? await client.trusting.get(Routes.gas))?.congestion != nil
                 {
@@ -63,7 +63,7 @@ struct TransactionWaiter {
                 }
                 throw CommandError(
                     "tx.timeout", "\(hash) is not final yet; \(reason)",
-                    hint: "ask again: " + NextCommand.text(["tx", "wait", hash.hex]),
+                    hint: "check again: " + NextCommand.text(["tx", "wait", hash.hex]),
                     exit: .timedOut)
             }
             try await Task.sleep(for: pause)
@@ -106,6 +106,6 @@ struct TransactionWaiter {
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and is in no block",
-            hint: "nothing of it happened; send it again")
+            hint: "it was not executed; send it again")
     }
 }

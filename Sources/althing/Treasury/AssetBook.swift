@@ -115,8 +115,8 @@ struct AssetBook {
         }
         guard symbol != "all" || entries.contains(where: { $0.symbol == symbol }) else {
             throw CommandError(
-                "amount.invalid", "\(name): `all` has no meaning here",
-                hint: "write an amount like 12.5\(chain.symbol)", exit: .usage)
+                "amount.invalid", "\(name): `all` is not allowed here",
+                hint: "use an amount such as 12.5\(chain.symbol)", exit: .usage)
         }
         let entry = try entry(symbol, "\(name) `\(text)`")
         return AssetBalance(
@@ -130,13 +130,13 @@ struct AssetBook {
         if let entry = entries.first(where: { $0.symbol == symbol }) { return entry }
         // The program never suggests a token: the nearest may be an imitation.
         let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
-        let list = "`\(NextCommand.text(["asset", "list"]))` shows all"
+        let list = "`\(NextCommand.text(["asset", "list"]))` lists the assets"
         let hint =
             if entries.contains(where: { $0.symbol.hasPrefix(symbol + "-") }) {
-                "a token is typed with its number, \(symbol)-NUMBER; \(list)"
+                "refer to a user token as \(symbol)-NUMBER; \(list)"
             } else if let near, symbol.dropFirst() == near {
                 // Other chains write `ualt` for a millionth, and the same number would be too much.
-                "amounts are in whole \(near), with a point for parts of one, like 0.001\(near)"
+                "amounts are in \(near), with decimals if needed, such as 0.001\(near)"
             } else {
                 near.map { "did you mean `\($0)`?" } ?? list
             }
@@ -182,7 +182,7 @@ enum MomentText {
         guard let time = TimeText.parse(full) else {
             throw CommandError(
                 "time.invalid", "\(name) `\(text)` is not a time",
-                hint: "write now, +90d, 2027-01-31 or 2027-01-31T12:00:00Z", exit: .usage)
+                hint: "use now, +90d, 2027-01-31 or 2027-01-31T12:00:00Z", exit: .usage)
         }
         return time
     }

@@ -32,7 +32,7 @@ struct StreamCommand: ParsableCommand {
             let names = NameBook(chain, home: options.home)
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "recipient", "total", "claimed", "due now", "until"]
+                header: ["id", "recipient", "total", "claimed", "claimable", "until"]
             ) { stream in
                 [
                     "\(stream.id)", names.short(stream.recipient.text),
@@ -61,11 +61,11 @@ struct StreamCommand: ParsableCommand {
             let names = NameBook(chain, home: options.home)
             options.output.show(stream, id: String(id)) {
                 [
-                    "stream     \(id), of proposal \(stream.proposal)",
+                    "stream     \(id), from proposal \(stream.proposal)",
                     "recipient  \(names.long(stream.recipient.text))",
                     "total      \(book.text(stream.total, of: stream.asset))",
                     "claimed    \(book.text(stream.claimed, of: stream.asset))",
-                    "due now    \(book.text(stream.claimable, of: stream.asset))",
+                    "claimable  \(book.text(stream.claimable, of: stream.asset))",
                     "when       "
                         + ActionText(chain: chain, book: book)
                         .schedule(stream.schedule, of: stream.asset),
@@ -89,10 +89,11 @@ struct StreamCommand: ParsableCommand {
             let stream = try await builder.client.get(Routes.paymentStream, id)
             let book = try await AssetBook(builder.chain).adding([stream.asset], builder.client)
             try await builder.send(
-                [.claimStream(StreamID(id))], summary: "claim what is due of stream \(id)",
+                [.claimStream(StreamID(id))], summary: "claim the vested amount of stream \(id)",
                 effects: [
-                    "due now \(book.text(stream.claimable, of: stream.asset)), of "
-                        + "\(book.text(stream.unclaimed, of: stream.asset)) that are left until "
+                    "claimable now: \(book.text(stream.claimable, of: stream.asset)) of the "
+                        + "remaining \(book.text(stream.unclaimed, of: stream.asset)), fully "
+                        + "vested at "
                         + stream.end
                 ])
         }

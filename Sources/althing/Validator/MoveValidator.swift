@@ -37,17 +37,17 @@ extension ValidatorCommand {
                 genesisHash: genesis.hash, to: file,
                 password: try password.newPassword(for: file))
             Console.write(file)
-            Console.note("the key \(key) is in \(file); \(home.path) starts no more")
+            Console.note("exported the key \(key) to \(file); \(home.path) can no longer start")
             let next = home.file(of: .nextConsensus)
             if home.exists(next) {
                 Console.note(
-                    "a rotation is under way: the new home needs \(next) as well, in its folder"
-                        + " signer"
+                    "a key rotation is pending: also copy \(next) to the new home's signer "
+                        + "directory"
                 )
             }
             Console.note(
-                "next: bring it to the new home's machine, import it there, and delete it: two"
-                    + " nodes with one key lose stake; "
+                "next: move the file to the new machine, import it, and delete it. Two nodes with "
+                    + "the same key are slashed; "
                     + Shell.command(["validator", "import", file, "--node-home", "HOME"]))
         }
     }
@@ -92,11 +92,12 @@ extension ValidatorCommand {
                     }
                 })
             Console.write(transfer.publicKey.hex)
-            Console.note("\(home.path) has the key \(transfer.publicKey), and signs when it starts")
             Console.note(
-                "if peers find it elsewhere now: "
-                    + "althing validator edit --endpoint HOST:PORT --from NAME")
-            Console.note("delete \(file): a second import of it would sign twice")
+                "\(home.path) now has the key \(transfer.publicKey) and will sign when it starts")
+            Console.note(
+                "if the address has changed: althing validator edit --endpoint HOST:PORT --from "
+                    + "NAME")
+            Console.note("delete \(file): importing it again could cause double-signing")
         }
 
         private static func readRecord(

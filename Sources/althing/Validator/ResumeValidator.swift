@@ -55,7 +55,7 @@ extension ValidatorCommand {
             guard
                 yes
                     || Console.confirm(
-                        "Does no other host run with the key \(key), now or later?")
+                        "Are you sure that no other host uses, or will use, the key \(key)?")
             else {
                 throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
             }
@@ -68,7 +68,7 @@ extension ValidatorCommand {
                 ]), id: key.hex
             ) {
                 [
-                    "the key \(key) votes from view \(mark.first) of epoch \(mark.epoch) on",
+                    "the key \(key) will vote from view \(mark.first) of epoch \(mark.epoch)",
                     "next: " + Shell.command(["node", "start", "--home", home.path]),
                 ]
             }
@@ -120,19 +120,19 @@ extension ValidatorCommand {
             case .missing(let monikers):
                 throw CommandError(
                     "validator.others_missing", Self.standstill(without: monikers),
-                    hint: "let them run first: what this key signed last may be known to one of "
-                        + "them alone", exit: .refused)
+                    hint: "start those validators first: only one of them may have seen this "
+                        + "key's last vote", exit: .refused)
             case .inUse: throw Self.keyInUse
             case .moving, .standing, .waiting:
                 throw CommandError(
                     "validator.node_behind",
-                    "the node has no new block and cannot tell who takes part",
+                    "the node has no new block and cannot tell which validators are online",
                     hint: Self.otherNode, exit: .refused)
             }
         }
 
         private static func standstill(without monikers: [String]) -> String {
-            "the chain stands still, and these do not take part: "
+            "the chain has stalled, and these validators are offline: "
                 + monikers.joined(separator: ", ")
         }
 
@@ -141,16 +141,18 @@ extension ValidatorCommand {
             switch verdict {
             case .missing(let monikers):
                 Console.note(standstill(without: monikers) + "; waiting for them ...")
-            case .waiting: Console.note("waiting for a block, or for a word on who takes part ...")
+            case .waiting:
+                Console.note("waiting for a block or a report of the online validators ...")
             case .moving, .standing, .inUse: break
             }
         }
 
-        private static let otherNode = "name the API of another validator's node: --node URL"
+        private static let otherNode = "pass another validator's API: --node URL"
 
         private static let keyInUse = CommandError(
-            "validator.key_in_use", "another host votes with this key now",
-            hint: "find and stop it; a key that votes on two hosts loses stake", exit: .refused)
+            "validator.key_in_use", "another host is voting with this key",
+            hint: "find and stop it: two hosts with the same key double-sign and are slashed",
+            exit: .refused)
 
         /// The view at work, as another node says that has all blocks.
         private static func place(
@@ -158,17 +160,17 @@ extension ValidatorCommand {
         ) throws -> (epoch: Epoch, view: View) {
             guard status.genesisHash == genesis.hash else {
                 throw CommandError(
-                    "validator.other_chain", "the node is of another chain than the home",
+                    "validator.other_chain", "that node is on a different chain",
                     exit: .refused)
             }
             guard status.nodeID != ownID else {
                 throw CommandError(
-                    "validator.own_node", "that is the node of this very home",
+                    "validator.own_node", "that URL is this node itself",
                     hint: Self.otherNode, exit: .usage)
             }
             guard !status.syncing, status.halt == nil, status.view > .zero else {
                 throw CommandError(
-                    "validator.node_behind", "the node does not keep up with the chain",
+                    "validator.node_behind", "that node is not in sync",
                     hint: Self.otherNode, exit: .refused)
             }
             return (status.epoch, status.view)
@@ -185,7 +187,7 @@ extension ValidatorCommand {
                 throw CommandError(
                     "signer.record_damaged",
                     StorageError.corruptLog(path: path, offset: offset, detail: detail).description,
-                    hint: "move the file away and try again", exit: .storage)
+                    hint: "move the file aside and try again", exit: .storage)
             } catch {
                 throw CommandError("signer.record", error.description, exit: .storage)
             }

@@ -28,7 +28,7 @@ extension ValidatorCommand {
             let proven = try provenKey(try desk.chain.address(own.operator), desk)
             guard proven.key != own.publicKey else {
                 throw CommandError(
-                    "validator.key_waits", "the key was rotated to \(proven.key) already",
+                    "validator.key_waits", "the key was already rotated to \(proven.key)",
                     hint: "switch to it first: "
                         + NextCommand.text([
                             "validator", "switch-key", "--node-home",
@@ -37,12 +37,12 @@ extension ValidatorCommand {
             }
             try await desk.send(
                 .rotateKey(proven),
-                summary: "give the validator \(printable(own.moniker)) a new key",
+                summary: "rotate the consensus key of the validator \(printable(own.moniker))",
                 effects: [
                     "old key      \(own.publicKey) votes until epoch "
                         + "\(desk.staking.nextElection.epoch)",
                     "new key      \(proven.key), \(node.place(options))",
-                    "then         the node takes the new key by itself; it need not be stopped",
+                    "then         the node switches keys automatically, without a restart",
                 ])
         }
 
@@ -88,8 +88,8 @@ extension ValidatorCommand {
                 validator = try await client.get(Routes.validator, next.hex).value
             } catch let error as CommandError where error.exit == .notFound {
                 throw CommandError(
-                    "validator.key_not_rotated", "the chain does not know the new key \(next)",
-                    hint: "send it first: "
+                    "validator.key_not_rotated", "the new key \(next) is not registered on chain",
+                    hint: "register it first: "
                         + NextCommand.text(
                             ["validator", "rotate-key", "--node-home", home.path], from: ["NAME"]),
                     exit: .refused)
@@ -97,13 +97,13 @@ extension ValidatorCommand {
             if let epoch = Self.lastEpoch(of: next, validator) {
                 throw CommandError(
                     "validator.key_in_use",
-                    "the old key votes in epoch \(epoch), which is not over",
-                    hint: "nothing is lost meanwhile: the node changes over by itself",
+                    "the old key is still in use until epoch \(epoch) ends",
+                    hint: "no action is needed: the node switches keys automatically",
                     exit: .refused)
             }
             let old = try home.switchConsensusKey()
             options.output.show(JSON.object(["publicKey": .string(next.hex)]), id: next.hex) {
-                ["the consensus key is \(next)", "the old one is kept in \(old)"]
+                ["the consensus key is \(next)", "the old key is kept in \(old)"]
             }
         }
 

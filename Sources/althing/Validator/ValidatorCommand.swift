@@ -60,13 +60,13 @@ struct ValidatorCommand: ParsableCommand {
             _ list: [ValidatorJSON], _ client: Client, _ chain: ChainInfo
         ) async throws {
             if let standstill = try await client.get(Routes.status).standstill {
-                Console.note("the chain stands still: \(printable(standstill.message))")
+                Console.note("the chain has stalled: \(printable(standstill.message))")
             }
             let staking = try await client.get(Routes.staking)
             let election = staking.nextElection
             Console.note(
-                "epoch \(staking.epoch), the set of epoch \(election.epoch) is elected at height "
-                    + "\(election.height), \(WhenText.print(election.expected))")
+                "epoch \(staking.epoch); the validator set for epoch \(election.epoch) is elected "
+                    + "at height \(election.height), \(WhenText.print(election.expected))")
             let bonded = PercentText.print(staking.bonded.value, of: staking.supply.value)
             let rate = PercentText.print(basisPoints: staking.inflationRate.value / 100_000_000)
             Console.note(
@@ -78,9 +78,10 @@ struct ValidatorCommand: ParsableCommand {
                 let total = UInt128(seat.totalPower.value)
                 guard power >= total else { continue }
                 Console.note(
-                    "\(printable(validator.moniker)) has \(seat.share) of the power: it alone "
+                    "\(printable(validator.moniker)) has \(seat.share) of the voting power: it "
+                        + "alone "
                         + (power > 2 * total
-                            ? "decides which blocks are final" : "can stop the chain"))
+                            ? "can finalize blocks" : "can halt the chain"))
             }
         }
 
@@ -88,9 +89,8 @@ struct ValidatorCommand: ParsableCommand {
         private func scheduled(_ client: Client) async throws -> UpgradeJSON.Scheduled? {
             guard let upgrade = try await client.get(Routes.upgrade).scheduled else { return nil }
             options.output.note([
-                "the upgrade to \(printable(upgrade.name)) is scheduled for "
-                    + "\(upgrade.window); \(upgrade.share) of the "
-                    + "power are ready, 80 % are needed"
+                "the upgrade to \(printable(upgrade.name)) is scheduled for \(upgrade.window); "
+                    + "\(upgrade.share) of the voting power is ready, and 80 % is required"
             ])
             return upgrade
         }
@@ -145,7 +145,7 @@ struct ValidatorCommand: ParsableCommand {
             }
             guard let own = try await client.get(Routes.status).validator.publicKey else {
                 throw CommandError(
-                    "validator.none", "the node that was asked is no validator",
+                    "validator.none", "the queried node is not a validator",
                     hint: NextCommand.text(["validator", "list"]), exit: .notFound)
             }
             return try await client.get(Routes.validator, own)
@@ -219,18 +219,18 @@ struct ValidatorLine {
         ]
         if let cap {
             lines.append(
-                "capped      \(chain.text(cap)) of it are power at most: "
+                "capped      voting power is limited to \(chain.text(cap)): "
                     + (cap == validator.weight
-                        ? "20 times the self-bond" : "nobody has more than its share of the whole"))
+                        ? "20 times the self-bond" : "the maximum share for one validator"))
         }
         if let counted = validator.counted, counted < validator.weight {
             lines.append(
-                "counts      \(chain.text(counted)) of it so far: "
-                    + "of all new stake together a tenth of the power comes to count a day")
+                "active      \(chain.text(counted)) so far: new stake adds at most 10 % to the "
+                    + "total voting power per day")
         }
         if let rise = validator.rise {
             lines.append(
-                "            from the first end of an epoch after " + WhenText.time(rise.notBefore))
+                "            from the first epoch boundary after " + WhenText.time(rise.notBefore))
         }
         for (name, value) in [
             ("endpoint", validator.endpoint), ("website", validator.website),
@@ -242,13 +242,13 @@ struct ValidatorLine {
         lines.append("next seat   \(text(validator.nextSeat))")
         lines.append("forecast    \(text(validator.forecastSeat))")
         lines += uptimes
-        lines += validator.downtimes.map { "downtime    found at \(WhenText.time($0))" }
+        lines += validator.downtimes.map { "downtime    detected at \(WhenText.time($0))" }
         return lines + offences
     }
 
     private func text(_ seat: ValidatorJSON.Seat?) -> String {
         guard let seat else { return "none" }
-        let other = seat.publicKey == validator.publicKey ? "" : ", with its key of before"
+        let other = seat.publicKey == validator.publicKey ? "" : ", with its previous key"
         return "\(seat.index) in epoch \(seat.epoch), power \(power(seat)) (\(seat.share))\(other)"
     }
 

@@ -38,7 +38,7 @@ extension ValidatorProof {
     init(json: JSON) throws {
         func field(_ name: String) throws -> String {
             guard let text = json[name]?.text else {
-                throw CommandError("validator.proof", "\(name): not a text")
+                throw CommandError("validator.proof", "\(name): expected a string")
             }
             return text
         }
@@ -78,8 +78,8 @@ extension ValidatorProof {
         guard key.isValid(chainID: chainID, operatorAddress: account) else {
             throw CommandError(
                 "staking.bad_proof",
-                "the proof is not for this account on the chain \(chainID)",
-                hint: "make it with the operator's address: "
+                "the proof is not valid for this account on chain \(chainID)",
+                hint: "create it with the operator's address: "
                     + Shell.command([
                         "validator", "prove", "--node-home", "HOME", "--operator",
                         account.text(prefix: prefix),
@@ -143,7 +143,7 @@ struct NodeHomeOptions: ParsableArguments {
 
     func validate() throws {
         guard nodeHome == nil || proof == nil else {
-            throw ValidationError("give --node-home or --proof, not both")
+            throw ValidationError("pass --node-home or --proof, not both")
         }
     }
 
@@ -153,7 +153,7 @@ struct NodeHomeOptions: ParsableArguments {
 
     /// Where the keys are, for people.
     func place(_ options: WriteOptions) -> String {
-        proof.map { "where \($0) was made" } ?? home(options).path
+        proof.map { "where \($0) was created" } ?? home(options).path
     }
 
     /// The proof of `--proof`, if it is for this account; nil without the flag.
@@ -169,7 +169,7 @@ extension NodeHome {
     func consensusKey(makesMissing: Bool) throws -> SigningKey {
         if !exists(file(of: .consensus)), makesMissing, exists(file(of: .network)) {
             try writeKey(.consensus, seed: SecureRandom.bytes(count: 32))
-            Console.note("made a consensus key; the node must be started again to use it")
+            Console.note("created a consensus key; restart the node to use it")
         }
         return try readKey(.consensus)
     }
@@ -178,8 +178,8 @@ extension NodeHome {
     func nextKey() throws -> SigningKey {
         guard exists(configuration) else {
             throw CommandError(
-                "home.missing", "\(path) is not the home of a node",
-                hint: "name it with --node-home", exit: .notFound)
+                "home.missing", "\(path) is not a node home directory",
+                hint: "specify it with --node-home", exit: .notFound)
         }
         if !exists(file(of: .nextConsensus)) {
             try writeKey(.nextConsensus, seed: SecureRandom.bytes(count: 32))

@@ -49,7 +49,7 @@ extension ValidatorCommand {
             let moniker = printable(draft.profile.moniker)
             try await desk.send(
                 .createValidator(draft),
-                summary: "make \(name) the operator of the validator \(moniker)",
+                summary: "create the validator \(moniker), operated by \(name)",
                 effects: effects(draft, desk))
             guard options.sends, options.wait == .final else { return }
             try await report(account, desk)
@@ -70,15 +70,15 @@ extension ValidatorCommand {
             let endpoint = draft.profile.endpoint
             return [
                 "node         \(node.place(options))",
-                "key          \(draft.consensusKey.key), the only one that may ever vote for it",
+                "key          \(draft.consensusKey.key), the validator's consensus key",
                 "endpoint     "
-                    + (endpoint.isEmpty ? "none: others cannot dial it (--endpoint)" : endpoint),
+                    + (endpoint.isEmpty ? "none: peers cannot dial it (--endpoint)" : endpoint),
                 "commission   \(PercentText.print(basisPoints: draft.commission))",
-                "self-bond    \(chain.text(draft.selfBond)) leave the account; back only by "
-                    + "unbonding, which takes \(DurationText.print(chain.parameters.unbonding))",
+                "self-bond    \(chain.text(draft.selfBond)) from your balance; unbonding takes "
+                    + "\(DurationText.print(chain.parameters.unbonding))",
                 desk.elected,
-                "then         its node must run: who misses most of an epoch is jailed, and who "
-                    + "votes twice loses stake, with all who delegate to it",
+                "then         keep the node running. Missing most of an epoch jails the "
+                    + "validator; double-signing slashes you and your delegators",
             ]
         }
 
@@ -88,12 +88,13 @@ extension ValidatorCommand {
             if options.client.quiet { return }
             guard let seat = validator.forecastSeat else {
                 Console.note(
-                    "an election now would not seat it: others have more stake, or its weight is 0")
+                    "it would not be elected now: other validators have more stake, or its weight "
+                        + "is 0")
                 return
             }
             Console.note(
-                "an election now would give it \(desk.chain.text(seat.power)) of power in "
-                    + "epoch \(seat.epoch), as this shows: "
+                "it would be elected now, with a voting power of \(desk.chain.text(seat.power)) "
+                    + "in epoch \(seat.epoch); see: "
                     + NextCommand.text(["validator", "status", address])
             )
         }
@@ -160,7 +161,7 @@ extension ValidatorCommand {
                     "commission   \(PercentText.print(basisPoints: own.commission)) → "
                         + PercentText.print(basisPoints: rate)
                         + (rate > own.commission
-                            ? ", a week from now at the earliest" : ", at once"))
+                            ? ", a week from now at the earliest" : ", immediately"))
             }
             let edit = ValidatorEdit(
                 profile: profile == before ? nil : profile, commission: rate)
@@ -180,10 +181,11 @@ extension ValidatorCommand {
         func run() async throws {
             let desk = try await StakeDesk(options)
             try await desk.send(
-                .unjail, summary: "end the jail of the validator of \(try options.from())",
+                .unjail, summary: "unjail the validator operated by \(try options.from())",
                 effects: [
                     desk.elected,
-                    "before       see that its node runs and is synced: the next jail is longer",
+                    "first        make sure that the node is running and in sync: the next jail "
+                        + "term is longer",
                 ])
         }
     }
@@ -201,14 +203,15 @@ extension ValidatorCommand {
             let own = try desk.ownValidator()
             let last = desk.staking.epoch.advanced(by: 1)
             try await desk.send(
-                .leave, summary: "give up the validator \(printable(own.moniker))",
+                .leave, summary: "retire the validator \(printable(own.moniker))",
                 effects: Leave.warnings(own, among: desk.book.validators.map(\.value)) + [
-                    "its node     must run on: it may sit to the end of epoch \(last)",
+                    "node         keep it running: it may stay in the validator set until epoch "
+                        + "\(last) ends",
                     "self-bond    \(desk.chain.text(own.selfBond)) are paid "
                         + WhenText.print(desk.staking.exit.free),
-                    "delegators   keep their stake, which earns nothing more: they undelegate or "
-                        + "redelegate it",
-                    "the way back is a new validator, when nothing is left of this one",
+                    "delegators   keep their stake but earn no more rewards; they can undelegate "
+                        + "or redelegate",
+                    "to return    create a new validator after all stake has left this one",
                 ])
         }
 
@@ -222,8 +225,8 @@ extension ValidatorCommand {
             return hasOther
                 ? []
                 : [
-                    "WARNING      it is the only validator: the chain stops as soon as its node "
-                        + "does, until somebody else makes one"
+                    "WARNING      this is the only validator: until another is elected, the chain "
+                        + "halts whenever its node stops"
                 ]
         }
     }

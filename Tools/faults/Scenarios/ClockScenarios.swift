@@ -21,7 +21,7 @@ enum ClockScenarios {
             // A wrong clock is no reason not to follow.
             try await network.reach(network.height(of: others), on: [node])
             try require(
-                node.log().contains("The wall clock is not the machine's."),
+                node.log().contains("Using a shifted wall clock."),
                 "\(node.name) does not say that its clock is set off")
             facts.append("12 blocks in \(milliseconds) ms at \(offset) ms")
             try await set(node, to: 0)

@@ -5,7 +5,7 @@ import Harness
 enum SignerScenarios {
     static let all = [
         Scenario(
-            "lost-signer-record", "the signer's record is gone: no vote (S41)", body: lostRecord),
+            "lost-signer-record", "signing record is gone: no vote (S41)", body: lostRecord),
         Scenario(
             "lost-everything", "--i-lost-state: no vote before the next epoch (S14)",
             body: lostEverything),
@@ -33,7 +33,7 @@ enum SignerScenarios {
         try file.write(
             flipping: trial.random.below(file.bytes.count / 2), bit: trial.random.below(8))
         try await requireRefusal(
-            of: node, code: 6, naming: ["the signer's record", node.signedVotes, "hint:"])
+            of: node, code: 6, naming: ["signing record", node.signedVotes, "hint:"])
         try file.write(file.bytes)
         try node.start()
         try await network.awaitBlock(of: node)
@@ -90,7 +90,7 @@ enum SignerScenarios {
         // On a development chain a validator listens for no time before it votes.
         node.extraArguments = ["--set", "signer.watchMilliseconds=20000"]
         try await requireRefusal(
-            of: node, code: 70, naming: ["put back from a backup", "althing validator resume"])
+            of: node, code: 70, naming: ["restored from a backup", "althing validator resume"])
         let height = try await network.height(of: others)
         try await pause(milliseconds: 3_000)
         try require(

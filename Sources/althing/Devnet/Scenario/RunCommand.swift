@@ -64,7 +64,7 @@ extension DevnetCommand {
                 "milliseconds": .number(milliseconds),
             ])
             output.show(json, id: scenario) {
-                ["\(scenario): all as expected, in \(DurationText.print(milliseconds))"]
+                ["\(scenario): passed in \(DurationText.print(milliseconds))"]
             }
         }
 
@@ -80,7 +80,7 @@ extension DevnetCommand {
                 guard error.code == "scenario.missing" else { throw error }
                 throw CommandError(
                     error.code, error.message,
-                    hint: "the program has "
+                    hint: "built-in scenarios: "
                         + ScenarioLibrary.all.map(\.name).joined(separator: ", "),
                     exit: .notFound)
             }
@@ -112,7 +112,7 @@ extension DevnetCommand {
                 let logs = path + "-logs"
                 try? FileManager.default.moveItem(atPath: path + "/logs", toPath: logs)
                 throw CommandError(
-                    error.code, error.message, hint: "what the validators said is in \(logs)",
+                    error.code, error.message, hint: "the validator logs are in \(logs)",
                     exit: error.exit)
             }
         }

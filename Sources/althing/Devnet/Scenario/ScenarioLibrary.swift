@@ -7,8 +7,8 @@ enum ScenarioLibrary {
         (
             "halves",
             """
-            # Half of the validators do not hear the other half: nobody can decide anything, and
-            # nobody may. It goes on as soon as they hear each other.
+            # An even partition leaves neither side with a quorum, so the chain must stall.
+            # It resumes when the partition heals.
             validators 4
             expect 3 blocks within 20s
             partition 1,2 | 3,4
@@ -20,8 +20,8 @@ enum ScenarioLibrary {
         (
             "minority",
             """
-            # One of four does not hear the others for longer than connections live. They go on
-            # without it, and it catches up.
+            # One of four validators is isolated until its connections time out. The others
+            # continue, and it catches up afterwards.
             validators 4
             partition 4
             expect 10 blocks within 60s
@@ -33,7 +33,7 @@ enum ScenarioLibrary {
         (
             "crashes",
             """
-            # Validators lose power one after the other. Two of four are too many.
+            # Validators crash one by one. The chain tolerates one of four, but not two.
             validators 4
             kill 4
             expect 5 blocks within 60s
@@ -48,7 +48,7 @@ enum ScenarioLibrary {
         (
             "blackout",
             """
-            # All lose power at the same moment, and again while they come back.
+            # All validators crash at once, and again while they restart.
             validators 4
             expect 3 blocks within 20s
             kill all
@@ -62,7 +62,7 @@ enum ScenarioLibrary {
         (
             "sleep",
             """
-            # A machine sleeps for longer than connections live, and wakes up in another time.
+            # A validator is suspended until its connections time out, and then resumes.
             validators 4
             pause 2
             expect 5 blocks within 60s
@@ -74,7 +74,7 @@ enum ScenarioLibrary {
         (
             "far-away",
             """
-            # Messages take as long as around the world, and one validator is further away still.
+            # All links have intercontinental latency, and then one validator has even more.
             validators 4
             delay 150ms
             expect 5 blocks within 60s
@@ -87,7 +87,7 @@ enum ScenarioLibrary {
         (
             "next-week",
             """
-            # A week passes at once, for everybody.
+            # Every validator's clock jumps forward by a week.
             validators 4
             expect 3 blocks within 20s
             warp 7d

@@ -61,7 +61,7 @@ struct ScenarioRun<Stage: ScenarioStage> {
     private func highest() async -> Height { await stage.heights().values.max() ?? .genesis }
 
     private func missing(_ count: UInt64, within limit: UInt64) async throws -> String? {
-        guard !outlook.quorum.isEmpty else { return "no block can come: \(outlook.text)" }
+        guard !outlook.quorum.isEmpty else { return "no block can be finalized: \(outlook.text)" }
         let goal = await highest().advanced(by: count)
         let end = stage.time + limit
         while true {
@@ -70,7 +70,8 @@ struct ScenarioRun<Stage: ScenarioStage> {
             guard !late.isEmpty else { return nil }
             guard stage.time < end else {
                 let found = late.map { "\($0) has \(heights[$0].map { "\($0)" } ?? "no answer")" }
-                return "after \(DurationText.print(limit)) there is no block \(goal) on all: "
+                return "after \(DurationText.print(limit)), not all validators have block "
+                    + "\(goal): "
                     + found.joined(separator: ", ")
             }
             try await stage.pass(milliseconds: 50)
@@ -86,7 +87,8 @@ struct ScenarioRun<Stage: ScenarioStage> {
             try await stage.pass(milliseconds: min(250, start + milliseconds - stage.time))
             let height = await highest()
             guard height <= before else {
-                return "block \(height) came after \(DurationText.print(stage.time - start))"
+                return "block \(height) was finalized after "
+                    + "\(DurationText.print(stage.time - start))"
             }
         }
         return nil

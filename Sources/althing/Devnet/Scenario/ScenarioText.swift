@@ -58,7 +58,7 @@ struct ScenarioText {
         }
         guard steps.contains(where: \.expects) else {
             throw LineError(
-                line: max(1, lines.count), problem: "nothing is expected of the network")
+                line: max(1, lines.count), problem: "the scenario has no `expect` step")
         }
     }
 
@@ -68,25 +68,27 @@ struct ScenarioText {
 
     private func count(_ words: [String]) throws(CommandError) -> Int {
         guard steps.isEmpty else {
-            throw ScenarioText.problem("the number of validators comes before all steps")
+            throw ScenarioText.problem("`validators` must come before all steps")
         }
         guard words.count == 1, let count = Int(words[0]),
             (1...ScenarioText.validatorsMax).contains(count)
-        else { throw ScenarioText.problem("write 1 to \(ScenarioText.validatorsMax) validators") }
+        else { throw ScenarioText.problem("specify 1 to \(ScenarioText.validatorsMax) validators") }
         return count
     }
 
     private func kind(_ first: String, _ words: [String]) throws(CommandError) -> Kind {
         switch first {
         case "wait":
-            guard words.count == 1 else { throw ScenarioText.problem("write it as `wait 5s`") }
+            guard words.count == 1 else {
+                throw ScenarioText.problem("expected a step such as `wait 5s`")
+            }
             return .wait(milliseconds: try ScenarioText.time(words[0]))
         case "expect": return try ScenarioText.expectation(words)
         case _ where DevnetFault.names.contains(first):
             return .fault(try DevnetFault(first, words, of: validators))
         default:
             throw ScenarioText.problem(
-                "there is no step `\(printable(first))`",
+                "unknown step `\(printable(first))`",
                 hint: didYouMean(first, in: DevnetFault.names + ["wait", "expect", "validators"]))
         }
     }
@@ -106,7 +108,7 @@ struct ScenarioText {
     private static func time(_ text: String) throws(CommandError) -> UInt64 {
         let time = try DurationHint.parse(text, "the time")
         guard (1...Milliseconds.day).contains(time) else {
-            throw problem("a step takes at most a day", hint: "`warp` moves the clocks")
+            throw problem("a step can last at most a day", hint: "`warp` moves the clocks")
         }
         return time
     }

@@ -51,10 +51,10 @@ extension NodeCommand {
 
         func validate() throws {
             guard genesisHash.map({ Digest(hex: $0.lowercased()) != nil }) ?? true else {
-                throw ValidationError("--genesis-hash has 64 hexadecimal digits")
+                throw ValidationError("--genesis-hash must be 64 hexadecimal digits")
             }
             guard checkpoint.map({ Checkpoint($0) != nil }) ?? true else {
-                throw ValidationError("--checkpoint is like 12:3f0c…, an epoch and 64 digits")
+                throw ValidationError("--checkpoint must be EPOCH:HASH, such as 12:3f0c…")
             }
         }
 
@@ -89,8 +89,8 @@ extension NodeCommand {
             } catch let error as CommandError where error.code == "node.unreachable" {
                 throw CommandError(
                     error.code, error.message,
-                    hint: "name a node's API, whose port is 7070 by default, and not its port for "
-                        + "peers; https:// only where a proxy has a certificate", exit: error.exit)
+                    hint: "use the node's API port (7070 by default), not its peer port; https:// "
+                        + "needs a TLS proxy", exit: error.exit)
             }
         }
 
@@ -100,8 +100,8 @@ extension NodeCommand {
                 oldest > Height(1)
             {
                 Console.note(
-                    "warning: this node has the blocks from \(oldest) on; an archive waits until a "
-                        + "peer has all")
+                    "warning: that node only has blocks from \(oldest) onward; an archive node "
+                        + "waits for a peer with full history")
             }
         }
 
@@ -129,7 +129,7 @@ extension NodeCommand {
                 throw CommandError(
                     "node.outdated",
                     "the node at \(client.displayedBase) is too old to be joined by",
-                    hint: "name another, or make the home from a genesis file",
+                    hint: "use another node, or initialize the home from a genesis file",
                     exit: .refused)
             }
             let bytes = try await client.bytes(Routes.genesis)
@@ -138,8 +138,8 @@ extension NodeCommand {
             else {
                 throw CommandError(
                     "genesis.invalid",
-                    "the node's genesis is none that this program can start from",
-                    hint: "the node is of version \(printable(status.version)), this program of "
+                    "this binary cannot use the node's genesis",
+                    hint: "the node runs version \(printable(status.version)), and this binary is "
                         + Node.version)
             }
             return genesis
@@ -155,24 +155,25 @@ extension NodeCommand {
             Console.note("genesis  \(hash)")
             guard status.genesisHash == hash else {
                 throw CommandError(
-                    "genesis.other_chain", "the node's chain has the genesis \(status.genesisHash)",
-                    hint: isNew ? nil : "\(home.path) is of another chain: name a new --home",
+                    "genesis.other_chain", "the node's genesis hash is \(status.genesisHash)",
+                    hint: isNew
+                        ? nil : "\(home.path) belongs to a different chain: choose a new --home",
                     exit: .refused)
             }
             if let genesisHash {
                 guard genesisHash.lowercased() != hash.hex else { return }
                 throw CommandError(
-                    "genesis.other_chain", "that is not the genesis that you were told",
-                    hint: "ask for another node; nothing was changed", exit: .refused)
+                    "genesis.other_chain", "the genesis does not match the expected hash",
+                    hint: "use another node; nothing was changed", exit: .refused)
             }
             guard isNew, !yes else { return }
             guard Console.isInputTerminal else {
                 throw CommandError(
-                    "confirm.needed", "nobody has compared the hash of the genesis",
-                    hint: "give --genesis-hash with the one that you were told, or --yes",
+                    "confirm.needed", "the genesis hash has not been confirmed",
+                    hint: "pass --genesis-hash with a hash from a trusted source, or --yes",
                     exit: .refused)
             }
-            guard Console.confirm("Is that the hash that you were told?") else {
+            guard Console.confirm("Does this match the hash from your trusted source?") else {
                 throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
             }
         }
@@ -198,7 +199,7 @@ extension NodeCommand {
             }
             try toml.save(as: home.configuration)
             guard checkpoint == nil, isNew, let taken = status.checkpoint else { return }
-            Console.note("No history is taken without the other node's checkpoint:")
+            Console.note("The node will only accept a history that includes this checkpoint:")
             Console.note("  \(taken)")
         }
 

@@ -32,7 +32,7 @@ struct JoinProgress {
         case .searching: return "looking for peers"
         case .waiting: return "waiting for a peer that has a snapshot"
         case .snapshot(let snapshot) where snapshot.fetched == snapshot.chunks:
-            return "making the database from the snapshot of block \(snapshot.height)"
+            return "restoring the snapshot of block \(snapshot.height)"
         case .snapshot(let snapshot):
             return line(
                 "snapshot \(snapshot.height): chunk", UInt64(snapshot.fetched),

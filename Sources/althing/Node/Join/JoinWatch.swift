@@ -57,7 +57,9 @@ final class JoinWatch: Sendable {
                 Console.showInPlace("")
                 Console.write(text)
                 if let note = seen.withLock({ $0.addressNote })() { Console.note(note) }
-                Console.note((exits ? "start it: " : "It runs on; after a stop: ") + start)
+                Console.note(
+                    (exits ? "start it: " : "The node keeps running. To start it again later: ")
+                        + start)
                 if exits { kill(getpid(), SIGTERM) }
             }
             defer {
@@ -69,7 +71,7 @@ final class JoinWatch: Sendable {
         guard !seen.withLock({ $0.isReady }) else { return }
         throw CommandError(
             "join.stopped", "the node was stopped before it was ready",
-            hint: "it goes on where it was with the same command, or with " + start)
+            hint: "to resume, repeat this command or run " + start)
     }
 
     /// - Returns: what there is to say once the node is ready; nil if it was stopped before.
@@ -87,8 +89,8 @@ final class JoinWatch: Sendable {
             if let status, status.height >= goal, let checks = try? await client?.readiness().checks
             {
                 guard let failing = checks.first(where: { !$0.ok }) else {
-                    return "ready at block \(status.height) after \(milliseconds / 1_000) s; "
-                        + "the API answers at \(base ?? "")"
+                    return "ready at block \(status.height) after \(milliseconds / 1_000) s; the "
+                        + "API is at \(base ?? "")"
                 }
                 if failing.name != "behind" || status.height >= status.networkHeight ?? goal {
                     line = "not ready: " + printable(failing.reason ?? failing.name)

@@ -27,9 +27,9 @@ struct TrustRoot {
         throw CommandError(
             "checkpoint.other",
             end == nil
-                ? "the node does not have the end of epoch \(checkpoint.epoch)"
-                : "the node's history does not have that checkpoint",
-            hint: "compare it again, or ask for another node; nothing was changed", exit: .refused)
+                ? "the node does not have the last block of epoch \(checkpoint.epoch)"
+                : "the node's history does not include that checkpoint",
+            hint: "check the checkpoint, or use another node; nothing was changed", exit: .refused)
     }
 
     /// - Parameter end: the block that a checkpoint names.
@@ -37,11 +37,11 @@ struct TrustRoot {
         guard !isRecent(end.timestamp) else { return }
         throw CommandError(
             "checkpoint.old",
-            "the checkpoint is of \(TimeText.print(end.timestamp)): former validators could have "
-                + "forged all behind it",
-            hint: "give --checkpoint with what `althing node status` prints today of a node that "
-                + "you trust. If the chain stands still, restore a snapshot file of that "
-                + "node instead; nothing was changed", exit: .refused)
+            "the checkpoint from \(TimeText.print(end.timestamp)) is too old: former validators "
+                + "could have forged everything after it",
+            hint: "pass a current --checkpoint from `althing node status` on a trusted node. If "
+                + "the chain has stalled, restore a snapshot file from that node instead; "
+                + "nothing was changed", exit: .refused)
     }
 
     /// Has the person compare the checkpoint of a node that nobody vouches for.
@@ -51,16 +51,17 @@ struct TrustRoot {
         _ told: Checkpoint?, isConfirmed: Bool, isTerminal: Bool = Console.isInputTerminal
     ) throws(CommandError) {
         Console.note(
-            "Former validators of so old a chain could sign another history. The node's has "
+            "This chain is old enough for former validators to forge its history. The node "
+                + "reports "
                 + (told.map { "the checkpoint \($0)." } ?? "no checkpoint yet."))
         guard !isConfirmed else { return }
         guard isTerminal else {
             throw CommandError(
-                "confirm.needed", "nobody has compared the checkpoint",
-                hint: "give --checkpoint with what `althing node status` prints of a node that "
-                    + "you trust, or --yes if that is the node at the URL", exit: .refused)
+                "confirm.needed", "the checkpoint has not been confirmed",
+                hint: "pass --checkpoint from `althing node status` on a trusted node, or --yes "
+                    + "if you trust the node at this URL", exit: .refused)
         }
-        guard Console.confirm("Does a node that you trust say the same?") else {
+        guard Console.confirm("Does this match a node that you trust?") else {
             throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
         }
     }

@@ -20,36 +20,38 @@ enum AlertRules {
                 for: 1m
                 labels: {severity: critical}
                 annotations:
-                  summary: The node {{ $labels.instance }} does not answer.
-                  description: Read why it ended in its log, then `althing doctor`.
+                  summary: "{{ $labels.instance }} is unreachable."
+                  description: Check the node's log, then run `althing doctor`.
               - alert: AlthingNoBlocks
                 expr: althing_consensus_finality_age_seconds > 60
                 for: 1m
                 labels: {severity: critical}
                 annotations:
-                  summary: "{{ $labels.instance }} has had no block for {{ $value }} seconds."
+                  summary: "{{ $labels.instance }} has finalized no block for {{ $value }} seconds."
                   description: >-
-                    `althing node status` says whether the chain stands still, and who is missing.
+                    Run `althing node status` to see whether the chain is stalled and which
+                    validators are offline.
               - alert: AlthingHalted
                 expr: althing_consensus_halted == 1
                 labels: {severity: critical}
                 annotations:
-                  summary: "{{ $labels.instance }} stopped for safety."
-                  description: "Do not restart it by itself: `althing node status` says what to do."
+                  summary: "{{ $labels.instance }} halted for safety."
+                  description: >-
+                    Do not restart it automatically. Run `althing node status` for instructions.
               - alert: AlthingOutdated
                 expr: althing_consensus_outdated == 1
                 labels: {severity: critical}
                 annotations:
-                  summary: The chain follows rules that {{ $labels.instance }} does not know.
-                  description: Install a release that knows them, and start the node again.
+                  summary: "{{ $labels.instance }} does not support the chain's protocol version."
+                  description: Install a release that supports it, then restart the node.
               - alert: AlthingBehind
                 expr: althing_consensus_blocks_behind > 5
                 for: 5m
                 labels: {severity: warning}
                 annotations:
-                  summary: "{{ $labels.instance }} is {{ $value }} blocks behind the others."
+                  summary: "{{ $labels.instance }} is {{ $value }} blocks behind its peers."
                   description: >-
-                    It fetches them by itself. If the number grows, look at disk and processor:
+                    The node syncs automatically. If the lag grows, check disk and CPU load and run
                     `althing doctor`.
 
               - alert: AlthingValidatorsMissing
@@ -57,20 +59,20 @@ enum AlertRules {
                 for: 5m
                 labels: {severity: warning}
                 annotations:
-                  summary: "{{ $value }} validators of the chain do not vote."
+                  summary: "{{ $value }} validators are not voting."
                   description: >-
-                    Without a third of the power no block comes. `althing validator list` says who
-                    is missing; talk to the operators.
+                    The chain stalls if a third of the voting power is offline. Find them with
+                    `althing validator list` and contact their operators.
 
               # The validator.
               - alert: AlthingJailed
                 expr: althing_consensus_validator_jailed == 1
                 labels: {severity: critical}
                 annotations:
-                  summary: The validator of {{ $labels.instance }} is jailed.
+                  summary: The validator on {{ $labels.instance }} is jailed.
                   description: >-
-                    `althing validator status` says why, and until when. Then `althing validator
-                    unjail`.
+                    Run `althing validator status` for the reason and jail term. After the term, run
+                    `althing validator unjail`.
               - alert: AlthingJailNear
                 expr: >-
                   althing_consensus_validator_done / althing_consensus_validator_expected < 0.7
@@ -79,11 +81,11 @@ enum AlertRules {
                 labels: {severity: critical}
                 annotations:
                   summary: >-
-                    {{ $labels.instance }} has done {{ $value | humanizePercentage }} of its votes
-                    and blocks in this epoch.
+                    {{ $labels.instance }} has {{ $value | humanizePercentage }} uptime in this
+                    epoch.
                   description: >-
-                    With less than half at the epoch's end the validator is jailed. Look at its
-                    peers, clock and disk.
+                    A validator below 50% at the end of the epoch is jailed. Check its peers, clock
+                    and disk.
               - alert: AlthingMissedVotes
                 expr: >-
                   increase(althing_consensus_validator_missed_blocks[10m])
@@ -93,28 +95,30 @@ enum AlertRules {
                 annotations:
                   summary: >-
                     {{ $labels.instance }} missed {{ $value | humanize }} votes in ten minutes.
-                  description: Look at its peers, clock and disk with `althing doctor`.
+                  description: Check its peers, clock and disk with `althing doctor`.
               - alert: AlthingNotVoting
                 expr: althing_consensus_watching == 1
                 for: 5m
                 labels: {severity: warning}
                 annotations:
-                  summary: The validator of {{ $labels.instance }} listens and does not vote yet.
-                  description: It votes when it has heard enough of the others. Are they there?
+                  summary: The validator on {{ $labels.instance }} has not started voting.
+                  description: >-
+                    It is still in its startup listening period. Check that it can reach the other
+                    validators.
               - alert: AlthingSignerRefuses
                 expr: increase(althing_consensus_refused_votes_total[10m]) > 0
                 labels: {severity: critical}
                 annotations:
-                  summary: The signer of {{ $labels.instance }} refuses votes.
+                  summary: The signer on {{ $labels.instance }} is refusing to sign votes.
                   description: >-
-                    Is this home from a backup, or does another node use its key? See `althing
-                    doctor`.
+                    The node may have been restored from a backup, or another node may be using its
+                    key. Run `althing doctor`.
               - alert: AlthingInvalidProposals
                 expr: increase(althing_consensus_invalid_proposals_total[10m]) > 0
                 labels: {severity: warning}
                 annotations:
-                  summary: "{{ $labels.instance }} finds blocks of others invalid."
-                  description: Compare the release with those of the other validators.
+                  summary: "{{ $labels.instance }} is rejecting proposed blocks as invalid."
+                  description: Check that it runs the same release as the other validators.
 
               # The machine.
               - alert: AlthingFewPeers
@@ -122,29 +126,32 @@ enum AlertRules {
                 for: 5m
                 labels: {severity: warning}
                 annotations:
-                  summary: "{{ $labels.instance }} has {{ $value }} peers."
-                  description: "Can others reach its port? `althing node peers` lists who is there."
+                  summary: "{{ $labels.instance }} has only {{ $value }} peers."
+                  description: >-
+                    Check that its P2P port is reachable. `althing node peers` lists its
+                    connections.
               - alert: AlthingClockWrong
                 expr: abs(althing_p2p_clock_offset_seconds) > 0.5
                 for: 5m
                 labels: {severity: warning}
                 annotations:
                   summary: The clock of {{ $labels.instance }} is {{ $value }} seconds off.
-                  description: "See whether its time is kept: `timedatectl`, `chronyc tracking`."
+                  description: Check time synchronization with `timedatectl` or `chronyc tracking`.
               - alert: AlthingDiskAlmostFull
                 expr: althing_node_disk_free_bytes < 2e9
                 for: 1m
                 labels: {severity: critical}
                 annotations:
-                  summary: The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left.
-                  description: The node ends when the disk is full. Make room.
+                  summary: >-
+                    {{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left.
+                  description: Free disk space. The node exits when the disk is full.
               - alert: AlthingDiskFillsUp
                 expr: predict_linear(althing_node_disk_free_bytes[6h], 3 * 86400) < 0
                 for: 1h
                 labels: {severity: warning}
                 annotations:
-                  summary: The disk of {{ $labels.instance }} is full in less than three days.
-                  description: Give it a larger disk, or make room.
+                  summary: "{{ $labels.instance }} will run out of disk space within three days."
+                  description: Free disk space or enlarge the disk.
               - alert: AlthingSlowDisk
                 expr: >-
                   rate(althing_consensus_vote_sync_seconds_sum[10m])
@@ -153,28 +160,29 @@ enum AlertRules {
                 labels: {severity: warning}
                 annotations:
                   summary: >-
-                    {{ $labels.instance }} takes {{ $value | humanizeDuration }} to keep a vote.
+                    {{ $labels.instance }} takes {{ $value | humanizeDuration }} to sync a vote to
+                    disk.
                   description: >-
-                    Every vote waits for the disk. Move the home to a faster one, or what else uses
-                    it elsewhere.
+                    Every vote waits for this sync. Move the home directory to a faster disk, or
+                    move other workloads off this disk.
               - alert: AlthingQueueGrows
                 expr: althing_node_queue_length > 1000
                 for: 5m
                 labels: {severity: warning}
                 annotations:
                   summary: >-
-                    {{ $value }} jobs wait for {{ $labels.queue }} on {{ $labels.instance }}.
+                    {{ $value }} jobs are queued for {{ $labels.queue }} on {{ $labels.instance }}.
                   description: >-
-                    The machine is too slow for what is asked of it. Is its processor busy with
-                    something else?
+                    The node is overloaded. Check whether other processes are using the CPU.
               - alert: AlthingFewFiles
                 expr: process_open_fds{job="althing"} / process_max_fds{job="althing"} > 0.8
                 for: 5m
                 labels: {severity: warning}
                 annotations:
                   summary: >-
-                    {{ $labels.instance }} has {{ $value | humanizePercentage }} of its files open.
-                  description: "Raise LimitNOFILE of its service, or `ulimit -Hn`."
+                    {{ $labels.instance }} is at {{ $value | humanizePercentage }} of its open file
+                    limit.
+                  description: Raise the service's LimitNOFILE, or `ulimit -Hn`.
 
               # The API.
               - alert: AlthingAPIErrors
@@ -183,13 +191,14 @@ enum AlertRules {
                 labels: {severity: warning}
                 annotations:
                   summary: >-
-                    The API of {{ $labels.instance }} fails {{ $value | humanize }} times a second.
-                  description: "`/readyz?verbose` says what the node lacks."
+                    The API on {{ $labels.instance }} returns {{ $value | humanize }} server errors
+                    per second.
+                  description: Request `/readyz?verbose` to see which checks fail.
               - alert: AlthingAPIFull
                 expr: increase(althing_api_connections_refused_total[5m]) > 0
                 labels: {severity: warning}
                 annotations:
-                  summary: The API of {{ $labels.instance }} turns clients away.
-                  description: Each has a request that goes on. Put more nodes behind the proxy.
+                  summary: The API on {{ $labels.instance }} is refusing connections.
+                  description: All connection slots are busy. Add nodes behind the reverse proxy.
         """#
 }

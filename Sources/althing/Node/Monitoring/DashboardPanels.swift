@@ -42,10 +42,10 @@ extension DashboardSection {
         title: "Chain",
         panels: [
             DashboardPanel("Height", .count, ("", "althing_consensus_height{$node}")),
-            .durations("Time between blocks", "althing_consensus_block_interval_seconds"),
+            .durations("Block interval", "althing_consensus_block_interval_seconds"),
             .durations("Time to finality", "althing_consensus_finality_seconds"),
             DashboardPanel(
-                "Final transactions", .perSecond,
+                "Finalized transactions", .perSecond,
                 ("", "rate(althing_consensus_total_txs{$node}[5m])")),
         ])
 
@@ -53,21 +53,21 @@ extension DashboardSection {
         title: "Validators",
         panels: [
             DashboardPanel(
-                "Power that does not vote", .share,
+                "Offline voting power", .share,
                 (
                     "",
                     "althing_consensus_missing_validators_power{$node}"
                         + " / althing_consensus_validators_power{$node}"
                 )),
             DashboardPanel(
-                "Votes and blocks of the validator in this epoch", .share,
+                "Validator participation in this epoch", .share,
                 (
                     "",
                     "althing_consensus_validator_done{$node}"
                         + " / althing_consensus_validator_expected{$node}"
                 )),
             DashboardPanel(
-                "Votes that it missed in 10 minutes", .count,
+                "Missed votes in 10 minutes", .count,
                 ("", "increase(althing_consensus_validator_missed_blocks{$node}[10m])")),
             DashboardPanel(
                 "Views without a block", .perSecond,
@@ -81,17 +81,17 @@ extension DashboardSection {
         panels: [
             DashboardPanel("Peers", .count, ("", "althing_p2p_peers{$node}")),
             DashboardPanel(
-                "Traffic with peers", .bytesPerSecond,
+                "Peer traffic", .bytesPerSecond,
                 ("in", "rate(althing_p2p_peer_receive_bytes_total{$node}[5m])"),
                 ("out", "rate(althing_p2p_peer_send_bytes_total{$node}[5m])")),
-            DashboardPanel("Transactions that wait", .count, ("", "althing_mempool_size{$node}")),
+            DashboardPanel("Mempool transactions", .count, ("", "althing_mempool_size{$node}")),
             DashboardPanel(
-                "Jobs that wait", .count, ("{{queue}}", "althing_node_queue_length{$node}")),
+                "Queued jobs", .count, ("{{queue}}", "althing_node_queue_length{$node}")),
             DashboardPanel(
-                "Requests to the API", .perSecond,
+                "API requests", .perSecond,
                 ("{{status}}", "rate(althing_api_requests_total{$node}[5m])")),
             DashboardPanel(
-                "Clients of the API", .count, ("connections", "althing_api_connections{$node}"),
+                "API clients", .count, ("connections", "althing_api_connections{$node}"),
                 ("streams", "althing_api_streams{$node}")),
         ])
 
@@ -99,13 +99,13 @@ extension DashboardSection {
         title: "Machine",
         panels: [
             DashboardPanel(
-                "Disk that is left", .bytes, ("", "althing_node_disk_free_bytes{$node}")),
-            .durations("Keeping a vote on the disk", "althing_consensus_vote_sync_seconds"),
+                "Free disk space", .bytes, ("", "althing_node_disk_free_bytes{$node}")),
+            .durations("Vote sync time", "althing_consensus_vote_sync_seconds"),
             DashboardPanel("Memory", .bytes, ("", "process_resident_memory_bytes{$node}")),
             DashboardPanel(
-                "Cores at work", .count, ("", "rate(process_cpu_seconds_total{$node}[5m])")),
+                "CPU usage", .count, ("", "rate(process_cpu_seconds_total{$node}[5m])")),
             DashboardPanel(
-                "Clock, ahead of the peers'", .seconds,
+                "Clock offset from peers", .seconds,
                 ("", "althing_p2p_clock_offset_seconds{$node}")),
         ])
 }

@@ -9,7 +9,8 @@ struct MetricNames: ParsableArguments {
 
     func validate() throws {
         guard namespace.wholeMatch(of: /[a-zA-Z_][a-zA-Z0-9_]*/) != nil else {
-            throw ValidationError("--namespace has letters, digits and _, and begins with no digit")
+            throw ValidationError(
+                "--namespace may contain letters, digits and _, and must not start with a digit")
         }
     }
 }
@@ -28,7 +29,7 @@ extension NodeCommand {
 
         func validate() throws {
             guard job.wholeMatch(of: /[a-zA-Z0-9_.:\/-]+/) != nil else {
-                throw ValidationError("--job has letters, digits and _ . : / - alone")
+                throw ValidationError("--job may only contain letters, digits and _ . : / -")
             }
         }
 

@@ -15,13 +15,15 @@ actor AnswerCheck {
     /// Whether the person asked for it: then an answer without a proof is an error.
     private let isDemanded: Bool
     private let checkpoint: Checkpoint?
+    private let witness: Witness?
     private var chain: FollowedChain?
     private var said: Set<String> = []
 
-    init(home: String, isDemanded: Bool, from checkpoint: Checkpoint?) {
+    init(home: String, isDemanded: Bool, from checkpoint: Checkpoint?, witness: Witness? = nil) {
         self.home = home
         self.isDemanded = isDemanded
         self.checkpoint = checkpoint
+        self.witness = witness
     }
 
     /// What stands at a path by the state that the node proves.
@@ -36,29 +38,31 @@ actor AnswerCheck {
         in body: JSON?, to target: String, through node: Client
     ) async throws -> StateAnswers.Answer? {
         guard let proof = body?["proof"], !proof.isNull else {
-            return try giveUp("it gives no proof for \(target)")
+            return try giveUp("it returned no proof for \(target)")
         }
         let reader: ProvenReader
         let block: CheckedBlock
         do {
             let given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
             var chain = try await opened(through: node)
+            let trusted = chain
             block = try await chain.check(try given.block(), through: node)
+            try await witness?.confirm(block, from: trusted, home: home)
             reader = ProvenReader(try chain.state(of: try given.stateRecords(), after: block)) {
-                Console.end(AnswerCheck.missing("its proof for \(target) lacks a part"))
+                Console.end(AnswerCheck.missing("its proof for \(target) is incomplete"))
             }
             self.chain = chain
         } catch let error as LightClientError {
             throw CommandError(
                 "proof.refused",
-                "the proof of \(node.displayedBase) does not hold: \(error.sentence)",
+                "invalid proof from \(node.displayedBase): \(error.sentence)",
                 hint: error.advice, exit: .refused)
         } catch  where !(error is CommandError) {
-            return try giveUp("its proof for \(target) is none that this program knows")
+            return try giveUp("its proof for \(target) has an unsupported format")
         }
         let answers = StateAnswers(over: reader, after: block.header)
         guard let answer = try await answers.answer(to: target) else {
-            return try giveUp("this program cannot tell \(target) from a state")
+            return try giveUp("this binary cannot derive \(target) from the state")
         }
         report(block, hasLists: reader.hasLists)
         return answer
@@ -67,7 +71,7 @@ actor AnswerCheck {
     /// Says of an answer that follows from no state that the node's word is all there is.
     func noteUnproven(_ path: String) {
         guard isDemanded else { return }
-        say("not verified: \(path) is what this node says; the chain's state does not have it")
+        say("not verified: \(path) is not part of the chain state, so the node cannot prove it")
     }
 
     private func opened(through node: Client) async throws -> FollowedChain {
@@ -87,8 +91,9 @@ actor AnswerCheck {
 
     private static func missing(_ reason: String) -> CommandError {
         CommandError(
-            "proof.missing", "the node cannot be checked: \(reason)",
-            hint: "is it of another version? --no-verify takes its word", exit: .refused)
+            "proof.missing", "cannot verify the node's response: \(reason)",
+            hint: "the node may run a different version; --no-verify skips verification",
+            exit: .refused)
     }
 
     // MARK: What the person reads, each once
@@ -106,20 +111,22 @@ actor AnswerCheck {
             }
         Console.note(
             "verified: \(share) of the voting power of \(client.chainID) signed block "
-                + "\(block.header.height), followed from its \(origin)")
+                + "\(block.header.height), traced from its \(origin)")
+        if let witness {
+            Console.note("verified: \(witness.node.displayedBase) has the same block")
+        }
         if client.isForgeable {
             Console.note(
-                "warning: nobody with stake at risk vouches for what was followed, as the last "
-                    + "check is too long ago: former validators could have forged all of it. Begin "
-                    + "anew with --checkpoint and what `althing node status` prints of a node that "
-                    + "you trust.")
+                "warning: the trusting period has expired, so former validators could have forged "
+                    + "this response. Pass a current --checkpoint from `althing node status` "
+                    + "on a trusted node.")
         }
         if hasLists { sayListsMayLack() }
     }
 
     private func sayListsMayLack() {
         guard isDemanded else { return }
-        say("a list has only entries that are proven; that none is missing is the node's word")
+        say("each list entry is verified, but the node could have omitted entries")
     }
 
     private func say(_ line: String) {

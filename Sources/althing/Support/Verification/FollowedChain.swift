@@ -27,7 +27,7 @@ struct FollowedChain {
     ) async throws -> FollowedChain {
         guard let chainID = ChainID(try await node.get(Routes.chain).chainID) else {
             throw CommandError(
-                "node.answer", "the node's chain has no name that can be", exit: .notReached)
+                "node.answer", "the node returned an invalid chain ID", exit: .notReached)
         }
         let folder = NodeHome(home).path + "/light"
         let file = "\(folder)/\(chainID)"
@@ -40,8 +40,8 @@ struct FollowedChain {
         if let kept = FileManager.default.contents(atPath: file) {
             guard let client = try? LightClient(decoding: Array(kept)) else {
                 throw CommandError(
-                    "light.damaged", "\(file) is damaged",
-                    hint: "delete it, and begin with --checkpoint EPOCH:HASH", exit: .storage)
+                    "light.damaged", "\(file) is corrupt",
+                    hint: "delete it, and pass --checkpoint EPOCH:HASH", exit: .storage)
             }
             return FollowedChain(home: home, file: file, client: client)
         }
@@ -63,8 +63,8 @@ struct FollowedChain {
             throw LightClientError.invalidGenesis
         }
         Console.note(
-            "first contact with \(chainID): its genesis is \(genesis.hash.hex), as this node says; "
-                + "compare it with somebody whom you trust")
+            "first connection to \(chainID): the node reports the genesis hash "
+                + "\(genesis.hash.hex); compare it with a trusted source")
         return genesis
     }
 

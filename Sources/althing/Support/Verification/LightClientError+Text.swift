@@ -5,35 +5,36 @@ extension LightClientError {
     /// Why a proof is not taken, for people.
     var sentence: String {
         switch self {
-        case .needsEpochs(let epoch): "it does not show the validators of epoch \(epoch)"
+        case .needsEpochs(let epoch): "the validator set of epoch \(epoch) is missing"
         case .forgottenEpoch(let header):
-            "block \(header.height) is older than what this home follows"
-        case .invalidGenesis: "its genesis is none"
-        case .otherCheckpoint(.none): "the epoch of the checkpoint has not ended there"
-        case .otherCheckpoint(.some): "the epoch of the checkpoint ended with another block there"
-        case .otherChain: "it is of another chain with the same name"
-        case .otherValidators(let epoch): "epoch \(epoch) has other validators than were elected"
-        case .otherEpoch(let header): "block \(header.height) is not the end of its epoch"
-        case .otherParent(let header): "block \(header.height) has another parent"
+            "block \(header.height) is older than the light client's stored epochs"
+        case .invalidGenesis: "its genesis is invalid"
+        case .otherCheckpoint(.none): "the checkpoint's epoch has not ended on that node"
+        case .otherCheckpoint(.some): "the node's history does not match the checkpoint"
+        case .otherChain: "it belongs to a different chain with the same chain ID"
+        case .otherValidators(let epoch):
+            "the validator set of epoch \(epoch) does not match the elected set"
+        case .otherEpoch(let header): "block \(header.height) is not the last block of its epoch"
+        case .otherParent(let header): "block \(header.height) has the wrong parent"
         case .otherFinalization(let header), .notFinal(let header, _):
-            "no quorum of the validators signed block \(header.height)"
-        case .fromFuture(let header): "block \(header.height) is from the future"
-        case .notInState, .repeatedRecord: "the state that was signed says something else"
+            "block \(header.height) is not signed by a quorum"
+        case .fromFuture(let header): "block \(header.height) has a timestamp in the future"
+        case .notInState, .repeatedRecord: "the response does not match the signed state"
         }
     }
 
     /// What the person can do about it.
     var advice: String {
         switch self {
-        case .fromFuture: "is this machine's clock right?"
+        case .fromFuture: "check this machine's clock"
         case .forgottenEpoch, .needsEpochs, .otherCheckpoint:
-            "ask another node, or begin with a newer --checkpoint"
+            "use another node, or pass a newer --checkpoint"
         case .otherChain, .otherValidators:
-            "ask another node; if the network was founded anew, delete its file in the folder "
-                + "`light` of your home, and replace the genesis.json if the home has one"
+            "use another node. If the chain restarted from a new genesis, delete its file from "
+                + "`light` in your home directory, and replace any genesis.json there"
         case .invalidGenesis, .otherEpoch, .otherParent, .otherFinalization, .notFinal, .notInState,
             .repeatedRecord:
-            "do not trust this node; ask another one"
+            "do not trust this node; use another one"
         }
     }
 }

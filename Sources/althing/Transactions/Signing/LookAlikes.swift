@@ -39,9 +39,9 @@ struct LookAlikes {
         known += (recipients ?? []).map { ("an earlier recipient", $0) }
         return paid.filter(isNew).compactMap { new in
             known.first { $0.address.looksLike(new, prefix: chain.prefix) }.map { name, address in
-                "this is the first payment to an address that looks like that of \(name). Thieves "
-                    + "make such addresses: compare every character.\n"
-                    + "  paid now     \(chain.text(new))\n  known        \(chain.text(address))"
+                "this new recipient's address resembles that of \(name). This may be address "
+                    + "poisoning: compare every character.\n  recipient    "
+                    + "\(chain.text(new))\n  known        \(chain.text(address))"
             }
         }
     }

@@ -28,7 +28,12 @@ struct SavedLanes {
     private static func directory(_ home: String?) -> String { Home.path(home) + "/lanes" }
 
     /// Held from choosing a slot until it is recorded.
-    static func lock(home: String?) -> EditLock? { EditLock(directory(home)) }
+    static func lock(home: String?) -> EditLock? {
+        try? FileManager.default.createDirectory(
+            atPath: Home.path(home), withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
+        return EditLock(directory(home))
+    }
 
     /// The slots of files that are neither used nor expired.
     func outstanding(beside live: [LaneJSON], at status: StatusJSON) -> [Slot] {

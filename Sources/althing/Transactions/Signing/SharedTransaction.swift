@@ -48,8 +48,8 @@ struct SharedTransaction {
     func parties(_ client: Client, _ chain: ChainInfo) async throws -> Parties {
         guard genesisHash == chain.genesisHash else {
             throw CommandError(
-                "tx.wrong_chain", "the file is for the chain with the genesis \(genesisHash)",
-                hint: "name a node of that chain with --node", exit: .refused)
+                "tx.wrong_chain", "the file is for the chain with genesis hash \(genesisHash)",
+                hint: "select a node on that chain with --node", exit: .refused)
         }
         return try await Parties(of: transaction, client, chain)
     }
@@ -80,14 +80,14 @@ extension SharedTransaction {
         guard let old = try? SharedTransaction(file: file) else {
             guard sparesOthers, facts?[.size] as? UInt64 != 0 else { return }
             throw CommandError(
-                "file.exists", "\(file) is there already, and is no transaction",
-                hint: "name another file, or remove this one", exit: .refused)
+                "file.exists", "\(file) already exists and is not a transaction file",
+                hint: "choose another file name, or remove the file", exit: .refused)
         }
         let isOther = old.transaction != transaction ?? old.transaction
         guard !old.keys.isEmpty, isOther || !old.keys.allSatisfy(signers.contains) else { return }
         throw CommandError(
-            "file.exists", "\(file) has signatures that others gave, which would be lost",
-            hint: "name another file, or remove this one", exit: .refused)
+            "file.exists", "overwriting \(file) would discard other signers' signatures",
+            hint: "choose another file name, or remove the file", exit: .refused)
     }
 
     /// Reads a file that has to be of this format.
@@ -110,8 +110,8 @@ extension SharedTransaction {
             let letters = String(decoding: bytes.filter { $0 != 0 }, as: UTF8.self)
             guard letters.contains(Self.format) else { return nil }
             throw CommandError(
-                "tx.malformed", "\(name) is cut, or something was added to it on its way",
-                hint: "ask for it again, as an attachment", exit: .usage)
+                "tx.malformed", "\(name) is truncated or has extra content",
+                hint: "ask the sender to resend it as an attachment", exit: .usage)
         }
         func hex(_ json: JSON?) -> [UInt8] {
             json?.text.flatMap { [UInt8](hex: $0.trimmingInvisible.lowercased()) } ?? []
@@ -122,7 +122,7 @@ extension SharedTransaction {
             transaction.newSigners.allSatisfy(\.isWellFormed), let list = json["signatures"]?.items
         else {
             throw CommandError(
-                "tx.malformed", "\(name) is damaged, or does what this program does not know",
+                "tx.malformed", "\(name) is corrupt or contains an unsupported action",
                 hint: "ask for the file again, or install a newer release", exit: .usage)
         }
         self.init(genesisHash: hash, transaction: transaction)
@@ -142,8 +142,8 @@ extension SharedTransaction {
         guard let first = invalid.first else { return }
         throw CommandError(
             "tx.malformed",
-            "\(file) was changed after it was signed, or is damaged: \(first) is not valid",
-            hint: "ask for the file again; the command `tx combine` drops what is not valid",
+            "\(file) is corrupt or was modified after signing: \(first) is not valid",
+            hint: "ask for the file again, or remove invalid signatures with `tx combine`",
             exit: .usage)
     }
 }

@@ -58,11 +58,11 @@ struct SignerView {
             }
             guard options.genesis == nil else {
                 throw CommandError(
-                    "tx.wrong_chain", "the file is for the genesis \(shared.genesisHash)",
-                    hint: "\(file) is another one", exit: .refused)
+                    "tx.wrong_chain", "the file is for genesis hash \(shared.genesisHash)",
+                    hint: "\(file) is a different genesis", exit: .refused)
             }
         }
-        Console.note("amounts are in base units; --genesis FILE would tell the chain's unit")
+        Console.note("amounts are in base units; pass --genesis FILE to show tokens")
         let unknown = ChainDescription(
             chainID: shared.transaction.chainID, genesisHash: shared.genesisHash,
             kind: ChainKind.main.name,
@@ -105,7 +105,7 @@ struct SignerView {
         }
         try await facts(of: shared).forEach(Console.note)
         let outcome = trial.map { names.relabel(printable($0.error ?? $0.code)) }
-        Console.note("  dry run      \(outcome ?? "none, since no node was asked")")
+        Console.note("  dry run      \(outcome ?? "skipped (offline)")")
         for warning in warnings { Console.note("warning: " + warning) }
         try await client?.checkIsUsable(transaction, dryRun: trial?.code)
     }
@@ -122,7 +122,8 @@ struct SignerView {
             guard let found = try? await client?.get(Routes.validator, address),
                 let moniker = found.json["moniker"]?.text
             else { continue }
-            lines.append("  validator    \(printable(address)) calls itself \(printable(moniker))")
+            lines.append(
+                "  validator    \(printable(address)) has the moniker \(printable(moniker))")
         }
         return lines
     }
@@ -131,7 +132,8 @@ struct SignerView {
     func confirm() throws {
         guard client != nil || chain.kind != .main || Console.isInputTerminal else {
             throw CommandError(
-                "confirm.required", "this may be a main chain, and there is no terminal to ask",
+                "confirm.required",
+                "this may be a mainnet transaction, and no terminal is available to confirm it",
                 hint: "add --yes to sign it", exit: .refused)
         }
         try chain.confirm("Sign it?")
@@ -148,7 +150,9 @@ struct SignerView {
             let (span, overflow) = transaction.validUntil.lowered(by: status.height.value).value
                 .multipliedReportingOverflow(by: chain.parameters.blockInterval)
             let isFar = overflow || span > 3_650 * Milliseconds.day
-            end += isFar ? ", for ever" : ", \(WhenText.time(.now.advanced(by: span))) or later"
+            end +=
+                isFar
+                ? ", effectively no expiry" : ", \(WhenText.time(.now.advanced(by: span))) or later"
         }
         let memo = printable(String(decoding: transaction.memo, as: UTF8.self))
         let isCancellation = transaction.actions == [.cancellation(by: transaction.sender)]
@@ -158,7 +162,7 @@ struct SignerView {
             ("lane", "\(transaction.lane), sequence \(transaction.sequence)"),
             ("cancels", isCancellation ? "any other file with this lane and sequence" : nil),
             ("fee payer", transaction.otherPayer.map { names.long(chain.text($0)) }),
-            ("highest fee", chain.text(transaction.maxFee)), ("valid until", end),
+            ("maximum fee", chain.text(transaction.maxFee)), ("valid until", end),
             ("rights", transaction.rightsVersion.map { "version \($0); a key change voids it" }),
             ("memo", memo.isEmpty ? nil : memo),
         ]
@@ -175,10 +179,10 @@ struct SignerView {
             "signed": .array(shared.keys.map { .string($0.text) }),
         ])
         output.show(json, id: file) {
-            guard let missing else { return ["who else must sign, only a node can say"] }
+            guard let missing else { return ["connect to a node to see who else must sign"] }
             return missing.isEmpty ? ["enough keys have signed"] : missing.map { "missing \($0)" }
         }
         guard isComplete == true else { return }
-        output.note(["to send it: " + NextCommand.text(["tx", "submit", file])])
+        output.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
     }
 }

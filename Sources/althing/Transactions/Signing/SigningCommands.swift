@@ -29,8 +29,8 @@ extension TransactionCommand {
             let view = try await SignerView(of: shared, options)
             guard view.parties?.counting([own], for: shared.transaction).isEmpty != true else {
                 throw CommandError(
-                    "tx.wrong_signers", "the key \(key) does not sign for the account",
-                    hint: "`\(NextCommand.text(["tx", "show", file]))` says who is missing")
+                    "tx.wrong_signers", "the key \(key) is not a signer of the account",
+                    hint: "`\(NextCommand.text(["tx", "show", file]))` lists the missing signers")
             }
             try await view.show(shared)
             if !yes { try view.confirm() }
@@ -58,8 +58,9 @@ extension TransactionCommand {
                 guard copy.transaction == all.transaction, copy.genesisHash == all.genesisHash
                 else {
                     throw CommandError(
-                        "tx.different", "\(file) has another transaction than \(files[0])",
-                        hint: "one person builds it, and all sign copies of that file",
+                        "tx.different", "\(file) and \(files[0]) contain different transactions",
+                        hint: "build the transaction once, and have everyone sign a copy of that "
+                            + "file",
                         exit: .refused)
                 }
                 for one in copy.invalid {
@@ -72,7 +73,7 @@ extension TransactionCommand {
             let view = try await SignerView(of: all, options)
             if let counting = view.parties?.counting(all.keys, for: all.transaction) {
                 for key in all.keys where !counting.contains(key) {
-                    Console.note("dropped: \(view.names.long(key)) does not sign for the account")
+                    Console.note("dropped: \(view.names.long(key)) is not a signer of the account")
                 }
                 all.keep(counting)
             }
