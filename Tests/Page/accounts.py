@@ -86,9 +86,9 @@ class World:
     def on(self, device, path, text=""):
         self.browser.open(f"http://{self.hosts[device]}/#{path}", text)
 
-    def follow(self, device, text="The chain tried it"):
+    def follow(self, device, text="Dry run"):
         """Opens on another device the link that the page has now."""
-        self.browser.wait("The account")
+        self.browser.wait("Sender")
         self.on(device, self.browser.run("return location.hash")[1:], text)
 
     def run(self, *words):
@@ -108,21 +108,21 @@ class World:
     def bring(self, device, name, result="Your wallet is ready"):
         """Gives a device a key of the network's keystore; returns its public digits."""
         browser = self.browser
-        self.on(device, "/wallet?new", "I have 24 words already")
-        self.press("I have 24 words already")
-        browser.wait("Open your wallet")
+        self.on(device, "/wallet?new", "Restore a wallet")
+        self.press("Restore a wallet")
+        browser.wait("Restore your wallet")
         self.put("phrase", self.net.run("keys", "export", name, "-q"))
         self.put("name", name)
-        self.press("Open it")
+        self.press("Restore")
         browser.wait(result)
         self.press("Open the wallet")
         browser.wait("Keys in this browser")
         return browser.text("[aria-labelledby=own]").split(f"{name} Ed25519")[1].split("\n")[1]
 
     def act_for(self, device, address, name):
-        self.on(device, f"/keys/use?account={address}", "Its address")
+        self.on(device, f"/keys/use?account={address}", "Account address")
         self.put("0.name", name)
-        self.press("Add it to the wallet")
+        self.press("Add account")
         self.browser.wait("Your wallet")
 
     def press(self, name):
@@ -143,19 +143,19 @@ class World:
     def save(self):
         file = self.folder / "saved/transaction.json"
         file.unlink(missing_ok=True)
-        self.press("Save the file")
+        self.press("Download file")
         until(lambda: file.exists() and file.read_text().endswith("}"), lambda: "no file is saved")
         return file
 
     def send(self):
         self.browser.wait("Enough keys have signed")
-        self.press("Send it")
-        self.browser.wait("It is done")
+        self.press("Submit")
+        self.browser.wait("Transaction executed")
         self.browser.check()
 
     def check_proven(self):
         """What an honest node says of keys has no mark."""
-        self.browser.wait("validators signed block", "footer")
+        self.browser.wait("Verified against block", "footer")
         until(lambda: not self.browser.run("return document.querySelector('.unsure')"),
               lambda: self.browser.text("body"))
         assert not self.browser.text("#notice")
@@ -181,34 +181,34 @@ def found_group(world):
     bob = world.bring("friend", "bob")
     world.run("send", "dave", "1alt", "--from", "carol")
     world.bring("laptop", "alice")
-    world.press("Make a group")
-    browser.wait("An account of several people")
-    for slip, mistake in ("alice", "twice"), ("nobody", "knows no such key"):
+    world.press("Create a multisig")
+    browser.wait("A shared account")
+    for slip, mistake in ("alice", "twice"), ("nobody", "Unknown key"):
         world.put("0.keys.1.key", slip)
-        world.press("Review it")
+        world.press("Review")
         browser.wait_for_mistake(mistake)
     world.put("0.keys.1.key", bob)
     world.put("0.keys.2.key", "carol")
     world.look("group")
-    world.press("Review it")
-    browser.wait("It takes 2 of these 3 keys")
+    world.press("Review")
+    browser.wait("Requires 2 of 3 signatures")
     browser.wait("Storage fee")
     world.press("Back to the form")
-    browser.wait("An account of several people")
-    world.press("Review it")
-    browser.wait("It takes 2 of these 3 keys")
-    world.press("Sign, then ask the others")
-    browser.wait("Give the file or the link")
+    browser.wait("A shared account")
+    world.press("Review")
+    browser.wait("Requires 2 of 3 signatures")
+    world.press("Sign and share")
+    browser.wait("Share the file or link")
     world.follow("friend", "Your signature is missing")
     browser.wait("Storage fee")
     world.press("Sign")
     world.send()
-    world.press("Add the group to the wallet")
-    browser.wait("Act for an account")
+    world.press("Add the multisig to your wallet")
+    browser.wait("Add an existing account")
     group = browser.run("return location.hash").split("=")[1]
     world.run("send", group, "5000alt", "--from", "alice")
     world.act_for("laptop", group, "club")
-    browser.wait("It takes 2 of these 3 keys")
+    browser.wait("Requires 2 of 3 signatures")
     return group
 
 
@@ -216,8 +216,8 @@ def stake_together(world, group):
     """What a wallet cannot sign alone gets a lane of its own, and a week."""
     browser = world.browser
     validator = ask(world.net.node, "validators")["items"][0]["operator"]
-    world.on("laptop", f"/do/delegate?validator={validator}&amount=2000", "You stake 2,000 ALT")
-    world.press("Sign, then ask the others")
+    world.on("laptop", f"/do/delegate?validator={validator}&amount=2000", "Stake 2,000 ALT")
+    world.press("Sign and share")
     browser.wait("Stakes\n2,000 ALT with")
     world.follow("friend", "Your signature is missing")
     assert browser.text().count("has signed") == 1, browser.text()
@@ -243,8 +243,8 @@ def vote_together(world, group):
     browser = world.browser
 
     def agree(text):
-        browser.wait("You sign as")
-        world.press("Sign, then ask the others")
+        browser.wait("Signing account")
+        world.press("Sign and share")
         world.follow("friend", text)
         world.press("Sign")
         world.send()
@@ -254,7 +254,7 @@ def vote_together(world, group):
     world.on("laptop", "/propose/param?name=gov.spendSmallDelay", "Change a parameter")
     world.put("0.value", "7h")
     world.put("title", "Wait less")
-    world.press("Review my proposal")
+    world.press("Review proposal")
     agree("“Wait less”, with a deposit of")
     world.on("laptop", "/do/vote?id=1&answer=abstain")
     agree("Abstain on proposal 1")
@@ -268,9 +268,9 @@ def pay_together(world, group):
     net.run("tx", "build", "send", "dave", "5alt", "--from", group, "--key", "carol",
             "--save", built, "-y")
     world.on("laptop", "/sign", "Open a transaction")
-    world.upload(net.home / "validator1/genesis.json", "Open it")
-    browser.wait("It has another format")
-    world.upload(built, "Open it")
+    world.upload(net.home / "validator1/genesis.json", "Open file")
+    browser.wait("not an Althing transaction file")
+    world.upload(built, "Open file")
     browser.wait(f"5 ALT to dave {world.address('dave')}")
     browser.wait("if that comes first")
     world.press("Sign")
@@ -290,8 +290,8 @@ def refuse_files(world, content):
     open_with("carol Ed25519 key is not valid", signatures=[genuine[:-4] + "0000"])
     world.browser.wait("has already been executed")
     assert "has signed" not in world.browser.text()
-    open_with("does not sign it", transaction=content["transaction"] + "00")
-    assert "The account" not in world.browser.text()
+    open_with("Cannot read or sign", transaction=content["transaction"] + "00")
+    assert "Sender" not in world.browser.text()
     open_with("It is for another chain", genesisHash="00" * 32)
     world.browser.check()
 
@@ -313,28 +313,28 @@ def attach_files(world):
 
     draft("friend", 1_200_000)
     world.on("friend", "/propose/text", "Attach this file again")
-    world.press("Review my proposal")
+    world.press("Review proposal")
     browser.wait("was lost when this tab reloaded")
     choose(file, "1,200,000 bytes")
     world.look("attach")
-    world.press("Review my proposal")
+    world.press("Review proposal")
     sign(browser, "The attachments are uploaded")
-    assert "can object" not in browser.text() and "timelock" not in browser.text()
+    assert "Voting period" in browser.text() and "timelock" not in browser.text()
     world.look("attached")
     world.on("friend", "/proposals/2", "1200000 bytes, complete")
     assert ask(world.net.node, "gov/proposals/2")["deposit"]["missing"] == "0"
-    world.press("Withdraw my proposal")
-    sign(browser, "It is withdrawn")
+    world.press("Withdraw proposal")
+    sign(browser, "Proposal withdrawn")
 
     draft("laptop", 100)
-    world.press("Review my proposal")
-    world.press("Sign, then ask the others")
+    world.press("Review proposal")
+    world.press("Sign and share")
     world.follow("friend", file.name)
     world.press("Sign")
     world.send()
     world.press("Upload them on the proposal’s page")
-    browser.wait("Upload missing documents")
-    choose(world.net.home / "validator1/genesis.json", "is not a document of this proposal")
+    browser.wait("Upload missing attachments")
+    choose(world.net.home / "validator1/genesis.json", "is not an attachment of this proposal")
     world.look("upload")
     choose(file, "100 bytes, complete")
 
@@ -348,17 +348,17 @@ def exhaust_lanes(world, group):
     assert not error, error
     world.on("laptop", payment, "This file reuses a lane")
     world.look("reused")
-    world.press("Sign, then ask the others")
-    browser.wait("Give the file or the link")
+    world.press("Sign and share")
+    browser.wait("Share the file or link")
     link = browser.run("return location.hash")[1:]
     world.on("laptop", payment, "all 64 lanes of this account are in use")
-    assert "Sign, then" not in browser.text()
+    assert "Sign and" not in browser.text()
     world.look("exhausted")
     world.on("friend", link, "Your signature is missing")
     world.press("Sign")
     world.send()
     world.on("laptop", link, "has already been executed")
-    world.on("laptop", payment, "Sign, then ask the others")
+    world.on("laptop", payment, "Sign and share")
 
 
 def outlive_files(world):
@@ -371,7 +371,7 @@ def outlive_files(world):
         else:
             world.net.run("devnet", "warp", "11m")
         world.on("laptop", "/sign", "Open a transaction")
-        world.upload(file, "Open it")
+        world.upload(file, "Open file")
         world.browser.wait(status, "#result")
         assert not world.browser.text("main button")
         world.look(status.lower())
@@ -391,15 +391,15 @@ def restore_rotated_key(world):
     world.press("Review these accounts")
     browser.wait("All its signer keys are in this browser")
     world.press("Add to wallet")
-    browser.wait("Act for an account")
+    browser.wait("Add an existing account")
     world.put("0.name", "rotated")
-    world.press("Add it to the wallet")
+    world.press("Add account")
     browser.wait("Your wallet")
     assert account in browser.text() and "Review these accounts" not in browser.text()
     browser.go(f"#/do/send?to={world.address('dave')}&amount=70", "The fee is set aside first")
-    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
-    sign(browser, "It has arrived")
-    world.on("friend", "/discover", "It takes 2 of these 3 keys")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")
+    sign(browser, "Transfer complete")
+    world.on("friend", "/discover", "Requires 2 of 3 signatures")
     assert browser.text().count("not in this browser") == 2, browser.text()
 
 
@@ -412,20 +412,20 @@ def vote_by_phone(world):
     world.run("stake", "delegate", validator, "100alt", "--from", "holder")
     net.run("devnet", "warp", "1h")
     world.bring("laptop", "holder")
-    browser.wait("Add a second key or name guardians")
+    browser.wait("Add a second key or set guardians")
     world.act_for("phone", holder, "mine")
-    browser.wait("This browser has none of its keys")
+    browser.wait("This browser has no key for this account")
     world.press("Grant a session key")
-    browser.wait("A passkey works on localhost alone")
-    world.press("Make a passkey here")
+    browser.wait("A passkey works only on localhost")
+    world.press("Create a passkey")
     until(lambda: browser.run("return document.getElementById('0.key').value"), browser.text)
     browser.focus("pay", "input")
     browser.type(Keys.SPACE)
     world.put("0.daily.0.amount", "5")
     world.look("grant")
-    world.press("Review it")
+    world.press("Review")
     browser.wait("May vote and pay until")
-    world.press("Ask those who sign")
+    world.press("Request signatures")
     world.follow("laptop", "Up to 5 ALT a day, fees included")
     browser.wait("Rights version\n0")
     world.press("Sign")
@@ -433,13 +433,13 @@ def vote_by_phone(world):
 
     proposal = world.run("gov", "propose", "param", "gov.spendSmallDelay=8h", "--from", "alice")
     world.on("phone", f"/do/vote?id={proposal}&answer=no", "With a session key")
-    sign(browser, "Your vote counts")
+    sign(browser, "Vote recorded")
     assert ask(net.node, f"gov/proposals/{proposal}/votes/{holder}")["ballot"]["weights"]["no"]
     dave = world.address("dave")
     world.on("phone", f"/do/send?to={dave}&amount=3", "With a session key")
-    sign(browser, "It has arrived")
+    sign(browser, "Transfer complete")
     world.on("phone", f"/do/send?to={dave}&amount=3", "account.daily_limit")
-    world.on("phone", f"/do/delegate?validator={validator}&amount=1", "Ask those who sign")
+    world.on("phone", f"/do/delegate?validator={validator}&amount=1", "Request signatures")
     world.on("phone", "/wallet", " left today")
     assert "; 1.99" in browser.text(), browser.text()
     world.check_proven()
@@ -474,42 +474,42 @@ def meet_liar(world, address, text, change):
 def revoke_and_add_passkey(world, owner):
     """The session ends at once. Then a passkey becomes the second of two keys that must sign."""
     browser = world.browser
-    meet_liar(world, owner, "rest of the day",
+    meet_liar(world, owner, "remaining daily limit",
               lambda answer: answer["sessions"][0]["daily"][0].update(left="5000000"))
     world.on("laptop", "/wallet", "Session key")
     world.press("Revoke")
-    sign(browser, "It is revoked")
-    world.on("phone", "/wallet", "This browser has none of its keys")
+    sign(browser, "Session key revoked")
+    world.on("phone", "/wallet", "This browser has no key for this account")
 
-    world.on("laptop", "/keys/change", "Make a passkey here")
-    world.press("Make a passkey here")
+    world.on("laptop", "/keys/change", "Create a passkey")
+    world.press("Create a passkey")
     until(lambda: browser.run("return document.getElementById('0.keys.1.key')"), browser.text)
     world.put("0.keys.0.key", "")
-    world.press("Review it")
-    browser.wait_for_mistake("It needs a key that is no passkey")
+    world.press("Review")
+    browser.wait_for_mistake("one key that is not a passkey")
     world.put("0.keys.0.key", "holder")
     world.put("0.threshold", "3")
-    world.press("Review it")
-    browser.wait_for_mistake("All keys together weigh less")
+    world.press("Review")
+    browser.wait_for_mistake("exceeds the total weight")
     world.put("0.threshold", "1")
-    world.press("Review it")
+    world.press("Review")
     browser.wait(" Passkey, in this browser")
-    sign(browser, "It is settled")
+    sign(browser, "Account updated")
     assert [key["kind"] for key in world.account(owner)["authority"]["keys"]] == ["ed25519", "passkey"]
     meet_liar(world, owner, "keys", lambda answer: answer["authority"].update(threshold=2))
     meet_liar(world, owner, "rights version", lambda answer: answer.update(rightsVersion=9))
     # A browser that has lost its data, or another one with the same passkeys, finds it again.
-    world.on("phone", f"/keys/use?account={owner}", "Act for an account")
+    world.on("phone", f"/keys/use?account={owner}", "Add an existing account")
     browser.driver.execute_cdp_cmd("WebAuthn.removeCredential", {**world.device, "credentialId": min(
         browser.driver.execute_cdp_cmd("WebAuthn.getCredentials", world.device)["credentials"],
         key=lambda each: -each["signCount"])["credentialId"]})
-    world.press("Add it with its passkey")
+    world.press("Add with a passkey")
     browser.wait(" Passkey, in this browser", "[aria-labelledby=keys]")
-    browser.go(f"#/do/send?to={world.address('dave')}&amount=9", "You send 9 ALT")
-    sign(browser, "It has arrived")
-    browser.open(f"{world.net.page}/#/keys/use?account={owner}", "Act for an account")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=9", "Send 9 ALT")
+    sign(browser, "Transfer complete")
+    browser.open(f"{world.net.page}/#/keys/use?account={owner}", "Add an existing account")
     world.put("0.name", "mine")
-    world.press("Add it to the wallet")
+    world.press("Add account")
     browser.wait("Your wallet")
     browser.go("#/keys/grant", "Passkeys do not work at an IP address")
 
@@ -519,27 +519,27 @@ def name_guardians(world):
     owner = world.new_key("owner")
     world.run("send", owner, "500alt", "--from", "alice")
     world.bring("laptop", "owner")
-    world.press("name guardians")
-    browser.wait("How many must agree")
+    world.press("set guardians")
+    browser.wait("Required approvals")
     for place, name in enumerate(("bob", "carol", "dave")):
         world.put(f"0.accounts.{place}.who", name)
     world.put("0.delay", "1d")
     world.look("guardians")
-    world.press("Review it")
-    browser.wait("2 of them can give it new keys, after 1 day")
-    sign(browser, "It is settled")
+    world.press("Review")
+    browser.wait("2 guardians can replace the keys after a delay of 1 day")
+    sign(browser, "Account updated")
     return owner
 
 
 def recover(world, owner, key):
     """Bob votes on the page, carol in a terminal."""
     browser = world.browser
-    world.on("friend", f"/keys/recover?account={owner}", "As its guardian")
+    world.on("friend", f"/keys/recover?account={owner}", "As a guardian")
     world.put("0.keys.0.key", key)
-    world.press("Review it")
-    browser.wait("compare them by voice")
-    sign(browser, "Your vote counts")
-    world.on("friend", "/wallet", "Guardians vote on new keys")
+    world.press("Review")
+    browser.wait("Call the owner to confirm them")
+    sign(browser, "Vote recorded")
+    world.on("friend", "/wallet", "Guardians are voting on new keys")
     browser.go(f"#/accounts/{owner}", "Once they agree, you can stop it")
     world.check_proven()
     world.run("account", "recover", owner, "--keys", key, "--from", "carol")
@@ -554,12 +554,12 @@ def stop_thief(world, owner):
     meet_liar(world, owner, "change", lambda answer: answer.update(change=None))
     meet_liar(world, owner, "change", lambda answer: answer["change"].update(atMs=2**42))
     meet_liar(world, owner, "guardians", lambda answer: answer["guardians"].update(needed=3))
-    world.on("laptop", "/wallet", "call the guardians at once. Bonded stake is safe until")
+    world.on("laptop", "/wallet", "call your guardians now. Bonded stake is safe until")
     assert browser.text().startswith("owner changes its keys or guardians on"), browser.text()
     world.check_proven()
     world.look("planned")
-    world.press("Stop it")
-    sign(browser, "It is stopped")
+    world.press("Stop this change")
+    sign(browser, "Change stopped")
     assert world.account(owner)["change"] is None
     world.run("send", thief, "all", "--from", "owner")
 
@@ -567,20 +567,20 @@ def stop_thief(world, owner):
     fresh = world.bring("laptop", "fresh")
     recover(world, owner, fresh)
     meet_liar(world, owner, "recovery", lambda answer: answer["recovery"].update(stopped=True))
-    world.on("laptop", "/wallet", "Its guardians give owner new keys on")
+    world.on("laptop", "/wallet", "Guardians will give owner new keys on")
     world.look("agreed")
-    world.press("Take these keys now")
+    world.press("Accept these keys now")
     browser.wait("fee.cannot_pay")
-    browser.fill("Who pays", "f")
-    browser.wait("It works now")
-    sign(browser, "The keys are changed")
+    browser.fill("Fee payer", "f")
+    browser.wait("The dry run succeeded")
+    sign(browser, "Keys changed")
     assert world.account(owner)["authority"]["publicKey"] == fresh
     world.act_for("laptop", owner, "owner")
     browser.wait(f"owner sent {thief[:13]}", "[aria-labelledby=before]")
     world.look("recovered")
     world.run("send", owner, "5alt", "--from", "alice")
-    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
-    sign(browser, "It has arrived")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")
+    sign(browser, "Transfer complete")
 
 
 def lose_everything(world, owner):
@@ -599,17 +599,17 @@ def lose_everything(world, owner):
     world.net.run("devnet", "warp", "1h")
     until(lambda: world.account(owner)["authority"]["publicKey"] == last,
           lambda: f"The recovery does not count: {world.account(owner)}")
-    world.on("phone", f"/accounts/{owner}", "Act for it")
+    world.on("phone", f"/accounts/{owner}", "Add to wallet")
     world.act_for("phone", owner, "back")
-    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "You send 1 ALT")
-    sign(browser, "It has arrived")
+    browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")
+    sign(browser, "Transfer complete")
 
 
 def keep_book(world):
     """A name stands for an address, and one that only looks like it is pointed out once."""
     browser = world.browser
     landlord = world.new_key("landlord")
-    world.on("friend", "/book", "Your address book")
+    world.on("friend", "/book", "Address book")
     world.put("0.address", landlord)
     world.put("0.name", "alice")
     world.press("Save")
@@ -618,18 +618,19 @@ def keep_book(world):
     world.press("Save")
     browser.wait(landlord)
     world.look("book")
-    browser.go("#/send", "Out of")
+    browser.go("#/send", "Asset")
     world.put("to", "rent")
     world.put("amount", "2")
-    world.press("Review it")
+    world.press("Review")
     browser.wait(f"rent {landlord}")
-    assert "Look twice" not in browser.text()
+    assert "Similar address" not in browser.text()
     alike = browser.driver.execute_async_script(LOOKALIKE, landlord)
-    world.on("friend", f"/do/send?to={alike}&amount=2", f"Compare every letter with:\n\nrent {landlord}")
+    world.on("friend", f"/do/send?to={alike}&amount=2", f"Compare every character with:\n\nrent {landlord}")
+    browser.wait("Similar address")
     world.look("alike")
-    sign(browser, "It has arrived")
-    world.on("friend", f"/do/send?to={alike}&amount=2", "You sign as")
-    assert "Look twice" not in browser.text()
+    sign(browser, "Transfer complete")
+    world.on("friend", f"/do/send?to={alike}&amount=2", "Signing account")
+    assert "Similar address" not in browser.text()
     # Now that one is known too, though it has no name.
     world.on("friend", f"/do/send?to={landlord}&amount=2", alike)
 

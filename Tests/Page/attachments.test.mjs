@@ -29,7 +29,7 @@ test('a file that was lost in a reload must be attached again', async () => {
 test('only files with the proposed content are uploaded', async (context) => {
   const { mock } = context.mock.method(globalThis, 'fetch', async () => Response.json({}));
   const proposed = await attach([], [file('a')]);
-  await assert.rejects(uploadMatching(proposed, [new File(['x'], 'a')]), /not a document/);
+  await assert.rejects(uploadMatching(proposed, [new File(['x'], 'a')]), /not an attachment/);
   assert.equal(mock.callCount(), 0);
   await uploadMatching(proposed, [file('renamed')]);
   assert.deepEqual([...mock.calls[0].arguments[1].body], [1, 0, 0]);

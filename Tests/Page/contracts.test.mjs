@@ -16,9 +16,9 @@ test('an event shows its described fields as text', () => {
   ];
   assert.equal(
     emitted(fields),
-    'C reported “sold” (price: 18446744073709551615, true, name: "Þing\\"&lt;b&gt;��")',
+    'C emitted “sold” (price: 18446744073709551615, true, name: "Þing\\"&lt;b&gt;��")',
   );
-  for (const none of [undefined, null, []]) assert.equal(emitted(none), 'C reported “sold”');
+  for (const none of [undefined, null, []]) assert.equal(emitted(none), 'C emitted “sold”');
 });
 
 test('a text argument is decoded as UTF-8 unless that would hide bytes', () => {

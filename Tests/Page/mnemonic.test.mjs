@@ -34,7 +34,7 @@ test('a wrong word is told', async () => {
   const words = vectors.tests.at(-1).mnemonic.split(' ');
   assert.match(await complaint(words.slice(1)), /24 words/);
   assert.match(await complaint(['abandonn', ...words.slice(1)]), /Word 1, “abandonn”/);
-  assert.match(await complaint([words[1], words[0], ...words.slice(2)]), /do not fit together/);
+  assert.match(await complaint([words[1], words[0], ...words.slice(2)]), /phrase is invalid/);
 });
 
 test('accounts of the same words differ', async () => {

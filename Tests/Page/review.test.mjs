@@ -102,7 +102,7 @@ for (const [line, vector] of [...vectors.trim().split('\n'), extra].entries()) {
       const page = { state: {}, query: new Map([['file', toBase64(utf8(fileOf(bytes)))]]) };
       page.data = await sign.load(page);
       assert.equal(page.state.transaction, undefined);
-      assert.match(mainText(sign.view(page)), /does not sign it/);
+      assert.match(mainText(sign.view(page)), /Cannot read or sign/);
     });
     continue;
   }
@@ -177,6 +177,6 @@ test('user text cannot close its quotation marks or reorder its surroundings', (
 
 test('a queued file says what it waits for, and can still collect signatures', () => {
   const text = (state) => mainText(signingPage(envelope, { state }));
-  assert.match(text('queued'), /Queued.*must be submitted first.*Copy the link/);
-  assert.doesNotMatch(text('expired'), /Copy the link/);
+  assert.match(text('queued'), /Queued.*must be submitted first.*Copy link/);
+  assert.doesNotMatch(text('expired'), /Copy link/);
 });

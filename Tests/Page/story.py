@@ -21,6 +21,7 @@ import urllib.request
 
 from selenium.webdriver.common.keys import Keys
 
+import governance
 from browser import Browser, until
 from proxy import Proxy
 
@@ -93,7 +94,7 @@ class Devnet:
 
 def sign(browser, result):
     """The review says what will happen; the key signs, and the chain does it."""
-    browser.wait("You sign as")
+    browser.wait("Signing account")
     browser.press("Sign and send")
     browser.wait(result)
     browser.check()
@@ -104,26 +105,26 @@ def sign(browser, result):
 
 def make_wallet(browser, net):
     browser.open(net.page, "Open votes")
-    browser.wait("enough validators signed", "footer")
+    browser.wait("signed by a validator quorum", "footer")
     assert "of 4 validators" not in browser.text("body")
     errors = browser.driver.execute_cdp_cmd("Page.getInstallabilityErrors", {})
     assert not errors["installabilityErrors"], errors
     # As in Firefox, while its question stands unanswered.
     browser.run("navigator.storage.persist = () => new Promise(() => {})")
     browser.press("Wallet")
-    browser.wait("Make a new wallet")
-    browser.press("Make a new wallet")
-    browser.wait("Write down these 24 words")
+    browser.wait("Create a wallet")
+    browser.press("Create a wallet")
+    browser.wait("Write down your recovery phrase")
     words = browser.run("return [...document.querySelectorAll('.words li')].map((e) => e.innerText)")
     assert len(words) == 24, words
-    browser.press("I wrote them down")
-    browser.wait("Compare three of them")
+    browser.press("I wrote it down")
+    browser.wait("Confirm your recovery phrase")
     asked = browser.run("return [...document.querySelectorAll('[name^=word]')].map((e) => e.name)")
     assert len(asked) == 3, asked
     for name in asked:
         place = int(name.removeprefix("word"))
         browser.fill(f"Word {place + 1}", words[place])
-    browser.press("Compare")
+    browser.press("Confirm")
     browser.wait("Your wallet is ready")
     address = browser.text("p.code")
     # The same words are the same account in the program.
@@ -131,7 +132,7 @@ def make_wallet(browser, net):
     net.run("keys", "import", "paper", "--unencrypted", *other, stdin=" ".join(words) + "\n")
     assert address in net.run("keys", "show", "paper", *other), "The words lead elsewhere"
     browser.press("Open the wallet")
-    browser.wait("Nobody has used it yet")
+    browser.wait("This account has never been used")
     return address
 
 
@@ -139,35 +140,35 @@ def stake(browser, net):
     for _ in range(5):
         browser.open(f"{net.page}/#/devnet", "Get 1,000 ALT")
         browser.press("Get 1,000 ALT")
-        browser.wait("They are in your wallet")
+        browser.wait("Tokens sent to your wallet")
     browser.go("#/wallet", "5,000 ALT")
-    browser.wait("validators signed block", "footer")
+    browser.wait("Verified against block", "footer")
     browser.press("Validators")
-    browser.wait("What follows")
+    browser.wait("Staking timeline")
     browser.wait(WARM_UP)
-    browser.fill("How much", "2,000")
-    browser.press("Review my stake")
+    browser.fill("Amount", "2,000")
+    browser.press("Review stake")
     browser.wait_for_mistake("is ambiguous. Write 2000 if")
-    browser.replace("How much", "2000,00")
-    browser.press("Review my stake")
-    browser.wait("You stake 2,000 ALT")
+    browser.replace("Amount", "2000,00")
+    browser.press("Review stake")
+    browser.wait("Stake 2,000 ALT")
     browser.wait(WARM_UP)
-    sign(browser, "Your stake is there")
+    sign(browser, "Stake delegated")
     browser.press("Open the wallet")
     # The shares may be worth a base unit less, which the summary must not round down to 1,999.
     browser.wait("Staked\n2,000 ALT")
 
 
 def name_representative(browser):
-    browser.press("Choose who votes on: Money")
-    browser.wait("stays silent unless you vote")
-    browser.fill("Who", "bob")
-    browser.press("Review it")
-    browser.wait("You choose who votes for you")
+    browser.press("Delegate votes on Treasury")
+    browser.wait("counts only when you vote")
+    browser.fill("Representative 1", "bob")
+    browser.press("Review")
+    browser.wait("Delegate your votes")
     browser.wait(WARM_UP)
-    sign(browser, "It is settled")
+    sign(browser, "Representatives updated")
     browser.press("Open the wallet")
-    browser.wait("bob with 100% of it")
+    browser.wait("bob (100%)")
 
 
 def warm_up(browser, net):
@@ -177,10 +178,10 @@ def warm_up(browser, net):
         browser.open(f"{net.page}/#/proposals/{proposal}")
         for text in texts:
             browser.wait(text)
-        assert "If the deposit is not there" not in browser.text(), browser.text()
+        assert "If the deposit is incomplete" not in browser.text(), browser.text()
         net.run("gov", "cancel", proposal, "--from", "alice", "-y")
 
-    check_proposal("staking.minDelegation=3alt", "Your vote weighs\n\nNothing", WARM_UP)
+    check_proposal("staking.minDelegation=3alt", "Your voting power\n\nNone", WARM_UP)
     check_proposal("gov.spendSmallDelay=1d", "cannot open before about", "The deposit is complete",
                    "Come back when the vote opens")
     browser.check()
@@ -196,10 +197,10 @@ def decide(browser, net, name, value, period, timelock):
     browser.go(f"#/propose/param?name={name}", "Change a parameter")
     browser.fill("New value", value)
     browser.fill("Title", f"Use {value}")
-    browser.press("Review my proposal")
-    browser.wait("You propose")
+    browser.press("Review proposal")
+    browser.wait("Submit proposal")
     browser.wait("Yes also needs")
-    sign(browser, "Your proposal is there")
+    sign(browser, "Proposal submitted")
     browser.press("See all proposals")
     browser.wait("Stakers vote")
     browser.wait(f"Use {value}")
@@ -212,18 +213,18 @@ def decide(browser, net, name, value, period, timelock):
     browser.focus("Yes", "input")
     browser.type(Keys.SPACE)
     browser.wait("With your Yes vote, it would")
-    browser.press("Review my vote")
-    browser.wait("You vote yes")
-    sign(browser, "Your vote counts")
+    browser.press("Review vote")
+    browser.wait("Vote Yes")
+    sign(browser, "Vote recorded")
     proposal = browser.run("return location.hash").split("id=")[1].split("&")[0]
     net.run("gov", "vote", proposal, "yes", "--from", "@validators", "-y")
     browser.press("See the proposal")
     browser.wait("Currently passing")
     net.run("devnet", "warp", period)
-    browser.wait("It happens in")
+    browser.wait("Executes in")
     assert net.run("query", "params", name, "-q") == before
     net.run("devnet", "warp", timelock)
-    browser.wait("It happened, exactly as it was voted on")
+    browser.wait("The proposal passed and was executed")
     assert net.run("query", "params", name, "-q") == value
     browser.check()
 
@@ -237,46 +238,46 @@ def read_document(browser, net, folder):
     browser.driver.execute_cdp_cmd(
         "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(folder / "saved")})
     browser.go(f"#/proposals/{proposal}", "600000 bytes, complete")
-    browser.press("Save")
+    browser.press("Download")
     saved = folder / "saved/budget.csv"
     until(lambda: saved.exists() and saved.read_bytes() == file.read_bytes(),
           lambda: f"the document is not saved:\n{browser.text()}")
     root = ask(net.node, f"gov/proposals/{proposal}")["documents"][0]["root"]
     net.run("documents", "drop", root, "--home", net.home / "validator1")
     browser.go(f"#/do/vote?id={proposal}&answer=yes", "budget.csv: refused here")
-    sign(browser, "Your vote counts")
+    sign(browser, "Vote recorded")
     net.run("gov", "cancel", proposal, "--from", "alice", "-y")
 
 
 def trade(browser, net):
     """A token is made, sent, and bought from a pool."""
-    browser.open(f"{net.page}/#/token", "Make a token")
+    browser.open(f"{net.page}/#/token", "Create a token")
     for name, text in ("Name", "Gold"), ("Symbol", "gold"), ("Supply", "1000"):
         browser.fill(name, text)
-    browser.press("Review it")
+    browser.press("Review")
     browser.wait("Storage deposit\n0.0296 ALT")
-    sign(browser, "Your token is there")
+    sign(browser, "Token created")
     browser.open(f"{net.page}/#/send", "1,000 GOLD-1")
-    for name, text in ("To", "alice"), ("Out of", Keys.END), ("How much", "500"):
+    for name, text in ("To", "alice"), ("Asset", Keys.END), ("Amount", "500"):
         browser.fill(name, text)
-    browser.press("Review it")
-    browser.wait("You send 500 GOLD-1")
+    browser.press("Review")
+    browser.wait("Send 500 GOLD-1")
     browser.wait("Storage deposit\n0.004 ALT")
     assert browser.text().count("0.004 ALT") == 1, browser.text()
-    sign(browser, "It has arrived")
+    sign(browser, "Transfer complete")
     alice = ("--from", "alice", "-y", "-q")
     pool = net.run("contract", "deploy", "pool", "gold-1", "native", *alice)
     net.run("contract", "call", pool, "add", 0, "--pay", "500gold-1", "--pay", "500alt", *alice)
-    browser.open(f"{net.page}/#/contracts/{pool}", "Use it")
+    browser.open(f"{net.page}/#/contracts/{pool}", "Call a method")
     browser.fill("Least", "9.5 GOLD-1")
-    browser.press("One more")
+    browser.press("Add row")
     browser.fill("Amount", "10")
-    browser.press("Only ask")
+    browser.press("Query")
     browser.wait("9775084")
-    browser.press("Review the call")
+    browser.press("Review call")
     browser.wait("9500000\n\nYou typed “9.5 GOLD-1”.")
     browser.wait("sent wallet 9.775084 GOLD-1")
-    sign(browser, "The call is done")
+    sign(browser, "Call executed")
     return pool
 
 
@@ -299,7 +300,7 @@ def read_chart(browser, net, pool):
     assert re.sub(r"[\d.]+", "", path) == "M,HVHVHVH", path
     for drawn, right in zip(re.findall(r"[\d.]+", path), steps):
         assert abs(float(drawn) - right) < 0.001, f"{path} has not the steps {steps}"
-    browser.go(f"#/accounts/{pool}", "reported “reserves” (")
+    browser.go(f"#/accounts/{pool}", "emitted “reserves” (")
     browser.wait(f": {gold}, ")
     browser.check()
 
@@ -307,25 +308,25 @@ def read_chart(browser, net, pool):
 def type_arguments(browser, net, pool):
     """Numbers and assets are typed as in a terminal, and the review has what is signed."""
     def choose(contract, method):
-        browser.open(f"{net.page}/#/contracts/{contract}", "Use it")
+        browser.open(f"{net.page}/#/contracts/{contract}", "Call a method")
         # One letter: after a pause a list would take the next one for a new beginning.
         browser.fill("Method", method[0])
 
     choose(pool, "terms")
-    browser.press("Only ask")
+    browser.press("Query")
     browser.wait("x\nGOLD-1")
     browser.wait("y\nALT")
 
     choose(pool, "quote")
     browser.fill("Asset", "native")
     for slip, mistake in (("1.5", "Use a whole number"), ("0.0000001alt", "at most 6 decimal"),
-                          ("10.0", "does not fit"), ("+1h2h", "not a valid number"),
-                          ("2027-02-31", "does not fit"), (str(2**64), "too large")):
+                          ("10.0", "Invalid value"), ("+1h2h", "not a valid number"),
+                          ("2027-02-31", "Invalid value"), (str(2**64), "too large")):
         browser.replace("Amount (u64)", slip)
-        browser.press("Review the call")
+        browser.press("Review call")
         browser.wait_for_mistake(mistake)
     browser.replace("Amount (u64)", "10alt")
-    browser.press("Review the call")
+    browser.press("Review call")
     browser.wait("“asset”\n0\n\nYou typed “native”.")
     browser.wait("“amount”\n10000000\n\nYou typed “10alt”.")
 
@@ -333,7 +334,7 @@ def type_arguments(browser, net, pool):
         choose(pool, "quote")
         browser.fill("Asset", "GOLD-1")
         browser.fill("Amount (u64)", text)
-        browser.press("Review the call")
+        browser.press("Review call")
         browser.wait("“asset”\n1\n\nYou typed “GOLD-1”.")
         assert (f"You typed “{text}”." in browser.text()) != text.isdigit(), browser.text()
         return int(re.search(r"“amount”\n(\d+)", browser.text())[1])
@@ -355,16 +356,16 @@ def read_calls(browser, net, pool):
         return number
 
     def wait_for_claim(text):
-        browser.wait("with what its author calls", ".fact")
+        browser.wait("that its author describes as", ".fact")
         browser.wait(text, ".fact .unsure")
 
     swap = propose("call", pool, "swap", 1, "--pay", "5alt")
     browser.wait("The treasury calls “swap”")
     wait_for_claim("swap(least: 1)")
-    browser.press("The bytes of the arguments")
+    browser.press("Raw arguments")
     browser.wait("0100000000000000")
-    browser.wait("is not checked, and may be false")
-    browser.wait("validators signed block", "footer")
+    browser.wait("is unverified and may be false")
+    browser.wait("Verified against block", "footer")
     browser.open(f"{net.page}/#/do/vote?id={swap}&answer=yes", "swap(least: 1)")
 
     def describe_otherwise(path, body):
@@ -396,7 +397,7 @@ def search(browser, net, pool):
 
     with Proxy(net.node, PORTS + 184, change=find) as finder:
         browser.allowed.add(finder.host)
-        for name, text in ("A contract", "Who can change it"), ("A code", f"the code {code}"):
+        for name, text in ("A contract", "Contract admin"), ("A code", f"the code {code}"):
             browser.open(f"{finder.address}/#/search?q=1", "A novelty")
             browser.press(name)
             browser.wait(text)
@@ -445,7 +446,7 @@ def look_at_all(browser, net):
         browser.look(360, "light")
         browser.open(f"{net.page}/#/{page}")
         browser.wait(PAGE_TEXTS.get(page, ""))
-        assert "does not tell the truth" not in browser.text("body"), browser.text("#notice")
+        assert "returned false data" not in browser.text("body"), browser.text("#notice")
         browser.look(360, "dark")
         browser.check_width()
         browser.check()
@@ -467,7 +468,7 @@ def meet_liar(browser, net, address):
     with Proxy(net.node, PORTS + 181, change=lie) as liar:
         browser.allowed.add(liar.host)
         browser.open(f"{liar.address}/#/accounts/{address}", "9,000 ALT")
-        browser.wait("This node does not tell the truth", "#notice")
+        browser.wait("This node returned false data", "#notice")
         browser.wait("has 9,000 ALT", "#notice")
         assert browser.run("return document.getElementById('notice').offsetHeight"), "It is not seen"
         browser.leave()
@@ -477,15 +478,15 @@ def meet_liar(browser, net, address):
 def follow_link(browser, net):
     """The checkpoint of a link counts only if the person says so, and if the chain has it."""
     browser.open(f"{net.page}/", "Open votes")
-    browser.wait("validators signed block", "footer")
+    browser.wait("Verified against block", "footer")
     browser.leave()
     checkpoint = until(lambda: json.loads(net.run("node", "status", "-o", "json"))["checkpoint"],
                        lambda: "The first epoch does not end", seconds=300)
     origin = "return JSON.parse(localStorage.chain).origin"
-    for offered, result in (f"0:{'0' * 64}", "ends with another block"), (checkpoint, checkpoint):
-        browser.open(f"{net.page}/?checkpoint={offered}", "Your link brings a checkpoint")
+    for offered, result in (f"0:{'0' * 64}", "checkpoint does not match"), (checkpoint, checkpoint):
+        browser.open(f"{net.page}/?checkpoint={offered}", "Your link contains a checkpoint")
         assert browser.run(origin) is None
-        browser.press("Begin anew")
+        browser.press("Trust this checkpoint")
         browser.wait(result)
     assert browser.run(origin) == checkpoint
     browser.check()
@@ -534,12 +535,12 @@ def come_by_name(browser, net, folder):
         browser.allowed |= {f"{NAME}:{secure}", f"{NAME}:{plain}"}
         browser.open(f"https://{NAME}:{secure}/#/wallet", f"The operator of {NAME}")
         browser.go("#/", "Open votes")
-        browser.wait("validators signed block", "footer")
+        browser.wait("Verified against block", "footer")
         browser.open(f"http://{NAME}:{plain}/#/wallet", "The wallet needs HTTPS")
         browser.press("If you run this node")
         browser.wait(f"ssh -L {plain}:localhost:{plain} {NAME}")
         browser.go("#/", "Open votes")
-        browser.wait("without encryption", "footer")
+        browser.wait("disabled without HTTPS", "footer")
         browser.leave()
         browser.check()
     finally:
@@ -582,6 +583,10 @@ def tell(folder):
         step("the same while a validator is gone")
         net.run("devnet", "kill", 4)
         decide(browser, net, "gov.spendSmallDelay", "7h", period="1h", timelock="1h")
+        step("proposal forms, Markdown, the to-do list and search")
+        governance.check_forms(browser)
+        governance.hold_poll(browser, net, sign)
+        governance.filter_proposals(browser, net)
         step("a token and a pool")
         pool = trade(browser, net)
         read_chart(browser, net, pool)

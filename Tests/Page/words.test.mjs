@@ -25,7 +25,7 @@ const proposed = (hex) => (hex >= '20' ? `01000001${hex}00${'00'.repeat(8)}` : h
 
 for (const [name, hex] of recorded) {
   test(`${name} has words`, () => {
-    assert.doesNotMatch(said(proposed(hex)), /undefined|NaN|\[object|does not know/);
+    assert.doesNotMatch(said(proposed(hex)), /undefined|NaN|\[object|Unsupported/);
   });
 }
 
@@ -33,7 +33,7 @@ test('the words have the numbers of the bytes, and addresses in full', () => {
   const words = (name) => said(proposed(recorded.get(name)));
   assert.equal(words('transfer'), 'Sends 1 ALT to ADDRESS');
   assert.equal(words('castBallot'), 'Votes 60% Yes, 40% No on proposal 7“fair”');
-  assert.equal(words('redelegate'), 'Moves all from ADDRESS to ADDRESS');
+  assert.equal(words('redelegate'), 'Redelegates all from ADDRESS to ADDRESS');
   assert.match(words('callContract'), /“swap” of ADDRESS with the bytes 0102, and pays 9 units/);
   assert.match(words('streamTranches'), /The treasury sets 11 units of asset 3 aside/);
 });

@@ -75,8 +75,7 @@ async function open() {
   const name = pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
   // Nothing for half a second: an answer is there before, as a rule.
   const waiting = setTimeout(() => {
-    if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Asking the node
-      …</p>`);
+    if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Loading…</p>`);
   }, 500);
   try {
     if (!chain) await begin();
@@ -102,7 +101,7 @@ function show(own) {
   if (own.problem) {
     if (!(own.problem instanceof Problem)) console.error(own.problem);
     document.title = 'Althing';
-    draw(places.main, [heading('This cannot be shown'), trouble(own.problem)]);
+    draw(places.main, [heading('Cannot load this page'), trouble(own.problem)]);
   } else if (own.data !== undefined) {
     draw(places.main, own.module.view(own));
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
@@ -132,7 +131,7 @@ function showFrame() {
   if (status) {
     draw(places.pulse, html`<span class="${isOld || status.standstill ? 'dot off'
       : 'dot'}"></span><span>Block ${status.height}</span>`);
-    draw(places.foot, paragraphs([seal(), html`It comes from ${location.host} and asks nobody else.
+    draw(places.foot, paragraphs([seal(), html`Connected only to ${location.host}.
       Chain ${bdi(status.chainID)}, version ${status.version}.`]));
   }
   draw(places.notice, notice(isOld, age));
@@ -144,8 +143,8 @@ const LAG_BLOCKS_MAX = 5;
 function notice(isOld, age) {
   if (lie) return warning();
   if (isOld) {
-    return caution('care', `This page is ${duration(age)} old.`, `The node does not answer. What you
-      see was true on ${date(chainNow() - age)} and may have changed.`);
+    return caution('care', `Disconnected for ${duration(age)}.`, `The node is not responding.
+      This data is from ${date(chainNow() - age)} and may be out of date.`);
   }
   if (lag > LAG_BLOCKS_MAX) {
     return caution('care', `This node is ${lag} blocks behind.`, `Balances and votes may be out of
@@ -153,7 +152,7 @@ function notice(isOld, age) {
   }
   return status?.standstill
     && caution('bad', `No new block for ${duration(status.standstill.milliseconds)}.`,
-      `${status.standstill.message}. Nothing is lost; votes end later by as much.`);
+      `${status.standstill.message}. No data is lost, and the stall extends voting deadlines.`);
 }
 
 function hear(event, data) {

@@ -112,7 +112,7 @@ export async function uploadMatching(proposed, files) {
     const loaded = file.size <= TOTAL_BYTES_MAX && (await load(file));
     if (!loaded || !proposed.some(({ root }) => root === loaded.root)) {
       throw problem(
-        `“${file.name}” is not a document of this proposal.`,
+        `“${file.name}” is not an attachment of this proposal.`,
         'Choose the original, unmodified file.',
       );
     }

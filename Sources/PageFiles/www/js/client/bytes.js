@@ -6,7 +6,7 @@ export const toHex = (bytes) => Array.from(bytes, (byte) =>
 
 export function fromHex(text) {
   if (text.length % 2
-    || /[^0-9a-f]/i.test(text)) throw new RangeError('These are no hexadecimal digits.');
+    || /[^0-9a-f]/i.test(text)) throw new RangeError('The value is not valid hexadecimal.');
   return Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 }
 
@@ -72,7 +72,7 @@ export class Reader {
   constructor(source, prefix) { Object.assign(this, { source, prefix }); }
 
   raw(count) {
-    if (this.#at + count > this.source.length) throw new RangeError('The bytes end too early.');
+    if (this.#at + count > this.source.length) throw new RangeError('The data is truncated.');
     this.#at += count;
     return this.source.subarray(this.#at - count, this.#at);
   }
@@ -93,11 +93,11 @@ export class Reader {
       const byte = this.u8();
       value |= (byte & 127) << shift;
       if (byte < 128) {
-        if (shift > 0 && byte === 0) throw new RangeError('A length has an empty last byte.');
+        if (shift > 0 && byte === 0) throw new RangeError('A length is not canonically encoded.');
         return value;
       }
     }
-    throw new RangeError('A length is too great.');
+    throw new RangeError('A length is too large.');
   }
 
   blob() { return this.raw(this.count()); }
@@ -106,11 +106,11 @@ export class Reader {
 
   optional(read) {
     const tag = this.u8();
-    if (tag > 1) throw new RangeError('A value is neither there nor missing.');
+    if (tag > 1) throw new RangeError('An optional value has an invalid tag.');
     return tag ? read(this) : null;
   }
 
   end() {
-    if (this.rest) throw new RangeError('There are bytes behind the end.');
+    if (this.rest) throw new RangeError('The data has trailing bytes.');
   }
 }

@@ -44,7 +44,7 @@ export function flagged(fields) {
     present(flags)(writer.u8(flags), value);
   }, (reader) => {
     const flags = reader.u8();
-    if (flags >> all.length) throw new RangeError(`This page does not know the flags ${flags}.`);
+    if (flags >> all.length) throw new RangeError(`Unsupported flags ${flags}.`);
     return present(flags).read(reader);
   });
 }
@@ -58,20 +58,20 @@ export const joined = (...groups) => both((writer, value) => {
 }, (reader) => Object.assign({}, ...groups.map((group) => group.read(reader))));
 
 export const choice = (...names) => both((writer, value) => {
-  if (!names.includes(value)) throw new RangeError(`${value} is none of ${names.join(', ')}.`);
+  if (!names.includes(value)) throw new RangeError(`${value} is not one of ${names.join(', ')}.`);
   writer.u8(names.indexOf(value));
 }, (reader) => names[reader.u8()]);
 
 export const address = both((writer, value) => {
   const plain = addressBytes(value);
-  if (!plain) throw new RangeError(`${value} is no address.`);
+  if (!plain) throw new RangeError(`${value} is not a valid address.`);
   writer.raw(plain);
 }, (reader) => addressText(reader.raw(32), reader.prefix));
 
 /** A value of one of several forms, which its field `by` names: one or two tags, then fields. */
 export function oneOf(forms, by = 'type') {
   const formOf = (name) => {
-    if (!Object.hasOwn(forms, name)) throw new RangeError(`This page does not know ${name}.`);
+    if (!Object.hasOwn(forms, name)) throw new RangeError(`Unsupported type: ${name}.`);
     return forms[name];
   };
   const named = (tags) => Object.keys(forms).find((name) => `${forms[name][0]}` === `${tags}`);
@@ -81,7 +81,7 @@ export function oneOf(forms, by = 'type') {
     struct(fields)(writer, value);
   }, (reader) => {
     const tag = reader.count();
-    const name = named(tag) ?? named([tag, reader.count()]) ?? `the tag ${tag}`;
+    const name = named(tag) ?? named([tag, reader.count()]) ?? `tag ${tag}`;
     return { [by]: name, ...struct(formOf(name)[1]).read(reader) };
   });
 }
@@ -95,6 +95,6 @@ export function encoded(type, value) {
 /** What is read must give the same bytes again, so that none of them hides. */
 export function decoded(type, hex, prefix) {
   const value = type.read(new Reader(fromHex(hex), prefix));
-  if (toHex(encoded(type, value)) !== hex) throw new RangeError('Some bytes mean nothing here.');
+  if (toHex(encoded(type, value)) !== hex) throw new RangeError('The encoding is not canonical.');
   return value;
 }

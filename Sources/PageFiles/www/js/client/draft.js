@@ -5,7 +5,11 @@ import { asTyped } from './format.js';
 
 /** @typedef {import('./numbers.js').Unit} Unit */
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {{unitOf: (asset: number) => Promise<Unit>, entry: (name: string) => {unit: string}}} Lookup */
+/**
+ * @typedef {object} Lookup
+ * @property {(asset: number) => Promise<Unit>} unitOf
+ * @property {(name: string) => {unit: string}} entry
+ */
 
 /**
  * @param {Fields} draft

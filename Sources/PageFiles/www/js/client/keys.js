@@ -93,7 +93,7 @@ export async function sealed(name, seed, password) {
  */
 export async function unsealed(text, password) {
   const { althing, version, name, salt, nonce, box } = JSON.parse(text);
-  if (althing !== 'wallet' || version !== 1) throw new TypeError('This is no backup of a wallet.');
+  if (althing !== 'wallet' || version !== 1) throw new TypeError('This is not a wallet backup.');
   const seed = await crypto.subtle.decrypt(
     { name: 'AES-GCM', iv: fromHex(nonce) }, await lock(password, fromHex(salt)), fromHex(box));
   return { name: String(name), seed: new Uint8Array(seed) };

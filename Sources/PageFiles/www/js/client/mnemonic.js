@@ -22,16 +22,17 @@ export const wordsIn = (text) => text.match(/\p{L}+/gu) ?? [];
 /** @returns what is wrong with words that somebody typed; nothing if they belong together. */
 export async function complaint(words) {
   if (words.length % 3 || words.length < 12 || words.length > 24) {
-    return `A wallet has 24 words; these are ${words.length}.`;
+    return `Enter all 24 words of your recovery phrase. You entered ${words.length}.`;
   }
   const indices = words.map((word) => wordList.indexOf(word));
   const unknown = indices.indexOf(-1);
-  if (unknown >= 0) return `Word ${unknown
-    + 1}, “${words[unknown]}”, is none of those that wallets use.`;
+  if (unknown >= 0) {
+    return `Word ${unknown + 1}, “${words[unknown]}”, is not in the word list. Check its spelling.`;
+  }
   const secret = regroup(indices, 11, 8).slice(0, (words.length * 4) / 3);
   const isRight = (await wordsFor(Uint8Array.from(secret))).join() === words.join();
   return isRight ? null
-    : 'These words do not fit together: one is wrong, or two have changed places.';
+    : 'This recovery phrase is invalid. Check each word and their order.';
 }
 
 /** @returns the 32 bytes from which Ed25519 makes the key of an account. */

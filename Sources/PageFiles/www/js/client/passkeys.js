@@ -9,15 +9,15 @@ import { fromDER, isGenuine, opening } from './signers.js';
 const domain = globalThis.location?.hostname;
 const isAddress = /^[\d.]+$|:/.test(domain);
 export const reach = isAddress
-  ? 'Passkeys do not work at an IP address. Open this page at localhost, or by a name.'
-  : `A passkey works on ${domain} alone, and ends with that name.`;
+  ? 'Passkeys do not work at an IP address. Use localhost or a domain name.'
+  : `A passkey works only on ${domain}. If that domain goes away, so does the passkey.`;
 const userVerification = 'required';
 
 async function ask(use, publicKey) {
   try {
     return await navigator.credentials[use]({ publicKey });
   } catch {
-    throw pageProblem('passkey', 'The device gave no passkey.', reach);
+    throw pageProblem('passkey', 'The passkey request was cancelled or failed.', reach);
   }
 }
 
@@ -56,5 +56,5 @@ export async function signWithPasskey(keys, message, credential) {
       rest: toHex(client.slice(opening(message).length)), credential: rawId };
     if (await isGenuine(made, message)) return made;
   }
-  throw pageProblem('passkey', 'This passkey does not sign for the account.');
+  throw pageProblem('passkey', 'This passkey is not a signer of the account.', 'Choose another.');
 }

@@ -91,7 +91,7 @@ export const fileText = (genesisHash, bytes, signatures) => JSON.stringify({
 /** @throws unless it is for this chain, and the page understands every byte of the transaction. */
 export function readFile(text, { genesisHash, chainID, prefix }) {
   const file = text.length <= 1 << 18 && JSON.parse(text);
-  if (file.format !== format) throw new RangeError('It has another format.');
+  if (file.format !== format) throw new RangeError('It is not an Althing transaction file.');
   const transaction = decoded(wire.transaction, file.transaction.toLowerCase(), prefix);
   if (file.genesisHash !== genesisHash || transaction.chainID !== chainID) {
     throw new RangeError('It is for another chain.');

@@ -35,10 +35,10 @@ export const simulate = (transaction) => post('txs/simulate', concat(bytesOf(tra
 export async function setsOf({ lane, actions }, sender, payer, known) {
   const own = await keysOf(sender, known);
   const session = !choose(known, [own]) && sender.sessions?.find((each) => each.lane === lane);
-  return [{ ...session ? alone(keyOf(session)) : own, role: 'For the account' },
-    payer && { ...await keysOf(payer, known), role: 'For the fee' },
+  return [{ ...session ? alone(keyOf(session)) : own, role: 'Account signers' },
+    payer && { ...await keysOf(payer, known), role: 'Fee payer’s signers' },
     ...actions.map(({ type, signers }) => /^(set|create)A/.test(type)
-      && { ...signers, role: 'As new keys' })].filter(Boolean);
+      && { ...signers, role: 'New signers' })].filter(Boolean);
 }
 
 /** Those of some keys that are still missed. Passkeys come last, since each asks the person. */

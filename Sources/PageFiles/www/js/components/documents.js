@@ -16,8 +16,8 @@ export async function held({ id, documents }) {
 
 export function caveat(all) {
   const lacking = all.filter(({ presence }) => presence !== 'complete');
-  return lacking.length > 0 && caution('care', 'This node has not all documents.',
-    'Say yes only to what you have read.',
+  return lacking.length > 0 && caution('care', 'This node is missing attachments.',
+    'Read them on another node before you vote Yes.',
     lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
 }
 
@@ -25,7 +25,8 @@ async function download({ name, length, root }, page) {
   try {
     const bytes = await getBytes(`documents/${root}/${length}`);
     if (hasCrypto && await rootOf(bytes) !== root) {
-      throw pageProblem('other_document', 'This node sent another file than the chain names.');
+      throw pageProblem('other_document', 'The file does not match its on-chain hash.',
+        'Download it from another node.');
     }
     save(name, bytes);
     page.set({ documentProblem: null });
@@ -39,7 +40,8 @@ function uploader(page) {
   const { data, state } = page;
   if (!hasCrypto || data.documents.every(({ presence }) =>
     ['complete', 'refused'].includes(presence))) return null;
-  return filePicker('Upload missing documents', state.isUploading ? 'Uploading. Keep this tab open.'
+  return filePicker('Upload missing attachments', state.isUploading
+    ? 'Uploading. Keep this tab open.'
     : 'Choose the original files. Uploading needs no signature or fee.', async (files) => {
     page.set({ isUploading: true, documentProblem: null });
     try {
@@ -53,6 +55,6 @@ function uploader(page) {
 }
 
 export const documentList = (page) => page.data.documents.length > 0 && section('documents',
-  'Documents', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
-    <p>${each.length} bytes, ${each.text}</p>${button('Save', () => download(each, page))}`),
+  'Attachments', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
+    <p>${each.length} bytes, ${each.text}</p>${button('Download', () => download(each, page))}`),
   uploader(page), page.state.documentProblem && trouble(page.state.documentProblem)]);

@@ -21,7 +21,7 @@ export class Mistake extends Error {
 /** A name that led to two addresses would send money to the wrong one. */
 export function unused(name, address, place) {
   if (!name || [name, address].includes(addressNamed(name))) return name;
-  throw new Mistake(place, 'Another address has this name.');
+  throw new Mistake(place, 'Another address has this name. Choose a different name.');
 }
 
 /** Parses the input called `name`, and reports an invalid number at that input. */
@@ -40,19 +40,20 @@ const units = { ms: 'duration', ratio: 'ratio', baseUnits: 'amount' };
 /** What each type is read by, and what to say to whatever cannot be read. */
 const types = {
   text: [(text, { bytesMax = Infinity }) => (utf8(text).length <= bytesMax ? text : null),
-    'This is too long.'],
+    'This text is too long. Shorten it.'],
   account: [(text) => (addressBytes(addressNamed(text), chain.prefix)
     ? addressNamed(text).toLowerCase() : null),
-    'This is no address of this chain, and no name that this page knows.'],
+    'Enter a valid address on this chain, or a name from your address book.'],
   asset: [(text) => Number(text || 0)],
   integer: [parseInteger],
-  hash: [matching(/^[0-9a-f]{64}$/), 'Write 64 hexadecimal digits.'],
-  bytes: [matching(/^([0-9a-f]{2})*$/), 'Write bytes like 00ff.'],
-  symbol: [matching(/^[a-z][a-z\d]{1,11}$/), 'Write 2 to 12 letters or digits, like gold.'],
-  duration: [parseDuration, 'Write it like 2h or 3d.'],
-  ratio: [parseRatio, 'Write it like 12% or 1/3.'],
+  hash: [matching(/^[0-9a-f]{64}$/), 'Enter 64 hexadecimal digits.'],
+  bytes: [matching(/^([0-9a-f]{2})*$/), 'Enter hexadecimal bytes, such as 00ff.'],
+  symbol: [matching(/^[a-z][a-z\d]{1,11}$/),
+    'Enter 2 to 12 letters or digits, starting with a letter.'],
+  duration: [parseDuration, 'Enter a duration, such as 2h or 3d.'],
+  ratio: [parseRatio, 'Enter a ratio, such as 12% or 1/3.'],
   amount: [(text, { unit = chain }) => parseAmount(text, unit)],
-  time: [(text) => new Date(text).getTime() || null, 'Choose a day and a time.'],
+  time: [(text) => new Date(text).getTime() || null, 'Choose a date and time.'],
 };
 
 function readScalar(field, typed, path) {
@@ -137,7 +138,7 @@ export function handOver(deed, draft) {
 
 export function draftOf(deed) {
   const draft = JSON.parse(sessionStorage.getItem(deed));
-  if (!draft) throw pageProblem('no_draft', 'No form was filled in, in this window.');
+  if (!draft) throw pageProblem('no_draft', 'This tab has no draft.', 'Fill in the form first.');
   return draft;
 }
 
@@ -150,7 +151,7 @@ function choices({ type, choices: names, labels, min = 0 }, { assets }) {
     case 'asset': return assets.filter(({ asset }) => asset >= Number(min))
       .map(({ asset, symbol }) => [String(asset), symbol.toUpperCase()]);
     case 'parameter': return chain.parameters.map(({ name, text }) =>
-      [name, `${name}, now ${text}`]);
+      [name, `${name} (currently ${text})`]);
     default: return null;
   }
 }
@@ -189,8 +190,8 @@ export function inputs(fields, path, form) {
       };
       return group(html`${Array.from({ length: count }, (_, index) =>
         html`<div class="thirds">${inputs(field.fields, `${own}.${index}`, form)}</div>`)}
-        ${count < Number(field.max) && button('One more', grow(1), 'plain slim')}
-        ${count > field.min && button('One less', grow(-1), 'plain slim')}`);
+        ${count < Number(field.max) && button('Add row', grow(1), 'plain slim')}
+        ${count > field.min && button('Remove last row', grow(-1), 'plain slim')}`);
     }
     // Where there is one asset alone nobody has to choose it.
     return field.type === 'asset' && form.assets.length < 2 ? '' : input(field, own, form);

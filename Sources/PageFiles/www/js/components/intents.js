@@ -25,7 +25,7 @@ const proposal = ({ title, body, actions, conditions, deposit, documents = [] })
 ]], body && ['Description', proposalText(body)]];
 
 const authority = (name, remark) => ({ signers, guardians }) =>
-  [[name, signersShown(signers), remark], ['Its guardians', guardiansShown(guardians)]];
+  [[name, signersShown(signers), remark], ['Guardians', guardiansShown(guardians)]];
 
 /** A sentence whose first word is the name of its row, or what gives the rows. */
 const words = {
@@ -35,46 +35,48 @@ const words = {
   castBallot: (each) => [['Votes', [answerText(each.weights), fill(' on {proposal}', each)],
     each.reason && userText(each.reason)]],
   cancelProposal: 'Withdraws {proposal}',
-  claimDeposit: 'Collects its deposit for {proposal}',
-  setRepresentatives: ({ topic, representatives: all }) => [['Lets vote for it', all.length
+  claimDeposit: 'Claims its deposit for {proposal}',
+  setRepresentatives: ({ topic, representatives: all }) => [['Delegates votes to', all.length
     ? paragraphs(all.map(({ account, weight }) => [`${weight / 100}%: `, inFull(account)]))
-    : 'nobody', `On: ${topics[topic]}`]],
-  executeProposal: 'Tries {proposal} again',
-  signPetition: 'Asks to {kind} {proposal}',
-  claimStream: 'Collects what is due of {stream}',
-  storeCode: ({ image }) => [['Stores', `a code of ${image.length / 2} bytes`]],
-  createContract: `Makes a contract of {code}{arguments} that {keeper} can change, ${costs}`,
+    : 'nobody', `Topic: ${topics[topic]}`]],
+  executeProposal: 'Retries the execution of {proposal}',
+  signPetition: 'Petitions to {kind} {proposal}',
+  claimStream: 'Claims the vested amount of {stream}',
+  storeCode: ({ image }) => [['Stores', `${image.length / 2} bytes of contract code`]],
+  createContract: `Deploys code {code}{arguments}, with {keeper} as contract admin, ${costs}`,
   callContract: `Calls {method} of {contract}{arguments}, ${costs}`,
-  migrateContract: 'Gives {contract} the code {code}{arguments}, and up to {depositMax} for storage',
-  setKeeper: 'Lets {keeper} change the code of {contract}',
-  createToken: (each) => [['Makes', [inUnits(each.supply, each),
-    fill(', {name}; {minter} can make more', each)]]],
-  mintToken: 'Makes {amount} for {to}',
-  burnToken: 'Destroys {amount}',
-  setMinter: 'Lets {minter} make more of {asset}',
-  createValidator: `Becomes a validator with {amount}, the key {consensusKey}, a commission of
-    {commission} in 10,000, and {profile}`,
+  migrateContract:
+    'Migrates {contract} to code {code}{arguments}, and pays up to {depositMax} for storage',
+  setKeeper: 'Sets the admin of {contract} to {keeper}',
+  createToken: (each) => [['Creates', [inUnits(each.supply, each),
+    fill(', {name}; {minter} can mint more', each)]]],
+  mintToken: 'Mints {amount} for {to}',
+  burnToken: 'Burns {amount}',
+  setMinter: 'Sets the mint authority of {asset} to {minter}',
+  createValidator: `Creates a validator with a self-bond of {amount}, consensus key {consensusKey},
+    a commission of {commission} basis points, and the profile {profile}`,
   editValidator: ({ profile, commission }) => [profile && ['Sets its profile', mono(json(profile))],
     commission != null && ['Sets its commission', `${commission / 100}%`]],
-  unjail: 'Asks for its seat again',
-  leaveValidator: 'Ends being a validator',
-  rotateKey: 'Gives its validator the key {consensusKey}',
+  unjail: 'Unjails its validator',
+  leaveValidator: 'Retires its validator',
+  rotateKey: 'Rotates its consensus key to {consensusKey}',
   delegate: 'Stakes {amount} with {validator}',
-  undelegate: (each) => [['Takes back', [sum(each), ' from ', inFull(each.from.validator)]]],
-  cancelUnbonding: (each) => [['Puts back', [sum(each), ' to ', inFull(each.validator)]]],
-  redelegate: (each) => [['Moves',
+  undelegate: (each) => [['Unbonds', [sum(each), ' from ', inFull(each.from.validator)]]],
+  cancelUnbonding: (each) => [['Rebonds', [sum(each), ' to ', inFull(each.validator)]]],
+  redelegate: (each) => [['Redelegates',
     [sum(each), ' from ', inFull(each.from.validator), ' to ', inFull(each.to)]]],
-  setStakeMode: 'Sets its stake with {validator} to {mode}',
-  claimStake: 'Collects what its stake has earned',
-  claimReturn: 'Collects the stake that case {escrow} gives back',
-  setAuthority: authority('Gets the keys', `No other key signs then, and all session keys end. The
-    address stays, with all that it has.`),
-  stopChange: 'Stops any change or recovery that is under way',
+  setStakeMode: 'Sets the reward mode of its stake with {validator} to {mode}',
+  claimStake: 'Claims its staking rewards and unbonded stake',
+  claimReturn: 'Claims returned stake from slashing escrow {escrow}',
+  setAuthority: authority('Sets its keys to',
+    `This replaces all current keys and revokes all session
+    keys. The address and its funds are unchanged.`),
+  stopChange: 'Stops any pending key change or recovery',
   recoverAccount: ({ account, signers }) => [['Votes to recover', inFull(account)],
-    ['With the keys', signersShown(signers), `Who has them gets all that it has. Call its owner, and
-      compare them by voice.`]],
-  createAccount: authority('Makes a group of'),
-  grantSession: (each) => [['Lets a key sign', [keyShown(each.key), sessionShown(each)]]],
+    ['New keys', signersShown(signers), `These keys get full control of the account. Call the owner
+      to confirm them.`]],
+  createAccount: authority('Creates a multisig'),
+  grantSession: (each) => [['Grants a session key', [keyShown(each.key), sessionShown(each)]]],
   revokeSession: ({ key }) => [['Revokes', keyShown(key)]],
 };
 
@@ -97,7 +99,7 @@ export async function likeness(sender, recipient) {
   const known = new Set([...Object.keys(book()), ...accounts.map((each) => each.address), ...paid]);
   const alike = [...known].filter((each) =>
     each !== to && (each.startsWith(start) || each.endsWith(to.slice(-4))));
-  return alike.length > 0 && !paid.includes(to) && ['Look twice', caution('care',
-    'This address looks like one that you know, but it is another.',
-    'You have not paid it before. Compare every letter with:', paragraphs(alike.map(inFull)))];
+  return alike.length > 0 && !paid.includes(to) && ['Similar address', caution('care',
+    'This address resembles one that you know, but is different.',
+    'You have not paid it before. Compare every character with:', paragraphs(alike.map(inFull)))];
 }

@@ -15,7 +15,8 @@ export const states = {
     'care',
     'clock',
     'Pending',
-    'This transaction, or another with its sequence number, is waiting for a block. Do not create a new one.',
+    `This transaction, or another with its sequence number, is waiting for a block. Do not create
+    a new one.`,
   ],
   succeeded: [
     '',
@@ -39,13 +40,15 @@ export const states = {
     'care',
     'alert',
     'Replaced',
-    'Another transaction used this sequence number. It may have made the same payment, so check it first.',
+    `Another transaction used this sequence number. It may have made the same payment, so check
+    it first.`,
   ],
   unknown: [
     'care',
     'alert',
     'Unknown to this node',
-    'This transaction may have been executed. Do not repeat it until you have checked the account’s history, on an archive node if necessary.',
+    `This transaction may have been executed. Do not repeat it until you have checked the
+    account’s history, on an archive node if necessary.`,
   ],
 };
 

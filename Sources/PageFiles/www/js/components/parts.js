@@ -71,7 +71,7 @@ export const shell = (...lines) =>
   html`<div class="terminal">${lines.map((line) => html`<code>${line}</code>`)}</div>`;
 
 export const terminal = (...commands) =>
-  folded('The same in a terminal', shell(...commands.map((command) => `althing ${command}`)));
+  folded('CLI equivalent', shell(...commands.map((command) => `althing ${command}`)));
 
 export const quoted = (text) => (/^[\w@%+=:,./-]+$/.test(text) ? text
   : `'${text.replace(/'/g, "'\\''")}'`);
@@ -165,7 +165,7 @@ export const form = (act, text, content, tone, beside) => html`<form class="narr
   ${beside}</p></form>`;
 
 /** A page of the wallet that asks what is to be signed. */
-export const asking = (title, lead, review, content, text = 'Review it', beside) => column(
+export const asking = (title, lead, review, content, text = 'Review', beside) => column(
   heading(title, lead, link('wallet', 'Back to the wallet')),
   form(review, text, content, '', beside));
 

@@ -127,12 +127,12 @@ function mine({ mine: weight }) {
 }
 
 function remark({ status, etaMs, failure, deposit, tally }) {
-  if (status === 'queued') return failure ? 'Is tried again'
-    : `Happens in ${left(etaMs).replace(' left', '')}${
+  if (status === 'queued') return failure ? 'Retrying execution'
+    : `Executes in ${duration(Math.max(0, etaMs - chainNow()))}${
       tally.secondCall?.started ? ', after a second call' : ''}`;
   if (status !== 'deposit') return '';
   return deposit.missing === '0' ? 'Waiting for its vote to open'
-    : `${chain.lacks(deposit.missing)} of the deposit missing`;
+    : `${chain.lacks(deposit.missing)} more deposit needed`;
 }
 
 function standing(proposal) {
@@ -171,7 +171,7 @@ function row({ type, account, asset, old, new: now, key, oldAmount, newAmount },
   const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset, all) : [old, now];
   return html`<div><dt>${name}</dt><dd>
     <span class="old"><span class="hear">from </span>${before
-      || 'nothing'}</span><span class="arrow" aria-hidden="true">→</span>
+      || 'none'}</span><span class="arrow" aria-hidden="true">→</span>
     <span class="new"><span class="hear">to </span>${after}</span>
     <span class="by">${by}</span></dd></div>`;
 }

@@ -18,22 +18,22 @@ export function keyShown(key, remark) {
   const name = own?.name ?? nameOf(homes.get(key.publicKey));
   return html`<p>${name && [bold(bdi(name)), ' ']}<span class="small soft">${[kinds[key.kind],
     own && 'in this browser'].filter(Boolean).join(', ')}</span> ${remark}<br>${
-    mono(keyText(key) || 'The one that its address was made of')}</p>`;
+    mono(keyText(key) || 'The original key, revealed when it first signs')}</p>`;
 }
 
 export function signersShown({ keys, threshold }, remark) {
   const isEven = keys.every(({ weight }) => weight === 1);
-  return [keys.map((key) => keyShown(key, [!isEven && `weighs ${key.weight} `, remark?.(key)])),
+  return [keys.map((key) => keyShown(key, [!isEven && `weight ${key.weight} `, remark?.(key)])),
     (keys.length > 1 || threshold !== 1) && paragraph(isEven
-      ? `It takes ${threshold} of these ${keys.length} keys.`
-      : `It takes keys that weigh ${threshold} together.`)];
+      ? `Requires ${threshold} of ${keys.length} signatures.`
+      : `Requires signatures with a total weight of ${threshold}.`)];
 }
 
 export const guardiansShown = (guardians) => (guardians
-  ? [paragraphs(guardians.accounts.map(inFull)), paragraph(`${guardians.needed} of them can give it
-    new keys, after ${exactDuration(guardians.delayMs)}.`)] : 'None');
+  ? [paragraphs(guardians.accounts.map(inFull)), paragraph(`${guardians.needed} guardians can
+    replace the keys after a delay of ${exactDuration(guardians.delayMs)}.`)] : 'None');
 
-export const uses = { vote: 'vote', claim: 'collect what is due', pay: 'pay', stake: 'stake' };
+export const uses = { vote: 'vote', claim: 'claim', pay: 'pay', stake: 'stake' };
 
 export const sessionShown = ({ may, untilMs, daily }) => paragraphs([
   html`May ${series(may.map((use) => uses[use]))} until ${date(untilMs)}.`,
@@ -64,30 +64,30 @@ export const safety = ({ exit }) => `Bonded stake is safe until ${
 export function alerts(account, staking) {
   const { address, guardians, change, recovery, isWard } = account;
   const name = whoText(address);
-  const stop = !isWard && button('Stop it', () =>
-    review(account, 'You stop the change', 'It is stopped', 'stop', { type: 'stopChange' }), '');
+  const stop = !isWard && button('Stop this change', () =>
+    review(account, 'Stop the key change', 'Change stopped', 'stop', { type: 'stopChange' }), '');
   const agreed = recovery?.authority && signersOf(recovery.authority);
-  const take = !isWard && button('Take these keys now', () => review(account,
-    'You take the new keys', 'The keys are changed', `authority ${keysTyped(agreed)}`,
+  const take = !isWard && button('Accept these keys now', () => review(account,
+    'Accept the new keys', 'Keys changed', `authority ${keysTyped(agreed)}`,
     ...authorityActions(agreed, guardians)));
   const alert = (head, text, content, ...buttons) => caution('care', head,
-    isWard ? ['You guard ', who(address), '. Call its owner, and ask whether this is right.'] : text,
+    isWard ? ['You are a guardian of ', who(address), '. Call its owner to confirm.'] : text,
     [content, paragraph(buttons, 'row')]);
   return [
     change && alert(`${name} changes its keys or guardians on ${date(change.atMs)}.`,
-      `If that was not you, a key is stolen: stop it, and call the guardians at once.
+      `If this was not you, a key is compromised. Stop the change and call your guardians now.
         ${safety(staking)}`, [signersShown(signersOf(change.authority)),
-        html`<div>Guardians then: ${guardiansShown(change.guardians)}</div>`], stop),
-    agreed && alert(recovery.stopped ? `The recovery of ${name} is stopped.`
-      : `Its guardians give ${name} new keys on ${date(recovery.atMs)}.`, recovery.stopped
-      ? `Until ${date(recovery.atMs)} its keys can still take the new ones at once.`
-      : 'If you did not ask for these, stop it.',
+        html`<div>New guardians: ${guardiansShown(change.guardians)}</div>`], stop),
+    agreed && alert(recovery.stopped ? `The recovery of ${name} was stopped.`
+      : `Guardians will give ${name} new keys on ${date(recovery.atMs)}.`, recovery.stopped
+      ? `The current keys can still accept the new keys until ${date(recovery.atMs)}.`
+      : 'If you did not request this recovery, stop it.',
     signersShown(agreed), !recovery.stopped && stop, take),
-    recovery?.votes.length > 0 && alert(`Guardians vote on new keys for ${name}.`,
-      'If you did not ask for that, call them. Once they agree, you can stop it.',
+    recovery?.votes.length > 0 && alert(`Guardians are voting on new keys for ${name}.`,
+      'If you did not request a recovery, call them. Once they agree, you can stop it.',
       [paragraphs(recovery.votes.map(({ guardian, untilMs }) =>
-        [who(guardian), ` has voted; it counts until ${date(untilMs)}.`])),
-      small(`It takes ${guardians.needed} for the same keys.`)],
-      isWard && link(`keys/recover?account=${address}`, 'Vote too', 'button plain')),
+        [who(guardian), ` has voted. The vote expires on ${date(untilMs)}.`])),
+      small(`${guardians.needed} guardians must vote for the same keys.`)],
+      isWard && link(`keys/recover?account=${address}`, 'Vote on recovery', 'button plain')),
   ];
 }

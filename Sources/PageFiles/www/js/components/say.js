@@ -12,20 +12,21 @@ import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shel
 import { sure } from './verification.js';
 
 export const topics = {
-  treasury: 'Money from the treasury', protocol: 'Rules of the chain',
-    people: 'Validators and stake', default: 'Everything else',
+  treasury: 'Treasury spending', protocol: 'Protocol changes',
+    people: 'Validators and staking', default: 'Other topics',
 };
 
-export const refund = 'It comes back if enough people vote and do not refuse this by far.';
-export const whileUnbonding = `It stops earning. It still counts in votes whose stake snapshot is
-  from before now.`;
+export const refund = `Deposits are refundable after the vote. You lose a fifth if the quorum is not
+  met, and everything if the proposal is heavily opposed.`;
+export const whileUnbonding = `Unbonding stake earns no rewards. It still counts in votes with an
+  earlier stake snapshot.`;
 export const becomesFree =
-  { terms: [['It becomes', 'free, to send or to stake']], done: 'It is yours' };
+  { terms: [['Paid to', 'Your available balance']], done: 'Claimed' };
 
 const modules = {
-  transfers: `Transfers of the chain’s own tokens`, staking: 'Everything about stake',
-  assets: 'Transfers of other assets', streams: 'Payments from streams',
-  contracts: 'All contracts',
+  transfers: 'native token transfers', staking: 'staking',
+  assets: 'transfers of other assets', streams: 'stream payments',
+  contracts: 'all smart contracts',
 };
 
 /** An amount of any asset; in base units until the page has checked what it is called. */
@@ -42,7 +43,8 @@ export function series(items) {
     [index > 0 && (index === items.length - 1 ? ' and ' : ', '), item]);
 }
 
-const plain = (value, named = who) => (typeof value === 'object' && value ? bdi(JSON.stringify(value))
+const plain = (value, named = who) => (typeof value === 'object' && value
+  ? bdi(JSON.stringify(value))
   : addressBytes(String(value), chain.prefix) ? named(value) : String(value));
 
 /** In full, since a validator may call itself “nobody”. */
@@ -70,14 +72,15 @@ function argumentsText(bytes, { type, code, method }) {
   const name = method ?? (type === 'createContract' ? 'init' : 'migrate');
   const described = descriptions[code]?.find((each) => each.name === name);
   const all = argumentsIn(bytes, described?.arguments, chain.prefix);
-  return all ? [' with what its author calls ', sure(null, html`${name}(${fieldList(all)})`)]
+  return all ? [' with arguments that its author describes as ',
+    sure(null, html`${name}(${fieldList(all)})`)]
     : [' with the bytes ', mono(bytes)];
 }
 
 /** What holders decide on, whatever a description makes of it. */
 const bytesGiven = ({ actions }) => actions.map((action) => action.arguments
-  && folded('The bytes of the arguments', shell(action.arguments),
-    paragraph('Only these count. What a code says about them is not checked, and may be false.')));
+  && folded('Raw arguments', shell(action.arguments),
+    paragraph('Only these bytes are binding. Their description is unverified and may be false.')));
 
 const native = (amount) => chain.exact(amount);
 
@@ -87,7 +90,7 @@ const writers = {
   taken: native, depositMax: native,
   proposal: (id) => numbered('proposal', id),
   stream: (id) => numbered('stream', id),
-  kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'stop'),
+  kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'cancel'),
   module: (name) => modules[name] ?? name,
   symbol: (symbol) => symbol.toUpperCase(),
   asset: (id) => numbered('asset', id),
@@ -150,7 +153,8 @@ const totals = (payments) => series([...new Set(payments.map(({ asset }) => asse
 function spendText({ payments }) {
   return payments.length > INLINE_PAYMENTS_MAX
     ? html`The treasury pays ${totals(payments)} in ${payments.length} payments.`
-    : html`The treasury pays ${series(payments.map((each) => fill('{recipient} {amount}', each)))}.`;
+    : html`The treasury pays ${series(payments.map((each) =>
+      fill('{recipient} {amount}', each)))}.`;
 }
 
 /**
@@ -193,14 +197,15 @@ const conditionTexts = {
  */
 export const particulars = ({ actions, conditions }) => html`<div class="stack">${[
   paymentList(actions),
-  conditions?.map((each) => paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
+  conditions?.map((each) =>
+    paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
   bytesGiven({ actions })]}</div>`;
 
 /** What a parameter is about, as the node says it. */
 const labelOf = (name) => chain.entry(name)?.description?.replace(/\.$|`/g, '') || name;
 
 const costs = 'It pays {payments}, and up to {depositMax} for storage.';
-const keeping = 'From then on {keeper} can change the code of {contract}';
+const keeping = 'The admin of {contract} is set to {keeper}';
 
 const decisions = {
   setParameter: ({ name, text, expectedText }) =>
@@ -209,32 +214,32 @@ const decisions = {
         : ''}${text}`,
   spend: spendText,
   stream: streamText,
-  recallStream: 'The {stream} ends. What is due is paid, the rest goes back to the treasury.',
+  recallStream: 'The treasury cancels {stream}, pays what has vested and takes back the rest.',
   createAsset: assetText,
-  mint: '{recipient} gets {amount}, newly made.',
-  returnStake: 'Holders who lost stake in case {escrow} can take it back.',
-  upgrade: `The chain takes the new rules {name} {window},
-    as soon as validators with four fifths of the power are ready.`,
-  cancelUpgrade: 'The new rules that wait for the validators are dropped.',
-  pause: '{module} stop for {duration}.',
-  resume: '{module} go on again.',
-  cancelQueued: 'The chain drops {proposal}.',
-  createContract: `The treasury makes a contract of the code {code}{arguments}, and {keeper} can
-    change it. ${costs}`,
+  mint: 'The chain mints {amount} for {recipient}.',
+  returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
+  upgrade: `The protocol upgrade {name} activates {window},
+    as soon as validators with 80% of the voting power are ready.`,
+  cancelUpgrade: 'The scheduled protocol upgrade is cancelled.',
+  pause: 'The chain pauses {module} for {duration}.',
+  resume: 'The chain resumes {module}.',
+  cancelQueued: 'The chain cancels {proposal}.',
+  createContract: `The treasury deploys code {code}{arguments}, with {keeper} as contract
+    admin. ${costs}`,
   callContract: `The treasury calls {method} of {contract}{arguments}. ${costs}`,
-  migrateContract: `The treasury gives {contract} the code {code}{arguments}, and up to {depositMax}
-    for storage.`,
+  migrateContract: `The treasury migrates {contract} to code {code}{arguments}, and pays up to
+    {depositMax} for storage.`,
   setKeeper: `${keeping}.`,
-  pauseContract: 'The contract {contract} stops for {duration}.',
-  resumeContract: 'The contract {contract} goes on again.',
+  pauseContract: 'The contract {contract} is paused for {duration}.',
+  resumeContract: 'The contract {contract} is resumed.',
 };
 
 export function effects({ actions, isReceipt }) {
   if (isReceipt) return ['The chain no longer stores this proposal’s text or actions.'];
-  if (!actions.length) return ['This asks for an opinion. Nothing happens by itself.'];
+  if (!actions.length) return ['This is a poll. It has no on-chain effect.'];
   return actions.map((action) => {
     const words = decisions[action.type]
-      ?? 'It does something that this page does not know: {type}.';
+      ?? 'Unsupported action: {type}. Review it with the CLI.';
     return typeof words === 'string' ? fill(words, action) : words(action);
   });
 }
@@ -243,15 +248,15 @@ export function effects({ actions, isReceipt }) {
 const sentences = {
   transferred: '{from} sent {to} {amount}',
   delegated: '{account} staked {amount} with {validator}',
-  undelegated: '{amount} of {account} began to leave {validator}',
-  unbondingCancelled: '{account} put {amount} back to {validator}',
-  redelegated: '{account} moved {amount} from {from} to {to}',
-  rewardsClaimed: '{account} collected {amount} earned with {validator}',
-  unbonded: '{account} got {amount} back from {validator}',
-  slashed: '{amount} of the stake with {validator} was cut',
-  proposalSubmitted: '{proposer} made {proposal}',
+  undelegated: '{account} began unbonding {amount} from {validator}',
+  unbondingCancelled: '{account} rebonded {amount} to {validator}',
+  redelegated: '{account} redelegated {amount} from {from} to {to}',
+  rewardsClaimed: '{account} claimed {amount} of rewards from {validator}',
+  unbonded: '{account} received {amount} of unbonded stake from {validator}',
+  slashed: '{amount} of the stake with {validator} was slashed',
+  proposalSubmitted: '{proposer} submitted {proposal}',
   deposited: '{account} deposited {amount} for {proposal}',
-  depositClaimed: '{account} got {amount} back that was deposited for {proposal}',
+  depositClaimed: '{account} claimed a deposit refund of {amount} for {proposal}',
   depositForfeited: '{amount} of the deposits for {proposal} went to the treasury',
   depositDestroyed: '{amount} of the deposits for {proposal} was burned',
   voteExtended: 'The vote on {proposal} was extended until {endsAtMs}',
@@ -261,34 +266,34 @@ const sentences = {
   upgradeDropped: 'The upgrade of {proposal} was dropped, because too few validators were ready',
   upgradeCancelled: 'The scheduled upgrade was cancelled ({proposal})',
   ballotCast: '{voter} voted on {proposal}',
-  powerTakenBack: '{voter} voted on {proposal} and took {taken} back from {representative}',
-  representativesSet: '{account} chose who votes for it',
-  petitionSigned: '{signer} asked to {kind} {proposal}',
-  proposalStatusChanged: '{proposal} is now: {status}',
+  powerTakenBack: '{voter} voted on {proposal}, overriding {taken} delegated to {representative}',
+  representativesSet: '{account} updated its representatives',
+  petitionSigned: '{signer} petitioned to {kind} {proposal}',
+  proposalStatusChanged: '{proposal} changed status to {status}',
   parameterChanged: '{parameter} changed from {fromText} to {toText}, by {proposal}',
-  streamCreated: '{stream} of {amount} to {recipient} began',
-  streamClaimed: '{recipient} took {amount} from {stream}',
-  validatorRewarded: '{validator} and its holders earned {amount}',
-  validatorJailed: '{validator} lost its seat: {reason}',
+  streamCreated: '{stream} of {amount} to {recipient} was created',
+  streamClaimed: '{recipient} claimed {amount} from {stream}',
+  validatorRewarded: '{validator} and its delegators earned {amount}',
+  validatorJailed: '{validator} was jailed: {reason}',
   codeStored: '{sender} stored the code {code}',
-  contractCreated: '{creator} made the contract {contract}',
+  contractCreated: '{creator} deployed the contract {contract}',
   contractCalled: '{caller} called {method} of {contract}',
-  contractEmitted: '{contract} reported {name}{fields}',
-  contractMigrated: '{contract} got the code {code}',
+  contractEmitted: '{contract} emitted {name}{fields}',
+  contractMigrated: '{contract} was migrated to code {code}',
   keeperChanged: keeping,
-  contractPaused: '{contract} stops until {untilMs}',
-  contractResumed: '{contract} goes on again',
-  tokenCreated: '{creator} made the token {symbol}',
-  tokenMinted: '{recipient} got {amount}, newly made',
-  tokenBurned: '{account} destroyed {amount}',
-  minterChanged: 'From then on {minter} can make more of {asset}',
-  tokenClosed: 'Nothing is left of {asset}',
-  accountCreated: '{creator} made the group {account}',
-  authorityPlanned: '{account} changes its keys or guardians on {atMs}',
+  contractPaused: '{contract} was paused until {untilMs}',
+  contractResumed: '{contract} was resumed',
+  tokenCreated: '{creator} created the token {symbol}',
+  tokenMinted: '{amount} was minted for {recipient}',
+  tokenBurned: '{account} burned {amount}',
+  minterChanged: 'The mint authority of {asset} is set to {minter}',
+  tokenClosed: 'The supply of {asset} reached zero, and it was closed',
+  accountCreated: '{creator} created the multisig {account}',
+  authorityPlanned: '{account} scheduled a key or guardian change for {atMs}',
   authorityChanged: '{account} changed its keys or guardians',
-  changeStopped: '{account} stopped a change of its keys',
+  changeStopped: '{account} stopped a key change',
   recoveryVoted: '{guardian} voted to give {account} new keys',
-  recoveryAgreed: 'The guardians of {account} agreed: it gets new keys on {atMs}',
+  recoveryAgreed: 'Guardians approved the recovery of {account}, effective on {atMs}',
   sessionGranted: '{account} granted the session key {key}',
   sessionRevoked: '{account} revoked the session key {key}',
 };
@@ -311,7 +316,7 @@ export const eventText = (event) =>
   (sentences[event.type] ? fill(sentenceFor(event), event) : byField(event));
 
 export function happened({ code, actions, events, sender }) {
-  if (code !== 'ok') return html`<p>${who(sender)} tried something that failed
+  if (code !== 'ok') return html`<p>${who(sender)} sent a transaction that failed
     <span class="small soft">${actions.join(', ')}, ${code}</span></p>`;
   if (!events.length) return soft(actions.join(', '));
   return [paragraphs(events.slice(0, 5).map(eventText)),

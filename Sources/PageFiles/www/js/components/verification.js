@@ -13,36 +13,35 @@ import { caution, icon } from './parts.js';
 export function sure(answer, number) {
   if (isVerified(answer)) return number;
   found.hasMarks = true;
-  return html`<span class="unsure" title="Not checked">${number}<span class="hear"> (not
-    checked)</span></span>`;
+  return html`<span class="unsure" title="Unverified">${number}<span
+    class="hear"> (unverified)</span></span>`;
 }
 
 /** The footer's summary for the current screen. */
 export function seal() {
   const { block, reason, hasMarks } = found;
   if (!hasCrypto) {
-    return html`${icon('ring')} This page came without encryption. So it can neither check its
-      numbers nor sign.`;
+    return html`${icon('ring')} Verification and signing are disabled without HTTPS.`;
   }
-  if (lie) return html`${icon('alert', 'bad')} This node does not tell the truth.`;
+  if (lie) return html`${icon('alert', 'bad')} This node returned false data.`;
   if (block) {
-    return html`${icon('seal', 'good')} This page checked its numbers: enough
-      validators signed block ${block.height}.
-      ${hasMarks && 'A dashed line marks what it could not check.'}
+    return html`${icon('seal', 'good')} Verified against block ${block.height},
+      signed by a validator quorum.
+      ${hasMarks && 'A dashed underline marks unverified values.'}
       ${
         known?.isForgeable &&
         chain.kind !== 'dev' &&
-        html`What it began with is too old to be
-        certain. <a href="#/network">Compare a checkpoint</a>.`
+        html`The trusting period has expired.
+        <a href="#/network">Confirm a recent checkpoint</a>.`
       }`;
   }
-  return reason && html`${icon('ring', 'care')} This page could not check its numbers. ${reason}`;
+  return reason && html`${icon('ring', 'care')} Could not verify this data. ${reason}`;
 }
 
 export const warning = () =>
   caution(
     'bad',
-    'This node does not tell the truth.',
-    `It says that ${lie.what} ${lie.said}. ${lie.signers} of ${lie.seats} validators signed
-    ${lie.signed}. Signing is off. Open the page of another node.`,
+    'This node returned false data.',
+    `It reports that ${lie.what} ${lie.said}, but ${lie.signers} of ${lie.seats} validators signed
+    ${lie.signed}. Signing is disabled. Use another node.`,
   );

@@ -59,29 +59,29 @@ function possessions({ account, stake }, mine) {
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = stake.items.filter((item) => item.free && !item.free.isFree)
     .map((item) => item.free.atMs);
-  const waiting = dates.length ? `From about ${date(Math.min(...dates))}` : 'Nothing is leaving';
+  const waiting = dates.length ? `From about ${date(Math.min(...dates))}` : 'Nothing is unbonding';
   const claim = [`${chain.staked(maturedStake(stake))} ready. `,
     mine && link('do/collect', 'Claim unbonded stake')];
   return html`${figures([
-    ['Free', sure(account, chain.has(free)), mine
-      ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or to stake'],
-    ['Staked', sure(stake, chain.staked(stake.bonded)), `Earns, and ${stakeVotes(chain)}`],
-    ['Coming back', sure(stake, chain.staked(stake.unbonding)),
+    ['Available', sure(account, chain.has(free)), mine
+      ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or stake'],
+    ['Staked', sure(stake, chain.staked(stake.bonded)), `Earns rewards and ${stakeVotes(chain)}`],
+    ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
     ['Staking rewards', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
-      ? link('do/collect', 'Collect') : 'Excludes reinvested rewards'],
+      ? link('do/collect', 'Claim rewards') : 'Excludes reinvested rewards'],
   ])}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
     quiet(`assets/${each.asset}`, sure(account, inUnits(each.amount, each))))),
-  small(others.length > 98 && 'These are the first; there may be more.'))}`;
+  small(others.length > 98 && 'This list may be incomplete.'))}`;
 }
 
 function deedsOf({ type, validator, moniker, origin, exitEpoch, free }) {
   const place = new URLSearchParams({ validator,
     ...(origin && { origin: origin.validator, originEpoch: origin.exitEpoch }) });
   if (type === 'bucket' && free.isFree) return act('Claim', 'do/collect', `from ${moniker}`);
-  if (type === 'bucket') return act('Put back', `do/return?${place}&epoch=${exitEpoch}`, moniker);
-  return html`<span class="row">${act('Move', `move?${place}`, `from ${moniker}`)}
-    ${act('Take back', `leave?${place}`, `from ${moniker}`)}</span>`;
+  if (type === 'bucket') return act('Rebond', `do/return?${place}&epoch=${exitEpoch}`, moniker);
+  return html`<span class="row">${act('Redelegate', `move?${place}`, `from ${moniker}`)}
+    ${act('Unbond', `leave?${place}`, `from ${moniker}`)}</span>`;
 }
 
 function stakes({ stake, staking }, mine) {
@@ -89,39 +89,38 @@ function stakes({ stake, staking }, mine) {
   if (!items.length) {
     return section('stake', 'Stake',
       mine && paragraph(link('validators', 'Choose a validator', 'button plain')),
-      soft('There is none yet. Stake earns, and only stake votes.'));
+      soft('No stake yet. Only staked tokens earn rewards and vote.'));
   }
   const release = ({ free }) => (free ? free.isFree ? 'Now'
-    : `${free.isEstimate ? 'About' : 'On'} ${date(free.atMs)}`
-    : `About ${date(staking.exit.free.atMs)}, if it leaves now`);
-  const states = { bucket: ', leaving', lot: ', moved' };
-  const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'Nothing any more'
-    : mode === 'paying' ? `Waits to be collected: ${chain.has(claimable)}` : 'Joins the stake');
+    : `${free.isEstimate ? 'About' : 'Topic'} ${date(free.atMs)}`
+    : `About ${date(staking.exit.free.atMs)}, if unbonded now`);
+  const states = { bucket: ', unbonding', lot: ', redelegated' };
+  const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'None'
+    : mode === 'paying' ? `Claimable: ${chain.has(claimable)}` : 'Reinvested');
   return section('stake', 'Stake', html`${table([
-    ['With', ({ validator, moniker, type }) => html`${quiet(`validators/${validator}`,
+    ['Validator', ({ validator, moniker, type }) => html`${quiet(`validators/${validator}`,
       bdi(moniker ?? short(validator)))}${states[type] ?? ''}`],
-    ['Worth', ({ value }) => sure(stake, chain.exact(value)), 'n'],
-    ['What it earns', earns], ['Yours again', release],
+    ['Amount', ({ value }) => sure(stake, chain.exact(value)), 'n'],
+    ['Rewards', earns], ['Available', release],
     ...(mine ? [['', deedsOf]] : []),
-  ], items)}${small(`If a validator cheated while stake stood behind it, a part of that
-    stake is taken. The wait is there to find out. Stake is held as shares, so rounding can change
+  ], items)}${small(`Stake can be slashed for its validator’s double-signing until
+    unbonding ends. Stake is held as shares, so rounding can change
     its last digit.`)}`);
 }
 
 function representatives({ representation }, mine) {
   const names = (lent) => (lent.length ? html`<span>${series(lent.map(({ account, weight }) =>
-    html`${who(account)} with ${sure(representation, `${weight / 100}%`)} of it`))}</span>`
-    : html`<span class="soft">Nobody: this stake is silent unless its owner votes</span>`);
-  return section('reps', mine ? 'Who votes for you when you do not'
-    : 'Who votes for it when it does not',
+    html`${who(account)} (${sure(representation, `${weight / 100}%`)})`))}</span>`
+    : html`<span class="soft">None</span>`);
+  return section('reps', 'Vote delegation',
     table([
-      ['On', ([, name]) => name],
-      ['Who', ([topic]) => names(lentFor(representation, topic))],
+      ['Topic', ([, name]) => name],
+      ['Representatives', ([topic]) => names(lentFor(representation, topic))],
       ...(mine ? [['', ([topic, name]) => act(lentFor(representation, topic)[0] ? 'Change'
-        : 'Choose', `represent?topic=${topic}`, `who votes on: ${name}`)]] : []),
+        : 'Delegate', `represent?topic=${topic}`, `votes on ${name}`)]] : []),
     ], Object.entries(topics)),
-    soft(`They use the weight and cannot pass it on. The stake stays where it is, and
-      one’s own vote always wins.`));
+    soft(`Representatives vote with this stake unless its owner votes. They cannot move the stake
+      or delegate its votes further.`));
 }
 
 const kinds = { all: 'All', transfers: 'Transfers', stake: 'Stake', votes: 'Votes',
@@ -140,53 +139,53 @@ function aftermath({ recent }, address) {
   const change = since.findLastIndex(has('authorityChanged'));
   const done = recent.slice(change + 1).filter(({ sender }) => sender === address).slice(0, 20);
   return change >= 0 && chainNow() - since[change].timeMs < 30 * 86_400_000 && done.length > 0
-    && section('before', 'What was done before the recovery', entries(done),
-      soft('All of it stays. Look for what was not you: votes, representatives, stake, payments.'));
+    && section('before', 'Activity before the recovery', entries(done),
+      soft('Recovery undoes none of this. Check for unauthorized votes, delegations and payments.'));
 }
 
 function keys({ account, staking, set }, mine) {
   const { address, guardians, sessions = [] } = account;
-  const revoke = (key) => button('Revoke', () => review(account, 'You revoke a session key',
-    'It is revoked', `revoke ${keyText(key)}`, { type: 'revokeSession', key }), 'plain slim');
-  return section('keys', 'Who can sign', [terms([
+  const revoke = (key) => button('Revoke', () => review(account, 'Revoke a session key',
+    'Session key revoked', `revoke ${keyText(key)}`, { type: 'revokeSession', key }), 'plain slim');
+  return section('keys', 'Keys and recovery', [terms([
     [sure(account, 'Keys'), signersShown(set)],
     [sure(account, 'Guardians'), guardiansShown(guardians)],
     ...sessions.map((each) => [sure(account, 'Session key'),
       [keyShown(keyOf(each)), sessionShown(each), mine && revoke(keyOf(each))]]),
-  ]), mine && paragraph(links({ 'keys/change': 'Change the keys',
-    'keys/guardians': 'Choose guardians', 'keys/grant': 'Grant a session key' }), 'row'),
+  ]), mine && paragraph(links({ 'keys/change': 'Change keys',
+    'keys/guardians': 'Set guardians', 'keys/grant': 'Grant a session key' }), 'row'),
   (mine || guardians) && folded('If a key is stolen or lost', column(paragraphs([
-    `A thief can spend what is free. ${safety(staking)}`, guardians
-      ? `Call the guardians at once. Tell them the key of a new wallet. When they have agreed, the
-        old keys can take it at once; else it counts after the delay.`
-      : 'Change to the key of a new wallet at once: the first to do so wins.',
-    guardians && link(`keys/recover?account=${address}`, 'The form for guardians'),
+    `A thief can spend the available balance. ${safety(staking)}`, guardians
+      ? `Create a new wallet and give its public key to your guardians now. Once they approve it,
+        you can accept it immediately with the old keys, or wait for the recovery delay.`
+      : 'Create a new wallet and switch this account to its key before the thief changes the keys.',
+    guardians && link(`keys/recover?account=${address}`, 'Recovery form for guardians'),
   ])))]);
 }
 
 function past({ history, kind }, address) {
   const { items, completeFrom } = history;
   const path = `accounts/${address}`;
-  return section('history', 'History', [items.length ? entries(items) : soft('Nothing yet.'),
+  return section('history', 'History', [items.length ? entries(items) : soft('No activity yet.'),
   more(path, history, 'Older', { kind })],
   html`<p class="filters">${Object.entries(kinds).map(([id, name]) =>
     html`<a aria-current="${id === kind && 'true'}" href="#/${path}?kind=${id}">${name}</a>`)}</p>
-    ${small(`By the word of this node, since block ${completeFrom}. The validators sign
-      no lists.`)}`);
+    ${small(`History starts at block ${completeFrom} and is not verified.`)}`);
 }
 
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
   listed('voices', items, (vote) => html`${answered(vote.weights)}
-    <div>${titled({ ...vote, id: vote.proposal })}${vote.reason && small(userText(vote.reason))}</div>
+    <div>${titled({ ...vote, id: vote.proposal })}${vote.reason
+      && small(userText(vote.reason))}</div>
     <span>${chain.staked(vote.power)}</span>`));
 
 export const nameForm = (address, text, save) => form(reading((typed) =>
   save(unused(typed.get('name').trim(), address, 'name'))), text,
 field({ name: 'name', label: 'Name', value: nameOf(address), max: 32 }), 'plain slim');
 
-const naming = (address, page) => folded('Give it a name',
+const naming = (address, page) => folded('Add to address book',
   nameForm(address, 'Save', (name) => callIt(address, name).then(page.redraw)),
-  small('Only you see it.'));
+  small('The name is stored only in this browser.'));
 
 export function view(page, warning) {
   const { id: address, data } = page;
@@ -195,16 +194,17 @@ export function view(page, warning) {
   const mine = address === me?.address;
   const hasKey = [...set.keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
   return html`${[account, ...data.watched].map((each) => alerts(each, staking))}
-    ${heading(bdi(nameOf(address) ?? 'Without a name'), '',
+    ${heading(bdi(nameOf(address) ?? 'Unnamed account'), '',
     mine ? 'Your wallet' : 'Account', html`
       <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
-      ${mine ? !hasKey && paragraph([icon('alert', 'care'), ' This browser has none of its keys.'])
-    : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Act for it' }))}
+      ${mine ? !hasKey
+        && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
+    : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}
       ${mine && account.exists && !guardians && set.keys.length < 2 && html`<p class="soft">One key
-        holds all of it. ${link('keys/change', 'Add a second key')} or
-        ${link('keys/guardians', 'name guardians')}.</p>`}
-      ${!data.account.exists && html`<p>${icon('ring')} Nobody has used it yet.</p>`}`)}
+        controls this account. ${link('keys/change', 'Add a second key')} or
+        ${link('keys/guardians', 'set guardians')}.</p>`}
+      ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
     ${warning}${possessions(data, mine)}${claimList(data.claims)}
     ${aftermath(data, address)}${stakes(data, mine)}
     ${representatives(data, mine)}${!module && keys(data, mine)}

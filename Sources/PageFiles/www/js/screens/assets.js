@@ -11,20 +11,20 @@ import { sure } from '../components/verification.js';
 
 export const load = ({ query }) => proven('assets', { cursor: query.get('cursor') }, check.assets);
 
-const makers = { none: 'Nobody', governance: 'Holders, by a vote',
-  inflation: 'The chain, for those who stake' };
+const makers = { none: 'Nobody', governance: 'Governance',
+  inflation: 'Protocol inflation' };
 
 const columns = [
   ['Symbol', ({ asset, symbol }) => quiet(`assets/${asset}`, symbol.toUpperCase())],
-  ['Name', ({ name }) => bdi(name ?? 'The chain’s own tokens')],
-  ['There are', (each) => sure(each, exact(each.supply, each.decimals)), 'n'],
-  ['Who can make more', ({ mintAuthority, minter }) =>
+  ['Name', ({ name }) => bdi(name ?? 'Native token')],
+  ['Supply', (each) => sure(each, exact(each.supply, each.decimals)), 'n'],
+  ['Mint authority', ({ mintAuthority, minter }) =>
     sure(null, makers[mintAuthority] ?? holder(minter))],
 ];
 
 export const view = ({ data }) => [
-  heading('Assets', 'Anybody can make a token, of any name. Only its number tells it from others.',
-    link('token', 'Make a token')),
+  heading('Assets', 'Anyone can create a token with any name. Identify tokens by their number.',
+    link('token', 'Create a token')),
   table(columns, data.items), more('assets', data), terminal('asset list')];
 
 export const loadOne = ({ id }) => proven(`assets/${id}`, {}, check.asset);
@@ -32,5 +32,5 @@ export const loadOne = ({ id }) => proven(`assets/${id}`, {}, check.asset);
 export const viewOne = ({ data }) =>
   html`${heading(data.symbol.toUpperCase(), '', link('assets', 'All assets'))}
   ${terms([...columns.slice(1).map(([name, cell]) => [name, cell(data)]), data.proposal
-    && ['Decided by', numbered('proposal', data.proposal)],
-  data.creator && ['Made by', who(data.creator), 'Holders did not decide on it.']])}`;
+    && ['Approved by', numbered('proposal', data.proposal)],
+  data.creator && ['Creator', who(data.creator), 'Not approved by governance.']])}`;

@@ -13,21 +13,21 @@ export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get(
 const places = ['parameters', 'treasury', 'streams', 'assets', 'contracts', 'network'];
 
 export function view({ data }) {
-  return html`${heading('Blocks', 'Each one is final. It can never be undone.')}
+  return html`${heading('Explorer', 'The latest finalized blocks.')}
     <form class="row" role="search" @submit="${(typed) => goTo('search', typed)}">
       <label for="q" class="hear">Search</label>
       <span class="field wide"><input id="q" name="q" type="search" required
         placeholder="Height, hash, address, name, title" autocomplete="off"></span><button
           class="button plain">Search</button></form>
     <p class="row">${link('epochs/latest', 'Epoch')}${places.map((path) =>
-    link(path, capital(path)))}${chain.kind === 'dev' && link('devnet', 'Development')}</p>
+    link(path, capital(path)))}${chain.kind === 'dev' && link('devnet', 'Devnet')}</p>
     <section aria-label="Newest blocks">${table([
     ['Height', ({ height }) => quiet(`blocks/${height}`, height)],
     ['Time', ({ timeMs }) => instant(timeMs)],
     ['Transactions', ({ transactions }) => transactions, 'n'],
-    ['Work', ({ gasUsed }) => grouped(gasUsed), 'n'],
+    ['Gas used', ({ gasUsed }) => grouped(gasUsed), 'n'],
     ['Hash', ({ hash }) => mono(`${hash.slice(0, 16)}…`)],
-  ], data.items)}${more('blocks', data, 'Older ones')}</section>`;
+  ], data.items)}${more('blocks', data, 'Older blocks')}</section>`;
 }
 
 export async function loadOne({ id, data }) {
@@ -48,22 +48,22 @@ export function viewOne({ data: { block, validators, events } }) {
   };
   const total = seated[0]?.seat.totalPower;
   const own = events.filter(({ tx }) => !tx);
-  return html`${heading(`Block ${height}`, html`Final since ${instant(timeMs)}.`,
-    html`${height > 1 && link(`blocks/${height - 1}`, 'Before')}
-      ${link(`blocks/${height + 1}`, 'After')}${link('blocks', 'All')}`)}
+  return html`${heading(`Block ${height}`, html`Finalized. Created on ${instant(timeMs)}.`,
+    html`${height > 1 && link(`blocks/${height - 1}`, 'Previous')}
+      ${link(`blocks/${height + 1}`, 'Next')}${link('blocks', 'All blocks')}`)}
     ${terms([
-    ['Made by', seat(proposer)],
+    ['Proposer', seat(proposer)],
     finalization && ['Signed by', finalization.signers.map((index, place) =>
       [place ? ', ' : '', seat(index)]),
-    total && `${percent(finalization.power, total)} of all power; more than two thirds are
+    total && `${percent(finalization.power, total)} of the voting power; more than two thirds are
       needed.`],
     ['Epoch', link(`epochs/${epoch}`, epoch)],
     ['Hash', mono(block.hash)],
-    ['State', mono(block.stateRoot)],
+    ['State root', mono(block.stateRoot)],
   ])}
     ${txs.length ? section('in', 'Transactions', table([['Hash', (hash) =>
     quiet(`txs/${hash}`, mono(hash))]], txs)) : ''}
-    ${own.length > 0 && section('own', 'What the chain did by itself',
+    ${own.length > 0 && section('own', 'Block events',
     listed('stack', own, eventText))}
     ${terminal(`block show ${height}`)}`;
 }

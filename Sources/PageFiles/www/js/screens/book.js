@@ -15,7 +15,7 @@ export function view({ redraw }) {
     document.forms[0].reset();
     redraw();
   });
-  return [heading('Your address book', 'Type these names wherever an address is asked for.',
+  return [heading('Address book', 'Use these names in any address field.',
     link('wallet', 'Back to the wallet')),
   listed('voices', Object.entries(book()), ([address, name]) => html`${bold(bdi(name))}
     <p>${link(`accounts/${address}`, mono(address), 'quiet')}</p>

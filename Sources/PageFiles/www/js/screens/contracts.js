@@ -19,13 +19,13 @@ import { sure } from '../components/verification.js';
 export const load = ({ query }) => get('contracts', Object.fromEntries(query));
 
 export const view = ({ data, query }) => [
-  heading('Contracts', query.has('code') ? ['Those with the code ', mono(query.get('code'))]
-    : 'Programs that hold tokens. Anybody can put one here.'),
+  heading('Smart contracts', query.has('code') ? ['Instances of the code ', mono(query.get('code'))]
+    : 'On-chain programs that can hold tokens. Anyone can deploy one.'),
   data.items.length ? table([
     ['Contract', ({ address }) => link(`contracts/${address}`, whoText(address))],
-    ['Made by', ({ creator }) => who(creator)],
-    ['Code', ({ keeper }) => (keeper ? 'Can change' : 'Fixed')],
-  ], data.items) : small('There are none yet.'),
+    ['Creator', ({ creator }) => who(creator)],
+    ['Code', ({ keeper }) => (keeper ? 'Upgradable' : 'Immutable')],
+  ], data.items) : small('No contracts yet.'),
   more('contracts', data, 'More', Object.fromEntries(query))];
 
 const ask = (id, call) => post(`contracts/${id}/query`, JSON.stringify(call), {}, 'json');
@@ -40,12 +40,12 @@ async function offers(id) {
     const reader = new Reader(fromHex(key + value));
     const [number, seller] = [reader.u64(), reader.raw(64).slice(0, 32)];
     const [asset, left, , , want, price] = Array.from({ length: 6 }, () => reader.u64());
-    return () => left && [`Offer ${number}`, html`${who(addressText(seller, chain.prefix))} gives
+    return () => left && [`Offer ${number}`, html`${who(addressText(seller, chain.prefix))} sells
       ${amountOf(left, Number(asset))} for
-      ${price ? amountOf(price, Number(want)) : 'money outside the chain'}`];
+      ${price ? amountOf(price, Number(want)) : 'an off-chain payment'}`];
   });
   return () => section('offers', 'Offers', terms(rows.map((row) => row())),
-    small('At most 100. Not checked.'));
+    small('Shows up to 100 offers. Unverified.'));
 }
 
 async function position(id) {
@@ -56,7 +56,7 @@ async function position(id) {
   return () => section('position', 'Your position', terms([['Collateral', inUnits(collateral, x)],
     ['Debt', inUnits(debt, y)], limit && ['Liquidated below',
       `${inUnits(BigInt(Math.ceil(limit)), y)} for 1 ${x.symbol.toUpperCase()}`],
-  ]), small('If it needs 130% of the debt, as the standard contracts do. Not checked.'));
+  ]), small('Assumes the standard contracts’ collateral ratio of 130%. Unverified.'));
 }
 
 /** The prices of a pool, from its last events. */
@@ -77,7 +77,7 @@ async function chart(id) {
   return () => section('price', `1 ${x.symbol} = ${text(prices.at(-1))} ${y.symbol}`.toUpperCase(),
     html`<svg class="chart" viewBox="0 -5 100 110" preserveAspectRatio="none" aria-hidden="true">
       <path d="M${steps[0]}H${steps.map((step) => step.join('V')).join('H')}H100"/></svg>`,
-    small(`Between ${text(low)} and ${text(high)} since ${date(start)}. Not checked.`));
+    small(`Between ${text(low)} and ${text(high)} since ${date(start)}. Unverified.`));
 }
 
 /** By a method that tells the kind of a contract, though any may have one of that name. */
@@ -120,16 +120,17 @@ async function numberFrom(text) {
 const types = {
   u8: { type: 'integer', min: 0, max: 255 }, address: { type: 'account' },
   u64: { parse: numberFrom,
-    hint: 'Base units, an amount like 5gold-17, a span like 2h, a time like +30d or 2027-01-31.' },
+    hint:
+      'Base units, an amount like 5gold-17, a duration like 2h, a time like +30d or 2027-01-31.' },
   asset: { type: 'text', parse: assetFrom,
-    hint: 'A symbol like gold-17, native, or the number of an asset.' },
+    hint: 'A symbol like gold-17, native, or an asset number.' },
   bool: { type: 'choice', choices: ['false', 'true'] }, text: { bytesMax: 64, required: false },
   bytes: { required: false },
 };
 const costs = [
   { name: 'payments', type: 'list', min: '0', max: 4, fields: [{ name: 'asset', type: 'asset' },
     { name: 'amount', type: 'amount', required: true }] },
-  { name: 'depositMax', type: 'amount', required: true, description: 'the most for storage' },
+  { name: 'depositMax', type: 'amount', required: true, description: 'maximum storage deposit' },
 ];
 
 /** An argument with the value that is signed. */
@@ -139,13 +140,13 @@ async function settled(field, index) {
   const refuse = ({ message }) => { throw new Mistake(`0.${index}`, `${message} ${hint}`); };
   if (!parse) return field;
   const value = await parse(text).catch(refuse);
-  if (value == null || value < 0 || value >= 2n ** 64n) refuse({ message: 'This does not fit.' });
+  if (value == null || value < 0 || value >= 2n ** 64n) refuse({ message: 'Invalid value.' });
   return { ...field, text, value: String(value) };
 }
 
 const answerTerms = ({ failure, result, values = [{ type: 'bytes', value: result }] }) => (failure
-  ? trouble(failure) : terms([['It works', 'Nothing was sent.'],
-    ...values.map((each) => [each.label || 'Answer', sure(null, valueText(each))])]));
+  ? trouble(failure) : terms([['Query succeeded', 'No transaction was sent.'],
+    ...values.map((each) => [each.label || 'Result', sure(null, valueText(each))])]));
 
 function methodForm({ data: { contract: { address, code }, assets }, state, redraw }, method) {
   const fields = [...method.arguments.map(({ label, type }, name) =>
@@ -165,9 +166,9 @@ function methodForm({ data: { contract: { address, code }, assets }, state, redr
   });
   const deposit = 1000n * BigInt(chain.parameter('contracts.byteDeposit'));
   const typed = { '0.depositMax': `${inputText(deposit, chain.decimals)} ${chain.symbol}` };
-  return [form(act, 'Review the call', html`${inputs(fields, '0',
-    { typed, assets, redraw, counts: state })}<button class="button plain" name="ask">Only
-    ask</button> `),
+  return [form(act, 'Review call', html`${inputs(fields, '0',
+    { typed, assets, redraw, counts: state })}<button class="button plain"
+    name="ask">Query</button> `),
   html`<div class="narrow" role="status">${state.answer && answerTerms(state.answer)}</div>`];
 }
 
@@ -181,12 +182,14 @@ export function viewOne(page) {
     page.state = { chosen: target.value };
     page.redraw();
   };
-  return [heading('Contract', inFull(address), link(`accounts/${address}`, 'What it has and did')),
-    terms([['Code', sure(contract, mono(code))], ['Who can change it',
-      sure(contract, holder(keeper)), keeper && 'And so take all that it holds.'],
-    pausedUntilMs && ['Stopped until', date(pausedUntilMs)]]), page.data.summary?.(),
-    open.length > 0 && section('use', 'Use it', [html`<div class="narrow">${select('method',
+  return [heading('Smart contract', inFull(address),
+    link(`accounts/${address}`, 'Balances and history')),
+    terms([['Code hash', sure(contract, mono(code))], ['Contract admin',
+      sure(contract, holder(keeper)),
+        keeper && 'The admin can replace the code and take the contract’s funds.'],
+    pausedUntilMs && ['Paused until', date(pausedUntilMs)]]), page.data.summary?.(),
+    open.length > 0 && section('use', 'Call a method', [html`<div class="narrow">${select('method',
       'Method', open.map(({ name }, index) => [index, name]), chosen, choose)}</div>`,
-    methodForm(page, open[chosen])], small(`Nobody has checked what its author calls
-      things. Answers have amounts in base units.`))];
+    methodForm(page, open[chosen])], small(`The contract’s author chose these names, and they are
+      unverified. Amounts in results are in base units.`))];
 }

@@ -6,7 +6,7 @@ import { addressBytes } from '../client/address.js';
 import { requireLoaded } from '../client/attachments.js';
 import { learnKeys } from '../client/authority.js';
 import { proposalFile } from '../client/draft.js';
-import { asTyped, date, duration, exact, grouped, inUnits, ratioPercent }
+import { asTyped, capital, date, duration, exact, grouped, inUnits, ratioPercent }
   from '../client/format.js';
 import { eligibleVotes, mayGetSecondCall } from '../client/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
@@ -46,37 +46,37 @@ function parseQuery(name, text, parse, unit) {
 
 export async function send({ to = '', amount: text, asset: id = '0', memo }) {
   if (!addressBytes(to, chain.prefix)) {
-    throw pageProblem('address', `“${to}” is no address of this chain.`,
-      'One letter may be wrong. Copy it again.');
+    throw pageProblem('address', `“${to}” is not a valid address on this chain.`,
+      'It may contain a typo. Copy it again.');
   }
   const asset = parseQuery('asset', id, parseInteger);
   const unit = await unitOf(Number(asset));
   const amount = parseQuery('amount', text, parsePositiveAmount, unit);
   const { exists, authority } = await get(`accounts/${to}`);
   return {
-    back: ['send', 'Back to the form'], title: `You send ${inUnits(amount, unit)}`,
+    back: ['send', 'Back to the form'], title: `Send ${inUnits(amount, unit)}`,
     lead: html`to ${who(to)}.`,
     terms: [['To', html`${inFull(to)}${exists ? ''
-      : html`<p class="small care">Nobody has used this account yet. Is the address right?</p>`}`],
+      : html`<p class="small care">This account has never been used. Check the address.</p>`}`],
     await likeness(me.address, to),
-    authority.module === 'contract' && ['It is a contract',
-      caution('care', 'What it gets without a call may be lost for good.')],
+    authority.module === 'contract' && ['Smart contract',
+      caution('care', 'Tokens sent to a contract without a call may be lost permanently.')],
     memo && ['Public note', userText(memo)]],
     // From version 3, the dry run reports the deposit and the review shows its amount.
     costRemark: unit !== chain && protocolVersion(chain) < 3
-      && 'And a small deposit, if they have none of this asset yet.',
-    after: [['You cannot undo it', 'Only the recipient can send it back.']],
+      && 'Plus a small storage deposit if the recipient does not hold this asset yet.',
+    after: [['Irreversible', 'Only the recipient can return the tokens.']],
     action: { type: 'transfer', to, asset, amount }, memo,
     command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
-    done: 'It has arrived',
+    done: 'Transfer complete',
   };
 }
 
 async function claimStream({ id }) {
   const { claimable, asset } = await get(`streams/${id}`);
   return {
-    back: [`streams/${id}`, 'Back to the stream'], title: 'You collect a payment',
-    lead: html`${amountOf(claimable, asset)} of stream ${id} are due.`,
+    back: [`streams/${id}`, 'Back to the stream'], title: 'Claim a stream payment',
+    lead: html`${amountOf(claimable, asset)} is claimable from stream ${id}.`,
     ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
   };
 }
@@ -88,15 +88,15 @@ export async function call() {
     `--pay=${asTyped(amount, await unitOf(asset))}`));
   const back = [`contracts/${contract}`, 'Back to the contract'];
   return {
-    back, next: back, title: `You call “${method}”`,
-    terms: [['Of', inFull(contract)], ...given.map(({ label, value, text = value }) =>
+    back, next: back, title: `Call “${method}”`,
+    terms: [['Contract', inFull(contract)], ...given.map(({ label, value, text = value }) =>
       [`“${label}”`, value, text !== value && `You typed “${text}”.`]),
-      ['You pay', fill('{payments}, and up to {depositMax} for storage', action)]],
-    after: [['You cannot undo it', 'What you get may differ from the trial below.']],
+      ['Payment', fill('{payments}, and up to {depositMax} for storage', action)]],
+    after: [['Irreversible', 'The result may differ from the dry run below.']],
     action: { ...action, type: 'callContract', arguments: argumentBytes(given) },
     command: ['contract', 'call', contract, method, ...given.map(({ value }) => value),
       ...paid, `--deposit-max=${chain.typed(depositMax)}`].map(quoted).join(' '),
-    done: 'The call is done',
+    done: 'Call executed',
   };
 }
 
@@ -104,10 +104,10 @@ export function token() {
   const action = { ...draftOf('token'), type: 'createToken' };
   const { name, symbol, decimals, minter, supply } = action;
   return {
-    back: ['token', 'Back to the form'], title: `You make ${inUnits(supply, action)}`,
-    terms: [['Name', userText(name)], ['Who can make more', holder(minter)]],
+    back: ['token', 'Back to the form'], title: `Create ${inUnits(supply, action)}`,
+    terms: [['Name', userText(name)], ['Mint authority', holder(minter)]],
     // The second event has an amount of an asset that nobody knows yet.
-    eventsMax: 1, action, done: 'Your token is there',
+    eventsMax: 1, action, done: 'Token created',
     command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
       quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
   };
@@ -117,7 +117,7 @@ export function token() {
 
 export async function rights() {
   const draft = await learnKeys(draftOf('rights'));
-  return { done: 'It is settled', ...draft, terms: intents(draft.actions) };
+  return { done: 'Account updated', ...draft, terms: intents(draft.actions) };
 }
 
 // MARK: Stake
@@ -143,9 +143,9 @@ async function risks(validator) {
   return {
     free: html`about ${time(staking.exit.free.atMs)}`,
     counts: date(staking.nextElection.expected.atMs),
-    risk: ['You can lose', `If ${whoText(validator)} cheats, or did and it is found out now, at
-      least ${ratioPercent(cut)} of it is taken. The loss grows with the offenders’ power:
-      at a third, you lose all of it.`],
+    risk: ['Slashing risk', `If ${whoText(validator)} double-signs, or an earlier offence is proven,
+      at least ${ratioPercent(cut)} of this stake is slashed. The loss grows with the offenders’
+      voting power: at a third, you lose all of it.`],
   };
 }
 
@@ -154,26 +154,27 @@ export async function delegate({ validator, amount: text }) {
   const { free, counts, risk } = await risks(validator);
   return {
     back: ['validators', 'Back to the validators'],
-    title: `You stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
-    terms: [['With', inFull(validator)], ['It earns', html`from the election at about
-      <b>${counts}</b> on`, `It counts in ${await futureVotes()}.`]],
-    after: [['You can leave', 'any day', html`If you left now, it would be yours on ${free}.`],
+    title: `Stake ${chain.exact(amount)}`, lead: html`with ${who(validator)}.`,
+    terms: [['Validator', inFull(validator)], ['Rewards', html`Start with the election at about
+      <b>${counts}</b>`, `This stake counts in ${await futureVotes()}.`]],
+    after: [['Unbonding', 'Start at any time',
+      html`Stake unbonded now would be available on ${free}.`],
       risk],
     action: { type: 'delegate', validator, amount },
-    command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Your stake is there',
+    command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Stake delegated',
   };
 }
 
 export async function leave(query) {
   const [amount, { free, risk }] = [amountFrom(query), await risks(query.validator)];
   return {
-    title: `You leave ${whoText(query.validator)}`,
-    lead: `with ${amount === 'all' ? 'everything' : chain.exact(amount)}.`,
-    terms: [['Yours again', html`on <b>${free}</b>`, whileUnbonding]],
-    after: [['You can put it back', 'until then, from the wallet'], risk],
+    title: `Unbond from ${whoText(query.validator)}`,
+    lead: `Amount: ${amount === 'all' ? 'all stake' : chain.exact(amount)}.`,
+    terms: [['Available', html`on <b>${free}</b>`, whileUnbonding]],
+    after: [['Reversible', 'Until then, you can rebond the stake from your wallet.'], risk],
     action: { type: 'undelegate', from: place(query), amount },
     command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
-    done: 'Your stake is on its way',
+    done: 'Unbonding started',
   };
 }
 
@@ -181,11 +182,11 @@ async function putBack(query) {
   const { validator, epoch } = query;
   const exitEpoch = parseQuery('epoch', epoch, parseInteger);
   return {
-    title: 'You put stake back', lead: html`to ${who(validator)}.`,
-    terms: [['It earns', 'again from now on', `It counts in ${await futureVotes()}.`]],
+    title: 'Rebond stake', lead: html`to ${who(validator)}.`,
+    terms: [['Rewards', 'Resume immediately', `This stake counts in ${await futureVotes()}.`]],
     action: { type: 'cancelUnbonding', validator, exitEpoch,
       origin: place(query).origin, amount: amountFrom(query) },
-    command: `stake cancel ${named(validator)} all`, done: 'Your stake is back',
+    command: `stake cancel ${named(validator)} all`, done: 'Stake rebonded',
   };
 }
 
@@ -193,14 +194,15 @@ export async function move(query) {
   const { validator, to } = query;
   const [amount, { risk, free }] = [amountFrom(query), await risks(to)];
   return {
-    title: `You move ${amount === 'all' ? 'all stake' : chain.exact(amount)}`,
+    title: `Redelegate ${amount === 'all' ? 'all stake' : chain.exact(amount)}`,
     lead: html`from ${who(validator)} to ${who(to)}.`,
-    terms: [['To', inFull(to)], ['It goes on', 'earning and voting, without a pause']],
-    after: [['You are bound', html`until ${free}`, `Before, it can only go back to
-      ${whoText(validator)}, or leave, and a fault of either costs you.`], risk],
+    terms: [['To', inFull(to)], ['Rewards and votes', 'Continue without interruption']],
+    after: [['Restricted', html`until ${free}`,
+      `Until then, you can only unbond this stake or return
+      it to ${whoText(validator)}, and it can be slashed for either validator’s offences.`], risk],
     action: { type: 'redelegate', from: place(query), to, amount },
     command: `stake redelegate ${named(validator)} ${named(to)} ${sumOf(amount)}`,
-    done: 'Your stake has moved',
+    done: 'Stake redelegated',
   };
 }
 
@@ -208,8 +210,8 @@ export async function collect() {
   const stake = await get(`accounts/${me.address}/stake`, { limit: 100 });
   const matured = maturedStake(stake);
   return {
-    title: `You collect ${chain.exact(BigInt(stake.claimable) + matured)}`,
-    lead: matured > 0n ? 'of unbonded stake and rewards.' : 'that your stake has earned.',
+    title: `Claim ${chain.exact(BigInt(stake.claimable) + matured)}`,
+    lead: matured > 0n ? 'of unbonded stake and rewards.' : 'of staking rewards.',
     costRemark: matured > 0n && protocolVersion(chain) >= 3
       && 'The unbonded stake can pay this fee, even if your balance is empty.',
     ...becomesFree, action: { type: 'claimStake' }, command: 'stake claim',
@@ -225,48 +227,51 @@ const about = (type, make) => async (query) => {
   await Promise.all(proposal.actions.map(learnCode));
   const { fields, ...deed } = await make(proposal, query);
   return { back: [path, 'Back to the proposal'], next: [path, 'See the proposal'],
-    lead: html`on proposal ${proposal.id}, ${userText(titleOf(proposal))}.`, ...deed,
+    lead: html`Proposal ${proposal.id}: ${userText(titleOf(proposal))}`, ...deed,
     action: { type, proposal: query.id, ...fields } };
 };
 
 const costRemark = 'This does not move or lock your stake.';
 const sentences = (proposal) => [paragraphs(effects(proposal)), particulars(proposal)];
 
-const followers = ({ lent }) => lent.length > 0 && html`The part of
-  ${series(lent.map(({ representative }) => who(representative)))} follows your answer now, in this
-  proposal only: ${series(lent.map((part) => chain.exact(part.power)))}.`;
+const followers = ({ lent }) => lent.length > 0 && html`On this proposal only, you override
+  ${series(lent.map(({ representative }) => who(representative)))} for the stake that you
+  delegated: ${series(lent.map((part) => chain.exact(part.power)))}.`;
 
 export const vote = about('castBallot', async (proposal, { id, answer }) => {
   const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
-  if (!answers.includes(answer)) throw pageProblem('no_answer', 'No answer was chosen.');
+  if (!answers.includes(answer)) {
+    throw pageProblem('no_answer', 'This link has no valid vote option.',
+      'Open the proposal and choose one.');
+  }
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
     throw pageProblem('other_content',
-      'This node shows another text than the one that is voted on.',
-      'Open the page of another node.');
+      'Cannot vote: the proposal’s content does not match its hash.',
+      'Use another node.');
   }
   const isOpen = proposal.status === 'voting';
   const unread = answer === 'yes' && caveat(await held(proposal));
   return {
-    title: html`You vote <span class="${answer}">${answer}</span>`,
+    title: html`Vote <span class="${answer}">${capital(answer)}</span>`,
     warning: await contractWarning(proposal.actions),
     terms: [
       ['If it passes', [sentences(proposal), proposalDetails(proposal)]],
       unread && ['Before you sign', unread],
-      isOpen && ['Your vote weighs', bold(chain.exact(weight.power)),
+      isOpen && ['Voting power', bold(chain.exact(weight.power)),
         !weight.ballot && followers(weight)],
     ],
     costRemark,
     after: [
-      isOpen && ['You can change it', html`until <b>${time(proposal.endsAtMs)}</b>`,
-        proposal.rules.endsEarly ? 'The vote ends earlier if it passes.'
-          : 'The latest answer counts.'],
-      ['You cannot hide it', `Everybody can see how ${whoText(me.address)} voted, for good.`],
+      isOpen && ['Changeable', html`until <b>${time(proposal.endsAtMs)}</b>`,
+        proposal.rules.endsEarly ? 'The vote ends early if the proposal passes.'
+          : 'Your latest vote counts.'],
+      ['Public', `The vote of ${whoText(me.address)} is permanently public.`],
     ],
     reason: 280,
     fields: { contentHash: hash, weights: ballot(answer) },
-    command: `gov vote ${id} ${answer}`, done: 'Your vote counts',
+    command: `gov vote ${id} ${answer}`, done: 'Vote recorded',
   };
 });
 
@@ -274,39 +279,39 @@ const settledByTally = `settled by the current tally, as in a failed vote: a fif
   treasury if the quorum is not met, and heavy opposition burns them.`;
 
 export const deposit = about('addDeposit', async ({ id, track, actions, deposit: { missing } }) => ({
-  title: `You deposit ${chain.exact(missing)}`, fields: { amount: missing },
-  terms: [['It opens the vote', 'as soon as there is a free place',
+  title: `Deposit ${chain.exact(missing)}`, fields: { amount: missing },
+  terms: [['Voting opens', 'As soon as a voting slot is free',
     await earlyVoteText({ track, actions })]],
-  after: [['It comes back', `if enough people vote and do not refuse the proposal by far, or if it
-    never comes to a vote`, protocolVersion(chain) >= 3
+  after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
+    protocolVersion(chain) >= 3
     && `If the proposer cancels the vote, deposits are ${settledByTally}`]],
-  command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Your deposit is there',
+  command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Deposit added',
 }));
 
 const claimDeposit = about('claimDeposit', ({ id, deposit }) => ({
-  title: 'You take your deposit back', ...becomesFree, command: `gov claim ${id}`,
+  title: 'Claim your deposit refund', ...becomesFree, command: `gov claim ${id}`,
   warning: depositLoss(deposit) && caution('care', depositLoss(deposit)),
 }));
 
 export const cancel = about('cancelProposal', ({ id, status }) => ({
-  title: 'You withdraw your proposal', terms: [['Nobody can vote', 'on it any more']],
-  after: [['You lose', `your own deposit to the treasury, unless the deposit is complete and the
+  title: 'Withdraw your proposal', terms: [['Effect', 'The proposal is cancelled.']],
+  after: [['Your deposit', `goes to the treasury, unless the deposit is complete and the
     vote has not opened`], status === 'voting' && protocolVersion(chain) >= 3
     && ['Other deposits', `are ${settledByTally}`]],
-  command: `gov cancel ${id}`, done: 'It is withdrawn',
+  command: `gov cancel ${id}`, done: 'Proposal withdrawn',
 }));
 
 export const execute = about('executeProposal', (proposal) => ({
-  title: 'You try it again', terms: [['If it works now', sentences(proposal)]],
-  command: `gov execute ${proposal.id}`, done: 'It was tried',
+  title: 'Retry execution', terms: [['If it succeeds', sentences(proposal)]],
+  command: `gov execute ${proposal.id}`, done: 'Execution attempted',
 }));
 
 export const petition = about('signPetition', ({ id, petitions }, { kind }) => ({
-  title: kind === 'cancel' ? 'You ask to stop it' : 'You ask to reopen the vote', fields: { kind },
-  terms: [['It needs', chain.exact(petitions[kind].needed),
-    `${chain.exact(petitions[kind].power)} have asked so far. Only your own stake counts.`]],
-  after: [['You cannot take it back', 'Everybody can see that you asked, for good.']],
-  command: `gov petition ${kind} ${id}`, done: 'You have asked',
+  title: kind === 'cancel' ? 'Petition to cancel' : 'Petition to reopen the vote', fields: { kind },
+  terms: [['Threshold', chain.exact(petitions[kind].needed),
+    `${chain.exact(petitions[kind].power)} has signed so far. Only your own stake counts.`]],
+  after: [['Irreversible', 'Your signature is permanently public.']],
+  command: `gov petition ${kind} ${id}`, done: 'Petition signed',
 }));
 
 export async function represent({ topic, account = '', weight = '' }) {
@@ -316,16 +321,17 @@ export async function represent({ topic, account = '', weight = '' }) {
       weight: Number(parseQuery('weight', weight.split(',')[index], parseInteger)) }));
   const names = chosen.map((each) => `${each.account}=${each.weight / 100}%`).join(' ');
   return {
-    title: chosen.length ? 'You choose who votes for you' : 'Nobody votes for you any more',
-    lead: html`on: ${topics[topic]}.`,
+    title: chosen.length ? 'Delegate your votes' : 'Remove your representatives',
+    lead: html`Topic: ${topics[topic]}.`,
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
     costRemark,
-    after: [['You can change it',
-      `any day. It counts in ${await futureVotes()}, and your own vote always wins.`]],
+    after: [['Changeable',
+      `At any time. This change applies to ${await futureVotes()}. Your own vote always
+        overrides your representatives.`]],
     action: { type: 'setRepresentatives', topic, representatives: chosen },
     command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
       ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],
-    done: 'It is settled',
+    done: 'Representatives updated',
   };
 }
 
@@ -368,7 +374,7 @@ export async function propose() {
   const earlyVote = await earlyVoteText(proposal);
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
-    title: 'You propose', lead: html`${userText(title)}.`,
+    title: 'Submit proposal', lead: html`${userText(title)}.`,
     warning: [outflowWarning(proposal), await contractWarning(proposal.actions)],
     terms: [
       ['If it passes', [sentences(proposal), changes(dryRun)]],
@@ -377,22 +383,22 @@ export async function propose() {
         [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
         final. If others must sign too, upload them yourself on the proposal’s page.`],
       earlyVote && ['Delayed start', earlyVote],
-      ['The vote', html`lasts <b>${duration(rules.period)}</b>${rules.delay > 0
-        && `, then holders can object for ${duration(rules.delay)}`}.`,
+      ['Voting period', html`<b>${duration(rules.period)}</b>${rules.delay > 0
+        && `, followed by a timelock of ${duration(rules.delay)}`}.`,
         `${thresholdText(rules)} These are the rules of
-          “${track}”${trackReason(proposal)}.`],
+          the “${track}” track${trackReason(proposal)}.`],
       mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
         second call: one more period, with a reduced quorum${
         rules.delay > 0 ? ' and a doubled timelock' : ''}.`],
-      ['You deposit', bold(chain.exact(deposit.required)), refund],
+      ['Deposit', bold(chain.exact(deposit.required)), refund],
     ],
-    after: [['You cannot change it',
-      `Everybody votes on exactly this text. You can withdraw it until its first voting period
+    after: [['Not editable',
+      `The text is final. You can withdraw the proposal until its first voting period
       ends. If the vote has opened, you then lose the deposit.`]],
     action: submission(draft, deposit.required), documents,
     // Files can say all that a form can.
     command: ['gov propose custom --file proposal.json',
       ...documents.map(({ name }) => quoted(`--attach=${name}`))].join(' '),
-    file: await proposalFile(draft, { unitOf, entry: chain.entry }), done: 'Your proposal is there',
+    file: await proposalFile(draft, { unitOf, entry: chain.entry }), done: 'Proposal submitted',
   };
 }

@@ -21,12 +21,12 @@ export async function load() {
 const gift = () => 1000n * 10n ** BigInt(chain.decimals);
 
 async function give({ data: faucet, set }) {
-  set({ result: 'Sending …' });
+  set({ result: 'Sending…' });
   try {
     const keys = [{ ...faucet, kind: 'ed25519', publicKey: toHex(faucet.publicKey) }];
     const { error } = await send(await signed(await plan(faucet.address,
       [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }], { keys }), keys));
-    set({ result: error ?? 'They are in your wallet.' });
+    set({ result: error ?? 'Tokens sent to your wallet.' });
   } catch (problem) {
     set({ result: trouble(problem) });
   }
@@ -36,19 +36,19 @@ const commands = (...lines) => shell(...lines.map((line) => `althing devnet ${li
 
 export function view(page) {
   if (chain.kind !== 'dev') {
-    return heading('Development',
-      'This is a real chain. Nobody gives tokens away here, or breaks it on purpose.');
+    return heading('Devnet',
+      'The faucet and fault injection are available only on a devnet.');
   }
-  return html`${heading('Development', html`${bdi(chain.chainID)} is for trying things out.
+  return html`${heading('Devnet', html`${bdi(chain.chainID)} is a development network.
     Its tokens have no value.`)}
-    ${section('faucet', 'Tokens for everybody',
+    ${section('faucet', 'Faucet',
     commands(`faucet ${me?.address ?? 'ADDRESS'} 1000alt`),
     page.data ? html`${button(`Get ${chain.exact(gift())}`, () => give(page), '')}
-      <div role="status">${page.state.result}</div>` : !me && link('wallet', 'Make a wallet'))}
-    ${section('people', 'Accounts for everybody', table([['Name', ([address]) => who(address)],
+      <div role="status">${page.state.result}</div>` : !me && link('wallet', 'Set up a wallet'))}
+    ${section('people', 'Test accounts', table([['Name', ([address]) => who(address)],
     ['Address', ([address]) => mono(address)]], [...common]),
-  html`<p>Their keys are in the network’s folder: <code>--from alice</code> signs with one.</p>`)}
-    ${section('faults', 'Break something', commands('kill 4', 'start 4', "partition '1,2 | 3,4'",
-    'delay 200ms', 'heal', 'warp 7d', 'ps'), html`<p>Each says what theory expects of it, and
-    <code>ps</code> whether it holds.</p>`)}`;
+  html`<p>Their keys are in the devnet directory. Sign with <code>--from alice</code>.</p>`)}
+    ${section('faults', 'Fault injection', commands('kill 4', 'start 4', "partition '1,2 | 3,4'",
+    'delay 200ms', 'heal', 'warp 7d', 'ps'), html`<p>Each command prints its expected effect.
+    <code>ps</code> shows the actual state.</p>`)}`;
 }

@@ -139,7 +139,8 @@ export const view = ({ data: { accounts, more, isComplete } }) =>
       caution(
         'care',
         'Add only accounts that you recognize.',
-        'Anybody can add your public key to an account that they control, and take any funds that you receive there.',
+        `Anybody can add your public key to an account that they control, and take any funds that
+        you receive there.`,
       ),
     accounts.map(card),
     !isComplete && soft('This node could not search by key. Try again later, or use a newer node.'),

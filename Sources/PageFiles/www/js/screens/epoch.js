@@ -7,12 +7,13 @@ import { heading, link, mono, terms } from '../components/parts.js';
 export const load = ({ id }) => get(`epochs/${id}`);
 
 export const view = ({ data: { epoch, firstHeight, lastHeight, endTime, instance } }) => html`
-  ${heading(`Epoch ${epoch}`, 'At its end validators are elected and rewards are paid.',
-    html`${epoch > 0 && link(`epochs/${epoch - 1}`, 'Before')}
-    ${endTime && link(`epochs/${epoch + 1}`, 'After')}`)}
+  ${heading(`Epoch ${epoch}`,
+    'Validators are elected and rewards are paid at the end of each epoch.',
+    html`${epoch > 0 && link(`epochs/${epoch - 1}`, 'Previous')}
+    ${endTime && link(`epochs/${epoch + 1}`, 'Next')}`)}
   ${terms([
     ['Blocks', html`${link(`blocks/${firstHeight}`, firstHeight)} to
       ${endTime ? link(`blocks/${lastHeight}`, lastHeight) : lastHeight}`],
-    ['It', endTime ? 'is over' : 'goes on'],
-    instance && ['Instance', mono(instance)],
+    ['Status', endTime ? 'Ended' : 'In progress'],
+    instance && ['Consensus instance', mono(instance)],
   ])}`;

@@ -76,7 +76,8 @@ function alive(page) {
   return html`<section class="alive" aria-labelledby="alive"><div class="head">
       <h2 id="alive">${status.standstill ? 'The chain has stalled' : 'Network status'}</h2>
       <p>Block <b>${status.height}</b> is final.
-        ${blocks.length > 1 ? `A new block arrives every ${duration(pace(blocks)).replace(/^1 /, '')}.`
+        ${blocks.length > 1
+          ? `A new block arrives every ${duration(pace(blocks)).replace(/^1 /, '')}.`
           : ''}</p><p>${link('blocks', 'Open the explorer')}</p>
     </div>${page.state.beat}</section>`;
 }

@@ -23,9 +23,10 @@ const must = (name, type, description, more) =>
 const whole = { min: 1, max: 2 ** 32 - 1 };
 const signers = [
   { name: 'keys', type: 'list', min: 1, max: 16,
-    description: 'keys, by their digits or the name of a wallet; empty one to remove it',
-    fields: [{ name: 'key' }, { name: 'weight', type: 'integer', hint: '1 if empty', ...whole }] },
-  must('threshold', 'integer', 'weight that must sign', whole)];
+    description: 'signers: public keys or wallet names. Clear a key to remove it.',
+    fields: [{ name: 'key' }, { name: 'weight', type: 'integer', hint: 'Default: 1', ...whole }] },
+  must('threshold', 'integer', 'threshold',
+    { ...whole, hint: 'The total weight that must sign.' })];
 
 /** The key of somebody's account counts only if the address was made of it: nodes can lie. */
 async function keyNamed(text, place) {
@@ -38,7 +39,7 @@ async function keyNamed(text, place) {
   const { publicKey } = addressBytes(address, chain.prefix)
     ? await learnKeys((await get(`accounts/${address}`)).authority) : {};
   if (homes.get(publicKey) === address) return { kind, publicKey };
-  throw new Mistake(place, 'This page knows no such key. Its owner finds it in the wallet.');
+  throw new Mistake(place, 'Unknown key. Ask its owner for the public key in their wallet.');
 }
 
 const ascending = (items, by) => items.sort((one, other) => (by(one) < by(other) ? -1 : 1));
@@ -48,14 +49,14 @@ async function signersFrom(values) {
   for (const [index, { key: text, weight = 1 }] of values.keys.entries()) {
     const place = `0.keys.${index}.key`;
     const found = text && await keyNamed(text, place);
-    if (found && among(keys, found)) throw new Mistake(place, 'This key is there twice.');
+    if (found && among(keys, found)) throw new Mistake(place, 'This key is listed twice.');
     if (found) keys.push({ ...found, weight: Number(weight) });
   }
   if (keys.every(({ kind }) => kind === 'passkey')) {
-    throw new Mistake('0.keys.0.key', 'It needs a key that is no passkey.');
+    throw new Mistake('0.keys.0.key', 'Add at least one key that is not a passkey.');
   }
   if (values.threshold > keys.reduce((sum, { weight }) => sum + weight, 0)) {
-    throw new Mistake('0.threshold', 'All keys together weigh less.');
+    throw new Mistake('0.threshold', 'The threshold exceeds the total weight. Lower it.');
   }
   return { keys: ascending(keys, idOf), threshold: Number(values.threshold) };
 }
@@ -69,28 +70,32 @@ function spanText(span) {
 /** Each has its `fields`, what they have at `first`, and the `deed` that follows from them. */
 const forms = {
   change: {
-    title: 'Change the keys', fields: signers,
-    lead: 'The address stays. With two keys of three, one may be lost or stolen.',
+    title: 'Change keys', fields: signers,
+    lead: 'Your address stays the same. A 2-of-3 multisig tolerates one lost or stolen key.',
     first: ({ set }) =>
       ({ ...set, keys: set.keys.map((each) => ({ key: keyText(each), weight: each.weight })) }),
     async deed(values, { account, set: old }) {
       const set = await learnKeys(await signersFrom(values));
-      return { title: 'You change the keys', command: `authority ${keysTyped(set)}`,
+      return { title: 'Confirm key change', command: `authority ${keysTyped(set)}`,
         actions: authorityActions(set, account.guardians), after: [
-          ['Write down the address', 'You need it to recognize this account when you restore a key.'],
-          set.keys.some((each) => homes.get(each.publicKey) === me.address && !among(old.keys, each))
-            && ['An old key returns', 'What it once signed, and has not ended, counts again.']] };
+          ['Write down the address',
+            'You need it to recognize this account when you restore a key.'],
+          set.keys.some((each) =>
+            homes.get(each.publicKey) === me.address && !among(old.keys, each))
+            && ['Original key restored', 'Its unexpired signatures become valid again.']] };
     },
   },
   guardians: {
-    title: 'Name guardians',
-    lead: `They can give the account new keys, after a delay in which you can stop it. Your own
-      changes of keys then wait as long.`,
+    title: 'Set guardians',
+    lead: `Guardians can recover your account by replacing its keys, after a delay in which you can
+      stop them. The same delay applies to your own key changes.`,
     fields: [{ name: 'accounts', type: 'list', min: 2, max: 8,
-      description: 'guardians; empty all to have none', fields: [{ name: 'who', type: 'account' }] },
-    { name: 'needed', type: 'integer', description: 'how many must agree', min: 2, max: 8,
-      hint: 'More than half' },
-    must('delay', 'duration', 'delay', { hint: 'From 1d to 30d. Look at your wallet that often.' })],
+      description: 'guardians. Clear all fields to remove them.',
+        fields: [{ name: 'who', description: 'guardian', type: 'account' }] },
+    { name: 'needed', type: 'integer', description: 'required approvals', min: 2, max: 8,
+      hint: 'More than half of the guardians' },
+    must('delay', 'duration', 'recovery delay',
+      { hint: 'From 1d to 30d. Check your wallet at least that often.' })],
     first: ({ account: { guardians } }) => ({ needed: guardians?.needed,
       delay: guardians ? spanText(guardians.delayMs) : '7d',
       accounts: (guardians?.accounts ?? ['', '', '']).map((who) => ({ who })) }),
@@ -98,53 +103,53 @@ const forms = {
       const all = ascending(values.accounts.map(({ who }) => who).filter(Boolean), (who) =>
         toHex(addressBytes(who)));
       const { needed = (all.length >> 1) + 1, delay: delayMs } = values;
-      return { title: `You ${all[0] ? 'name' : 'remove the'} guardians`,
+      return { title: `${all[0] ? 'Confirm' : 'Remove'} guardians`,
         command: `guardians ${all[0] ? `${all} --needed ${needed} --delay ${spanText(delayMs)}`
           : '--none'}`,
         actions: authorityActions(set, all[0] && { accounts: all, needed, delayMs }) };
     },
   },
   group: {
-    title: 'Make a group', fields: signers,
-    lead: 'An account of several people. Enough of them sign its making too.',
+    title: 'Create a multisig', fields: signers,
+    lead: 'A shared account. Enough members to meet its threshold must approve creating it.',
     first: () => ({ threshold: 2, keys: [{ key: keyring[0] && keyText(keyring[0]) }, {}, {}] }),
     async deed(values) {
       const set = await signersFrom(values);
-      return { title: 'You make a group', command: `create ${keysTyped(set)}`,
+      return { title: 'Confirm new multisig', command: `create ${keysTyped(set)}`,
         actions: [{ type: 'createAccount', signers: set }] };
     },
   },
   recover: {
     title: 'Recover an account', fields: [must('account', 'account'), ...signers],
-    lead: 'As its guardian you vote for the new keys that its owner tells you.',
+    lead: 'As a guardian, vote for the new public keys that the owner gives you.',
     first: (_, query) => ({ account: query.get('account'), threshold: 1 }),
     async deed(values) {
       const { account } = values;
       const set = await signersFrom(values);
       const hash = await hashOf(set);
       const votes = (await rightsOf(account)).recovery?.votes ?? [];
-      return { title: 'You vote for new keys', command: `recover ${account} ${keysTyped(set)}`,
-        done: 'Your vote counts', actions: [{ type: 'recoverAccount', account, signers: set }],
+      return { title: 'Approve recovery', command: `recover ${account} ${keysTyped(set)}`,
+        done: 'Vote recorded', actions: [{ type: 'recoverAccount', account, signers: set }],
         after: votes.map(({ guardian, signersHash }) => [whoText(guardian),
           `voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
     },
   },
   grant: {
     title: 'Grant a session key',
-    lead: 'For a phone or a bot: it does only what you allow, and you can revoke it at once.',
-    fields: [must('key'), must('lasts', 'duration', 'it lasts'),
+    lead: 'A key with limited permissions, for a phone or a bot. You can revoke it at any time.',
+    fields: [must('key', 'key', 'public key'), must('lasts', 'duration', 'expires after'),
       { name: 'daily', type: 'list', min: 0, max: 4,
-        description: `the most that leaves in a day, with fees and stake in ${chain.symbol}`,
+        description: `daily spending limits. The ${chain.symbol} limit includes fees and staking.`,
         fields: [{ name: 'asset', type: 'asset' }, must('amount', 'amount')] }],
     first: () => ({ lasts: '30d', daily: [{ amount: chain.decimals ? '0.1' : '1' }] }),
     async deed({ key: text, lasts, daily }, { account }, typed) {
       const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
-      if (!may[0]) throw new Mistake('0.key', 'Choose below what it may do.');
+      if (!may[0]) throw new Mistake('0.key', 'Select at least one permission below.');
       const lane = account.sessions.find((each) => among([own], keyOf(each)))?.lane
         ?? unusedLane(account, await lanesOf(account));
       const sums = await Promise.all(daily.map(async ({ asset, amount }) =>
         ` --daily ${asTyped(amount, await unitOf(asset))}`));
-      return { title: 'You grant a session key',
+      return { title: 'Confirm session key',
         command: `grant ${keyText(own)} --may ${may} --until ${spanText(lasts)}${sums.join('')}`,
         actions: [{ type: 'grantSession', key: own, may, lane,
           untilMs: (await get('status')).timeMs + lasts,
@@ -159,7 +164,9 @@ const flat = (value, path) => (value && typeof value === 'object'
 
 export async function load({ id, data, state, query }) {
   if (data || id === 'use') return data;
-  if (!me || !Object.hasOwn(forms, id)) throw pageProblem('unknown', 'Open the wallet first.');
+  if (!me || !Object.hasOwn(forms, id)) {
+    throw pageProblem('unknown', 'This form is unavailable.', 'Open it from your wallet.');
+  }
   const account = await rightsOf(me.address);
   const found = { account, set: await keysOf(account, keyring) };
   const first = forms[id].first(found, query);
@@ -184,7 +191,7 @@ async function addPasskey({ id, state, set }) {
 
 /** An account that no key of this browser began: a group, or one whose keys have changed. */
 function use({ query, state, set }) {
-  const fields = [must('account', 'account', 'its address'), must('name', 'text', 'a name for it')];
+  const fields = [must('account', 'account', 'account address'), must('name', 'text', 'name')];
   const address = query.get('account');
   const keep = reading(async (typed) => {
     const { account, name } = read(fields, typed, '0', []);
@@ -201,11 +208,11 @@ function use({ query, state, set }) {
     await actAs(id);
     goTo('wallet');
   });
-  return asking('Act for an account', `A group, or one whose keys have changed. This browser signs
-    with the keys that it has, and asks others for the rest.`, keep, [
+  return asking('Add an existing account', `Add a multisig, or an account whose keys have changed.
+    You sign with the keys in this browser, and request any other signatures.`, keep, [
     inputs(fields, '0', { typed: { '0.account': address, '0.name': address && nameOf(address) } }),
-    state.problem && trouble(state.problem)], 'Add it to the wallet',
-  html`<button class="button plain" name="find">Add it with its passkey</button>`);
+    state.problem && trouble(state.problem)], 'Add account',
+  html`<button class="button plain" name="find">Add with a passkey</button>`);
 }
 
 export function view(page) {
@@ -218,13 +225,15 @@ export function view(page) {
     handOver('rights', { ...rest, command: `account ${command}`, sender: me.address,
       rightsVersion: data.account.rightsVersion,
       back: [location.hash.slice(2), 'Back to the form'],
-      state: { counts: state.counts, typed: Object.fromEntries(typed), may: typed.getAll('may') } });
+      state: { counts: state.counts, typed: Object.fromEntries(typed),
+        may: typed.getAll('may') } });
   });
   return asking(title, lead, review, [
     ['change', 'grant'].includes(id)
-      && [button('Make a passkey here', () => addPasskey(page), 'plain slim'), small(reach)],
+      && [button('Create a passkey', () => addPasskey(page), 'plain slim'), small(reach)],
     state.problem && trouble(state.problem), inputs(fields, '0', { ...state, assets, redraw }),
-    id === 'grant' && html`<fieldset class="answers"><legend>It may</legend>${Object.entries(uses)
+    id === 'grant'
+      && html`<fieldset class="answers"><legend>Permissions</legend>${Object.entries(uses)
       .map(([name, text]) => html`<label><input type="checkbox" name="may" value="${name}"
         ?checked="${(state.may ?? ['vote']).includes(name)}"><span>${text}</span></label>`)}
       </fieldset>`]);

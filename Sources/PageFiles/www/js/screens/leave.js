@@ -13,12 +13,13 @@ export const load = ({ data }) => data ?? gather(
   { validators: learnValidators(), free: get('staking').then(({ exit }) => exit.free.atMs) });
 
 const steps = (isMove, free, name) => times(isMove ? [
-  ['now', 'Now', 'It goes on', 'Earning and voting, without a pause.'],
-  ['', ['About ', time(free)], `${name} is behind you`, `Until then a fault of ${name}, too,
-    costs you a part, and the stake can only go back there or leave.`],
+  ['now', 'Now', 'Redelegated', 'Rewards and voting continue without interruption.'],
+  ['', ['About ', time(free)], 'Restrictions end', `Until then, the stake can also be slashed for
+    offences by ${name}, and you can only unbond it or move it back.`],
 ] : [
-  ['now', 'Now', 'It rests', `${whileUnbonding} You can put it back to ${name}.`],
-  ['', ['About ', time(free)], 'It is yours', `Until then a fault of ${name} costs you a part.`],
+  ['now', 'Now', 'Unbonding starts', `${whileUnbonding} You can rebond it to ${name}.`],
+  ['', ['About ', time(free)], 'Available',
+    `Until then, it can be slashed if ${name} double-signed.`],
 ]);
 
 export function view(page) {
@@ -34,8 +35,8 @@ export function view(page) {
   });
   const others = validators.filter(({ operator, status }) =>
     operator !== from && status === 'active');
-  return asking(isMove ? 'Move stake' : 'Take stake back', html`from ${bdi(name)}.`, review, [
+  return asking(isMove ? 'Redelegate stake' : 'Unbond stake', html`from ${bdi(name)}.`, review, [
     isMove && select('to', 'To', others.map(validatorOption)),
-    field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
-      hint: 'Empty for all of it' }), steps(isMove, free, name)]);
+    field({ name: 'amount', label: 'Amount', unit: chain.symbol, mode: 'decimal',
+      hint: 'Leave empty for the full amount.' }), steps(isMove, free, name)]);
 }

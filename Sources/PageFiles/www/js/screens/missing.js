@@ -3,5 +3,5 @@
 import { html } from '../components/dom.js';
 import { heading, link } from '../components/parts.js';
 
-export const view = () => html`${heading('There is nothing here',
-  'The link may be of another version.')}<p>${link('', 'See how the chain is', 'button')}</p>`;
+export const view = () => html`${heading('Page not found',
+  'The link may be mistyped or outdated.')}<p>${link('', 'Go to Home', 'button')}</p>`;

@@ -37,37 +37,37 @@ function checks(page) {
   if (!hasCrypto) return '';
   const { wrong } = page.state;
   const value = page.query.get('checkpoint');
-  return section('checks', 'What this page checks', html`${known ? terms([
-    ['It began with', known.origin ? html`the checkpoint ${mono(known.origin)}`
+  return section('checks', 'Light client', html`${known ? terms([
+    ['Root of trust', known.origin ? html`the checkpoint ${mono(known.origin)}`
       : html`the genesis ${mono(known.genesisHash)}`],
-    ['It has checked', `block ${known.height}, of ${date(known.time)}`],
-  ]) : ''}${value && value !== known?.origin && caution('care', 'Your link brings a checkpoint.',
-    'It would replace what this browser trusts. Begin anew only if you trust its sender.')}
-  ${form((typed) => begin(page, typed), 'Begin anew', field({
-    name: 'checkpoint', label: 'Begin with a checkpoint', value, wrong, required: true,
-    pattern: '\\d+:[0-9a-f]{64}', hint: html`Of somebody whom you trust:
+    ['Last verified', `block ${known.height}, ${date(known.time)}`],
+  ]) : ''}${value && value !== known?.origin && caution('care', 'Your link contains a checkpoint.',
+    'It would replace what this browser trusts. Accept it only if you trust its sender.')}
+  ${form((typed) => begin(page, typed), 'Trust this checkpoint', field({
+    name: 'checkpoint', label: 'Checkpoint', value, wrong, required: true,
+    pattern: '\\d+:[0-9a-f]{64}', hint: html`Get it from someone you trust:
       <code>althing node status</code> prints it.` }), 'plain')}`,
-  html`<p>It follows the validators from a beginning, and then believes their signatures instead of
-    the node. Compare the beginning with what others say.</p>`);
+  html`<p>The app verifies the node’s data against validator signatures, starting from a genesis or
+    checkpoint. Compare that hash with an independent source.</p>`);
 }
 
 export function view(page) {
   const { status, peers, pool, upgrade, gas } = page.data;
-  return html`${heading('Network', html`This page comes from a node of
+  return html`${heading('Network', html`You are connected to a node of
     ${bdi(status.chainID)}.`)}${checks(page)}
     ${terms([
-    ['It has', `block ${status.height}${status.networkHeight > status.height
-      ? ` of ${status.networkHeight}` : ', the newest'}`],
-    status.finalityMs != null && ['A block is final', `after ${duration(status.finalityMs)}`],
-    ['It runs', `version ${status.version}, for ${duration(status.uptimeSeconds * 1_000)}`],
-    ['Waiting', `${pool.size} transactions`],
+    ['Block height', `${status.height}${status.networkHeight > status.height
+      ? ` of ${status.networkHeight}` : ' (synced)'}`],
+    status.finalityMs != null && ['Time to finality', duration(status.finalityMs)],
+    ['Node version', `${status.version}, running for ${duration(status.uptimeSeconds * 1_000)}`],
+    ['Mempool', `${pool.size} transactions`],
     gas?.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
       'The wallet outbids the gas price of recent blocks by an eighth.'],
     ['Protocol', `Version ${protocolVersion(chain)}`, mono(upgrade.version)],
     ['Scheduled upgrade', upgrade.scheduled ? scheduledUpgrade(upgrade.scheduled) : 'None'],
   ])}
-    ${section('peers', 'Connected to', peers.length ? table([
+    ${section('peers', 'Peers', peers.length ? table([
     ['Node', ({ nodeID }) => mono(`${nodeID.slice(0, 16)}…`)],
     ['Address', ({ address }) => address], ['Block', ({ height }) => height, 'n'],
-  ], peers) : html`<p>Nobody.</p>`)}${terminal('node status', 'node peers')}`;
+  ], peers) : html`<p>No peers are connected.</p>`)}${terminal('node status', 'node peers')}`;
 }

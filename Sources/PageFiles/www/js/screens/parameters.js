@@ -18,13 +18,13 @@ const bound = (value, unit) => (units[unit] ?? grouped)(value);
 
 export const view = ({ data }) =>
   html`${heading('Parameters',
-    'The numbers that the chain follows. Holders can change each of them, within its bounds.')}
+    'Governance can change each parameter within its range.')}
   ${table([
     ['Name', ({ name, description }) => html`<div>${name}${small(description)}</div>`],
-    ['Now', (parameter) => sure(parameter, parameter.text), 'n'],
-    ['Bounds', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
-      ${Number(max) > 1e18 ? 'any' : bound(max, unit)}</span>`, 'n'],
-    ['Rules', ({ name, track }) => (name === 'staking.maxValidators' && protocolVersion(chain) >= 3
+    ['Value', (parameter) => sure(parameter, parameter.text), 'n'],
+    ['Range', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
+      ${Number(max) > 1e18 ? 'unlimited' : bound(max, unit)}</span>`, 'n'],
+    ['Track', ({ name, track }) => (name === 'staking.maxValidators' && protocolVersion(chain) >= 3
       ? `${track} to raise, constitution to lower` : track)],
     ['', ({ name }) => act('Change', `propose/param?name=${name}`, name)],
   ], data.items)}${terminal('gov params')}`;

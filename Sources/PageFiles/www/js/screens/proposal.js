@@ -52,17 +52,16 @@ const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
 function tried({ dryRun, status }) {
   if (!dryRun) return '';
   const place = numbered('block', dryRun.height);
-  if (status === 'executed') return html`${icon('check', 'good')} It did this in ${place}.`;
+  if (status === 'executed') return html`${icon('check', 'good')} Executed in ${place}.`;
   const reason = dryRun.error ?? dryRun.falseGuard;
-  return reason ? html`${icon('alert', 'care')} The chain tried it in ${place}. It would fail now:
+  return reason ? html`${icon('alert', 'care')} The dry run failed in ${place}:
     ${reason.message}`
-    : html`${icon('seal', 'good')} The chain tried it in ${place}, ${instant(dryRun.timeMs)}. It
-      works.`;
+    : html`${icon('seal', 'good')} The dry run succeeded in ${place}, ${instant(dryRun.timeMs)}.`;
 }
 
 export function effect({ proposal, warning }) {
   const { status, dryRun } = proposal;
-  const head = status === 'executed' ? 'It passed'
+  const head = status === 'executed' ? 'Effects'
     : ['deposit', 'voting', 'queued'].includes(status) ? 'If this passes' : 'If it had passed';
   return section('effect', head, [warning, particulars(proposal), changes(dryRun),
     small(tried(proposal)),
@@ -79,8 +78,9 @@ function objectionText(proposal, canReopen) {
     return [petitionSizes(proposal, canReopen),
       status === 'voting' && ' More Yes votes can raise these thresholds.'];
   }
-  return canReopen ? 'Meanwhile a tenth of eligible stake can reopen the vote, a third can stop it.'
-    : 'Meanwhile a third of eligible stake can cancel the proposal.';
+  return canReopen ? `A tenth of eligible stake can petition to reopen the vote, and a third to
+    cancel the proposal.`
+    : 'A third of eligible stake can petition to cancel the proposal.';
 }
 
 function next(proposal, canReopen) {
@@ -94,22 +94,22 @@ function next(proposal, canReopen) {
   const later = (at, text, remark) => ['', instant(at), text, remark];
   switch (status) {
     case 'deposit': return proposal.deposit.missing === '0'
-      ? [now('Waits for its vote', 'The deposit is complete.'),
-        later(depositUntilMs, 'Ends without a vote', 'If the vote has not opened by then.')]
-      : [now('Waits for its vote', 'Anybody can add to the deposit.'),
-        later(depositUntilMs, 'Ends without a vote', 'If the deposit is not there by then.')];
-    case 'voting': return [now('Holders vote', 'You can change your answer until the end.'),
+      ? [now('Waiting for voting to open', 'The deposit is complete.'),
+        later(depositUntilMs, 'Expires', 'If the vote has not opened by then.')]
+      : [now('Waiting for voting to open', 'Anybody can add to the deposit.'),
+        later(depositUntilMs, 'Expires', 'If the deposit is incomplete by then.')];
+    case 'voting': return [now('Voting', 'You can change your vote until voting ends.'),
       ...(isExtended ? [later(endsAtMs, 'Second call begins',
         'If turnout is still too low. Otherwise the vote ends here.')] : []),
-      later(closesAtMs, 'Vote ends', rules.endsEarly ? 'Or as soon as it passes.'
+      later(closesAtMs, 'Voting ends', rules.endsEarly ? 'Or as soon as it passes.'
         : rules.confirm > 0 && `A change of outcome within ${duration(rules.confirm)} of the end
           extends the vote.`),
-      later(executesAtMs, actions.length ? 'It happens, if it passed'
-        : 'The opinion stands, if it passed', rules.delay ? objection : '')];
+      later(executesAtMs, actions.length ? 'Timelock ends; executes if passed'
+        : 'The result is final', rules.delay ? objection : '')];
     case 'queued': return failure
-      ? [now('It is tried again', 'Anybody can try it, too.'),
-        later(failure.untilMs, 'Given up', 'If no try works until then.')]
-      : [now('Holders can object', objection), later(etaMs, 'It happens', '')];
+      ? [now('Retrying execution', 'Anyone can also retry it manually.'),
+        later(failure.untilMs, 'Fails permanently', 'If no retry has succeeded by then.')]
+      : [now('Timelock', objection), later(etaMs, 'Execution', '')];
     default: return [];
   }
 }
@@ -127,7 +127,7 @@ function when({ proposal, canReopen }) {
     }
     return ['past', instant(timeMs), text, code ? reason.replace(`${code}: `, '') : remark];
   });
-  return section('when', 'When', times([...past, ...next(proposal, canReopen)]));
+  return section('when', 'Timeline', times([...past, ...next(proposal, canReopen)]));
 }
 
 function voice(vote) {
@@ -138,23 +138,23 @@ function voice(vote) {
 }
 
 function waits({ deposit, depositUntilMs }, earlyVote) {
-  if (deposit.missing === '0') return ['Its vote has not opened yet', earlyVote ??
+  if (deposit.missing === '0') return ['Voting has not opened yet.', earlyVote ??
     `Each track has a limited number of open votes, and the largest deposit goes first. On a new
     chain, votes on spending and basic rules also wait until members’ stake has warmed up.`];
-  return [`${chain.lacks(deposit.missing)} more complete the deposit`, `${chain.has(deposit.sum)} of
-    ${chain.exact(deposit.required)} are there. ${refund}
-    Without it the proposal ends on ${date(depositUntilMs)}. ${earlyVote ?? ''}`];
+  return [`${chain.lacks(deposit.missing)} more deposit is needed.`, `${chain.has(deposit.sum)} of
+    ${chain.exact(deposit.required)} is deposited. ${refund}
+    Without a full deposit, the proposal expires on ${date(depositUntilMs)}. ${earlyVote ?? ''}`];
 }
 
 function story(proposal, canReopen, earlyVote) {
   const { status, etaMs, failure, result, deposit } = proposal;
   switch (status) {
     case 'deposit': return waits(proposal, earlyVote);
-    case 'queued': return failure ? [failure.error.message, `Nothing happened, not even a part. It
-      is tried again until ${date(failure.untilMs)}; then it is given up.`]
-      : [`It happens in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
+    case 'queued': return failure ? [failure.error.message, `No action took effect. Execution
+      is retried until ${date(failure.untilMs)}, and then fails permanently.`]
+      : [`Executes in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
         object. ${petitionSizes(proposal, canReopen)}`];
-    case 'executed': return ['It happened, exactly as it was voted on.'];
+    case 'executed': return ['The proposal passed and was executed.'];
     case 'rejected': return ['The proposal did not pass.', depositLoss(deposit)];
     default: return [result?.reason.replace(`${result.code}: `, '') || 'It was not executed.',
       depositLoss(deposit)];
@@ -164,11 +164,12 @@ function story(proposal, canReopen, earlyVote) {
 function requirement(proposal, { failing, isReduced }) {
   const { endsAtMs, tally, rules } = proposal;
   if (isReduced) {
-    return `It passes if both bars cross the line on ${date(endsAtMs)}, or if it meets the ordinary
+    return `It passes if it meets both reduced thresholds on ${date(endsAtMs)},
+      or if it meets the ordinary
       thresholds, with a quorum of ${ratioPercent(rules.quorum)}.`;
   }
-  if (!tally.secondCall) return `Every bar must cross the line by ${date(endsAtMs)}.`;
-  return [`It passes if every bar crosses the line by ${date(endsAtMs)}.`,
+  if (!tally.secondCall) return `All thresholds must be met on ${date(endsAtMs)}.`;
+  return [`It passes if it meets all thresholds on ${date(endsAtMs)}.`,
     failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
 }
 
@@ -176,7 +177,8 @@ function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
   const { status, totalPower } = proposal;
   const isVoting = status === 'voting';
   const result = verdict(proposal, weight, isVoting && state.answer);
-  const [head, text] = isVoting ? [result.fact, state.answer && 'Preview: this vote is not cast yet.']
+  const [head, text] = isVoting
+    ? [result.fact, state.answer && 'Preview: this vote is not cast yet.']
     : story(proposal, canReopen, earlyVote);
   return section('passing', isVoting ? 'Current results' : phases[status].name,
     status !== 'deposit' && totalPower
@@ -185,9 +187,9 @@ function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
 }
 
 const remarks = {
-  abstain: 'Counts as taking part, for neither side',
-  veto: `For something harmful. If more than a third say so, it fails and its deposit may be
-    destroyed`,
+  abstain: 'Counts toward the quorum only',
+  veto: `For harmful proposals. More than a third of non-abstaining votes blocks the proposal and
+    may burn its deposit`,
 };
 
 const weighs = (name, weight, remark, action) => html`<div><h2 class="small soft">${name}</h2>
@@ -197,12 +199,12 @@ const weighs = (name, weight, remark, action) => html`<div><h2 class="small soft
 function bystander({ proposal, weight, staking }) {
   if (!me) {
     return weighs('Your vote', 'You need a wallet', hasCrypto
-      ? 'It takes three minutes, paper and a pen.' : 'This page cannot hold one; it says why.',
+      ? 'Setup takes about three minutes.' : 'Voting needs HTTPS.',
     link('wallet', 'Open the wallet', 'button'));
   }
   if (weight.power !== '0') return null;
-  return weighs('Your vote weighs', 'Nothing', html`${whoText(me.address)} had no stake before block
-    ${proposal.snapshot + 1}, and only that counts here. What you stake now counts in
+  return weighs('Your voting power', 'None', html`${whoText(me.address)} had no stake at this
+    vote’s snapshot, block ${proposal.snapshot}. New stake counts in
     ${eligibleVotes(chain, staking)}.`,
   link('validators', 'Stake for future votes', 'button plain'));
 }
@@ -210,26 +212,26 @@ function bystander({ proposal, weight, staking }) {
 const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,
   ({ representative, power, votes }) => html`<span><b>${who(representative)}</b>
     ${votes ? html`voted ${answered(votes)}` : 'has not voted'} with</span>
-    <span>${chain.staked(power)} of it</span>`),
-small('Vote yourself, and all of it follows your answer.')];
+    <span>${chain.staked(power)}</span>`),
+small('Your own vote overrides your representatives.')];
 
 function ballotForm(page) {
   const { data: { proposal, weight }, state, id } = page;
   const choose = ({ target }) => page.set({ answer: target.value });
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  return html`${weighs('Your vote weighs', sure(null, chain.staked(weight.power)))}
+  return html`${weighs('Your voting power', sure(null, chain.staked(weight.power)))}
     ${weight.ballot ? html`<p class="small">You voted ${answered(weight.ballot.weights)}. You can
-      change it until the end.</p>` : lent(weight)}
+      change it until voting ends.</p>` : lent(weight)}
     <form class="stack" @submit="${go}"><fieldset class="answers"><legend class="hear">Your
-      answer</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
+      vote</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
         name="answer" value="${answer}" required .checked="${state.answer === answer}"
         @change="${choose}"><span>${capital(answer)}</span>
         ${remarks[answer] && html`<small>${remarks[answer]}</small>`}</label>`)}</fieldset>
       <p class="preview" aria-live="polite">${state.answer
-    ? `${verdict(proposal, weight, state.answer).fact} The bars show how, if the vote ended now.
-        Nothing is sent yet.`
-    : 'Choose an answer to see what it would change.'}</p>
-      <button class="button">Review my vote</button></form>
+    ? `${verdict(proposal, weight, state.answer).fact} This assumes that voting ends now.
+        Your vote is not cast yet.`
+    : 'Choose an option to preview the result.'}</p>
+      <button class="button">Review vote</button></form>
     ${terminal(`gov vote ${id} ${state.answer ?? 'yes'} --from ${me.name}`)}`;
 }
 
@@ -237,16 +239,16 @@ function ballotForm(page) {
 function deeds({ proposal, ownDeposit, canReopen }) {
   const { id, status, failure, petitions, proposer, deposit } = proposal;
   const petition = (kind, text) => petitions[kind].open && [text, 'petition',
-    `${chain.lacks(petitions[kind].needed)} together do it; ${chain.has(petitions[kind].power)} have
-    asked.`, { kind }];
+    `Signed by ${chain.has(petitions[kind].power)} of the required
+    ${chain.lacks(petitions[kind].needed)}.`, { kind }];
   return [
     status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit', refund],
-    status === 'queued' && failure && ['Try it again', 'execute', 'You pay the fee for the work.'],
-    canReopen && petition('reopen', 'Ask to reopen the vote'),
-    petition('cancel', 'Ask to stop it'),
-    ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Take my deposit back',
+    status === 'queued' && failure && ['Retry execution', 'execute', 'You pay the gas fee.'],
+    canReopen && petition('reopen', 'Petition to reopen the vote'),
+    petition('cancel', 'Petition to cancel'),
+    ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Claim deposit refund',
       'claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(deposit) ?? ''}`],
-    status === 'deposit' && proposer === me?.address && ['Withdraw my proposal', 'cancel',
+    status === 'deposit' && proposer === me?.address && ['Withdraw proposal', 'cancel',
       deposit.missing === '0' ? 'You can claim your deposit if you withdraw before the vote opens.'
         : 'Your own deposit goes to the treasury.'],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
@@ -259,13 +261,13 @@ function stand(page) {
   if (data.proposal.status === 'voting') {
     return [bystander(data) ?? ballotForm(page), data.proposal.proposer === me?.address
       && !data.proposal.tally.secondCall?.started
-      && paragraph(link(`do/cancel?id=${id}`, 'Withdraw my proposal'))];
+      && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
   }
   const all = deeds(data);
   const idle = data.proposal.status === 'deposit' ? 'Come back when the vote opens.'
-    : 'Nothing more: this is decided.';
-  return html`<h2 class="small soft">What you can do</h2>${all.length ? all
-    : html`<p>${idle}</p>${link('proposals', 'See what is open',
+    : 'Voting is closed.';
+  return html`<h2 class="small soft">Actions</h2>${all.length ? all
+    : html`<p>${idle}</p>${link('proposals?status=voting', 'See open votes',
       'button plain')}`}${terminal(`gov show ${id}`)}`;
 }
 
@@ -279,7 +281,7 @@ export function view(page) {
       ${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.staked(weight.power)}</a></p>`}</div>
-    <aside class="panel stick" id="ballot" aria-label="What you can do">${stand(page)}</aside>
+    <aside class="panel stick" id="ballot" aria-label="Actions">${stand(page)}</aside>
     <div class="main">${when(data)}${votes.length > 0
-      && section('voices', 'Who has voted', listed('voices', votes, voice))}</div></div>`;
+      && section('voices', 'Votes', listed('voices', votes, voice))}</div></div>`;
 }

@@ -5,7 +5,8 @@ import { html } from '../components/dom.js';
 import { asked, goTo, heading, link, more, paragraph } from '../components/parts.js';
 import { phases, proposalList } from '../components/proposals.js';
 
-const withoutEmpty = (query) => Object.fromEntries(Object.entries(query).filter(([, text]) => text));
+const withoutEmpty = (query) =>
+  Object.fromEntries(Object.entries(query).filter(([, text]) => text));
 
 const filterOf = (query) => withoutEmpty({ q: query.get('q')?.trim(),
   status: Object.hasOwn(phases, query.get('status')) && query.get('status') });

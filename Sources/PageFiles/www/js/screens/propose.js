@@ -21,7 +21,8 @@ export async function load(page) {
   // What one writes stays as long as the window is open, also on the way back from the review.
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
   const name = page.query.get('name');
-  const isResumed = page.id && before.kind === page.id && (!name || before.typed['0.name'] === name);
+  const isResumed = page.id && before.kind === page.id
+    && (!name || before.typed['0.name'] === name);
   const { typed, counts, documents = [] } = isResumed ? before
     : { typed: { '0.name': name }, counts: {} };
   Object.assign(page.state, { typed, counts, documents });
@@ -63,8 +64,8 @@ function saveDraft({ id: kind, state: { counts, documents } }, form) {
 
 function conditions({ data: { kinds } }, form) {
   const chosen = kinds.conditions.find(({ action }) => action === form.typed['c.kind']);
-  return html`<details class="terminal" ?open="${chosen}"><summary>Only if something else
-    is true then</summary><div class="stack">${select('c.kind', 'Condition', [['', 'None'],
+  return html`<details class="terminal" ?open="${chosen}"><summary>Conditions</summary>
+    <div class="stack">${select('c.kind', 'Required at execution', [['', 'None'],
       ...kinds.conditions.map(({ action, summary }) => [action, summary])], chosen?.action)}
     ${chosen && inputs(chosen.fields, `c.${chosen.action}`, form)}</div></details>`;
 }
@@ -123,7 +124,7 @@ export function view(page) {
         <summary>Preview</summary>
         ${state.isPreviewing && proposalText(state.body ?? state.typed.body ?? '')}</details>
       ${attachments(page)}${conditions(page, form)}
-      <button class="button">Review my proposal</button></form>
+      <button class="button">Review proposal</button></form>
     ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a
-      ${chain.kind === 'dev' ? 'development' : 'test'} chain: votes are short here.`)}</div>`;
+      ${chain.kind === 'dev' ? 'development' : 'test'} chain: voting periods are short.`)}</div>`;
 }

@@ -25,15 +25,15 @@ export function view({ data, query }) {
       weight: chosen.map(([, part]) => part).join(),
     });
   });
-  return asking('Who votes for you', `when you do not, on: ${topics[topic]}.`, review, html`
-    <p>They use your weight and cannot pass it on. Your own vote always wins. What you give to
-      nobody stays silent unless you vote.</p>
+  return asking('Choose representatives', `Topic: ${topics[topic]}.`, review, html`
+    <p>Representatives vote with your stake, and cannot delegate it further. Your own vote
+      overrides theirs. Any undelegated share counts only when you vote.</p>
     ${places.map((place) => {
     const { account, weight } = named[place] ?? {};
     return html`<div class="thirds halves">${field({ name: `who${place}`,
-      label: place ? 'And' : 'Who', value: account ? nameOf(account) ?? account : '' })}
-      ${field({ name: `part${place}`, label: 'with how much of your stake', unit: '%',
+      label: `Representative ${place + 1}`, value: account ? nameOf(account) ?? account : '' })}
+      ${field({ name: `part${place}`, label: 'Share of your voting power', unit: '%',
       mode: 'decimal', value: weight ? inputText(weight, 2) : place ? '' : 100 })}</div>`;
-  })}${small(`An address, the name of a validator, or a name that you gave an account.
-      Empty it to take your votes back.`)}`);
+  })}${small(`Enter an address, a validator name or an address book name.
+      Clear a field to remove that representative.`)}`);
 }

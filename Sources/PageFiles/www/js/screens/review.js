@@ -29,7 +29,7 @@ const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVe
 export async function load(page) {
   if (page.data) return page.data;
   const make = deeds[page.id];
-  if (!make) throw pageProblem('unknown', 'This page knows no such thing to sign.');
+  if (!make) throw pageProblem('unknown', 'Unknown transaction type.', 'Check the link.');
   if (!me) return {};
   await refreshParameters();
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
@@ -49,7 +49,8 @@ async function replan(reviewed, reason) {
   const fresh = await planOf(reviewed.deed, reason);
   const [now, before] = [fresh.transaction, reviewed.transaction];
   const change = (now.maxFee > before.maxFee && ['fee_rose', 'The fee has risen.'])
-    || (fresh.isWhole !== reviewed.isWhole && ['keys_changed', 'The required signers have changed.'])
+    || (fresh.isWhole !== reviewed.isWhole
+      && ['keys_changed', 'The required signers have changed.'])
     || (fresh.isShortened && now.validUntil < before.validUntil
       && ['expiry_changed', 'The file would expire earlier.']);
   if (!change) return fresh;
@@ -99,18 +100,19 @@ async function act(page, typed) {
 }
 
 const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
-  ? 'A wallet holds the key that signs.'
-  : 'This page came without encryption, so that browsers let it hold no key.')}
+  ? 'Create or restore a wallet to sign transactions.'
+  : 'Signing needs HTTPS.')}
   <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
 
 export function receipt(result, deed) {
   const made = result.events?.find(({ type }) => type === 'accountCreated')?.account;
-  const place = html`<p>Final in ${numbered('block', result.height)}, after
+  const place = html`<p>Finalized in ${numbered('block', result.height)}, after
     ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
     ${link(`txs/${result.hash}`, 'Details')}</p>`;
   return html`<div id="result" tabindex="-1">${result.status === 'ok'
     ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${made
-      ? link(`keys/use?account=${made}`, 'Add the group to the wallet') : link(...deed.next)}</p>`)
+      ? link(`keys/use?account=${made}`, 'Add the multisig to your wallet')
+        : link(...deed.next)}</p>`)
     : note('bad', 'cross', html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
       ${place}${small(result.code)}`)}</div>`;
 }
@@ -123,8 +125,8 @@ function payer({ id, query, data: { deed, problem } }) {
     goTo(`do/${id}`, query);
   };
   return others.length > 0 && (deed.feePayer || /^fee|daily_limit/.test(problem?.code))
-    && ['The fee is paid by', select('payer', html`<span class="hear">Who pays</span>`,
-      [['', 'The account itself'], ...others.map((each) => [each.id, each.name])],
+    && ['Fee payer', select('payer', html`<span class="hear">Fee payer</span>`,
+      [['', 'The sender'], ...others.map((each) => [each.id, each.name])],
       query.get('payer'), choose)];
 }
 
@@ -144,7 +146,8 @@ function form(page) {
   if (problem) {
     const fee = problem.code === 'bank.insufficient_funds' && !deed.feePayer
       ? `The fee is set aside first, so you cannot spend all your ${chain.symbol}. ` : '';
-    return html`${trouble(problem, `${fee}Nothing was signed and nothing was paid.`)}<p>${back}</p>`;
+    return html`${trouble(problem,
+      `${fee}Nothing was signed and nothing was paid.`)}<p>${back}</p>`;
   }
   // Signing again would create a second transaction.
   if (state.problem?.outcome) {
@@ -154,18 +157,17 @@ function form(page) {
   const isBusy = state.step === 'sending';
   return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
     @input="${({ target }) => page.set({ reason: target.value.trim() })}">
-    ${deed.reason && field({ name: 'reason', label: 'Your reason', max: deed.reason, isProse: true,
-    disabled: isBusy, hint: 'Everybody sees it. You may leave it empty.' })}
+    ${deed.reason && field({ name: 'reason', label: 'Reason', max: deed.reason, isProse: true,
+    disabled: isBusy, hint: 'Optional. Anyone can read it.' })}
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
     'Nothing was sent.')}</div>`}
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
-    ? 'Sent, waiting until it is final …' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
-      ? 'Sign, then ask the others' : 'Ask those who sign'}</button>${!isBusy && back}</p>
-    ${state.isSilent && caution('care', 'Nobody knows yet whether it arrived.', `The node does not
-      answer. This page sends the same again and again; it happens once, however often it
-      arrives.`)}
-    ${small(isWhole ? 'The key signs in this browser and never leaves it.'
-    : 'The keys in this browser are not enough. You get a file and a link for the others.')}</form>`;
+    ? 'Waiting for finality…' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
+      ? 'Sign and share' : 'Request signatures'}</button>${!isBusy && back}</p>
+    ${state.isSilent && caution('care', 'Submission is not confirmed yet.', `The node is not
+      responding. The app keeps resending this transaction, which can execute only once.`)}
+    ${small(isWhole ? 'Your private key never leaves this browser.'
+    : 'More signatures are required. You get a file and a link for the other signers.')}</form>`;
 }
 
 /**
@@ -177,9 +179,9 @@ const previewText = (event) => (event.type === 'accountCreated'
   : eventText(event));
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */
-const tried = ({ events }, deed) => ['The chain tried it',
-  [small('Dry run only:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
-  [icon('seal', 'good'), ' It works now.']];
+const tried = ({ events }, deed) => ['Dry run',
+  [small('Simulated result:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
+  [icon('seal', 'good'), ' The dry run succeeded.']];
 
 /** @param {{deposit: bigint, fee: bigint}} storage */
 export const storageRows = ({ deposit, fee }) => [
@@ -189,7 +191,7 @@ export const storageRows = ({ deposit, fee }) => [
 ];
 
 const costs = ({ deed, transaction, simulation }, storage) => [
-  ['It costs', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
+  ['Fee', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
   simulation.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
     'This fee outbids the gas price of recent blocks by an eighth.'],
   ...storageRows(storage),
@@ -215,11 +217,11 @@ export function view(page) {
     ${deed.warning}
     ${terms([...deed.terms, ...(storage ? costs(page.data, storage) : []), payer(page),
     earlyExpiry(page.data), ...(deed.after ?? []), storage && tried(storage, deed),
-    ['You sign as', signer(deed), session && 'With a session key.']])}
+    ['Signing account', signer(deed), session && 'With a session key.']])}
     ${state.step === 'done' ? receipt(state.result, deed) : form(page)}
     ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
     ${transaction && allFields(wire.actions, deed.actions
       ?? [{ ...deed.action, reason: state.reason ?? '' }])}
     ${terminal(...commands)}
-    ${deed.file && folded('The file for it', html`<code>${deed.file}</code>`)}</div>`;
+    ${deed.file && folded('Proposal file', html`<code>${deed.file}</code>`)}</div>`;
 }

@@ -20,4 +20,4 @@ const item = ({ type, id, title }) => html`<div><h3>${places[type]
 export const view = ({ data, query }) => [
   heading('Search', html`for “${bdi(query.get('q'))}”`, link('blocks', 'Search again')),
   data.length ? section('found', 'Results', listed('list', data, item)) : paragraph(
-    'Nothing was found. Try a height, a hash, an address, or the beginning of a name.')];
+    'No results. Try a block height, a hash, an address, or the beginning of a name.')];

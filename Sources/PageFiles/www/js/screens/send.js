@@ -10,7 +10,7 @@ export const load = () => getMine();
 
 export function view({ data: account, query }) {
   const assets = account?.balances.map((each) =>
-    [each.asset, `${inUnits(each.amount, each)} that are free`]) ?? [];
+    [each.asset, `${inUnits(each.amount, each)} available`]) ?? [];
   const review = reading((typed) => {
     const unit = account?.balances.find(({ asset }) => String(asset) === typed.get('asset'));
     parseField(typed, 'amount', parsePositiveAmount, unit ?? chain);
@@ -19,10 +19,10 @@ export function view({ data: account, query }) {
   });
   return asking('Send', '', review, [
     field({ name: 'to', label: 'To', required: true, value: query.get('to'),
-      hint: 'An address, or a name that this page knows' }),
-    select('asset', 'Out of', assets),
-    field({ name: 'amount', label: 'How much', required: true, mode: 'decimal',
+      hint: 'An address, a validator name or an address book name' }),
+    select('asset', 'Asset', assets),
+    field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',
       value: query.get('amount') }),
-    field({ name: 'memo', label: 'A note', max: 200, isProse: true,
-      hint: 'Everybody sees it. You may leave it empty.' })]);
+    field({ name: 'memo', label: 'Public note', max: 200, isProse: true,
+      hint: 'Optional. Anyone can read it.' })]);
 }

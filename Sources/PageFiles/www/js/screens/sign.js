@@ -32,10 +32,11 @@ async function take({ state }, text) {
   try {
     file = readFile(text(), chain);
   } catch ({ message }) {
-    throw pageProblem('file', 'This page cannot read it, and does not sign it.', message);
+    throw pageProblem('file', 'Cannot read or sign this file.', message);
   }
   if (`${bytesOf(state.transaction ??= file.transaction)}` !== `${bytesOf(file.transaction)}`) {
-    throw pageProblem('other_transaction', 'This file has another transaction.');
+    throw pageProblem('other_transaction', 'Cannot merge signatures of a different transaction.',
+      'Choose a copy of this transaction.');
   }
   const message = await messageOf(file.transaction);
   for (const each of file.signatures) {
@@ -57,7 +58,7 @@ async function standing(transaction) {
 
 export async function load(page) {
   const { state, query } = page;
-  if (!hasCrypto) throw pageProblem('plain', 'Without encryption this page cannot sign.');
+  if (!hasCrypto) throw pageProblem('plain', 'Signing needs HTTPS.', 'Use an HTTPS address.');
   if (!state.signatures) {
     Object.assign(state, { signatures: [], dropped: [], attempts: 0 });
     if (query.has('file')) {
@@ -99,7 +100,8 @@ const doing = (page, act) => async (typed) => {
 const upload = (page, text) => form(doing(page, async (typed) => {
   const content = await typed.get('file').slice(0, 1 << 19).text();
   await take(page, () => content);
-}), text, field({ name: 'file', label: 'The file', type: 'file', required: true }), 'plain');
+}), text,
+  field({ name: 'file', label: 'Transaction file', type: 'file', required: true }), 'plain');
 
 /**
  * Repeats the dry run first: a transaction that fails in a block uses up everyone's signatures.
@@ -126,21 +128,22 @@ function acts(page) {
   const bytes = bytesOf(transaction);
   const main = (text, act, isOff) => html`<button class="button" @click="${doing(page, act)}"
     ?disabled="${isOff || state.isBusy || contact.isLost || lie}">${text}</button>`;
-  const ready = simulation.code === 'ok' ? 'Anybody can send it.'
-    : 'You can send it once its dry run succeeds.';
+  const ready = simulation.code === 'ok' ? 'Anyone can submit the transaction.'
+    : 'You can submit the transaction once its dry run succeeds.';
   const progress = chosen ? `Enough keys have signed. ${ready}`
     : own.length ? 'Your signature is missing.'
-      : 'Give the file or the link to those who are missing.';
+      : 'Share the file or link with the remaining signers.';
   return [html`<p role="status">${!outcome && progress}</p>
-    <p class="row">${chosen ? main('Send it', () => submit(page, withSignatures(bytes, chosen)),
-    simulation.code !== 'ok' || outcome?.state === 'queued') : own.length > 0 && main('Sign', async () => {
+    <p class="row">${chosen ? main('Submit', () => submit(page, withSignatures(bytes, chosen)),
+    simulation.code !== 'ok' || outcome?.state === 'queued')
+      : own.length > 0 && main('Sign', async () => {
     await withLaneLock(async () => reserveLane(transaction, page.data.status));
     for (const key of own) signatures.push(...await signWith([key], transaction));
-  })}${button('Save the file', () =>
+  })}${button('Download file', () =>
     save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
-    ${copy(linkTo(transaction, signatures), 'Copy the link', 'plain')}</p>`,
-  small('A signature cannot be taken back. It counts until the end above.'),
-  folded('Add the signatures of another file', upload(page, 'Add them'))];
+    ${copy(linkTo(transaction, signatures), 'Copy link', 'plain')}</p>`,
+  small('You cannot revoke a signature. It is valid until the transaction expires.'),
+  folded('Merge signatures from another file', upload(page, 'Merge'))];
 }
 
 /** Rows for the conditions under which the transaction is still valid. */
@@ -177,19 +180,21 @@ export function view(page) {
   const failure = problem && html`<div id="result" tabindex="-1">${problem.outcome
     ? outcomeNotice(problem.outcome) : trouble(problem)}</div>`;
   if (!data) {
-    return column(heading('Sign together', 'Open a transaction that needs several keys.'),
-      upload(page, 'Open it'), failure);
+    return column(heading('Sign a shared transaction',
+      'Open a transaction file to review it and add your signature.'),
+      upload(page, 'Open file'), failure);
   }
   const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
   const { simulation, sets, outcome } = data;
-  const summary = [['The account', inFull(sender)], ...intents(actions),
+  const summary = [['Sender', inFull(sender)], ...intents(actions),
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
   const details = allFields(wire.transaction, transaction);
   const nonSigners = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
   const ignored = dropped.length + nonSigners.length > 0 && caution('care',
-    'Some signatures are left out.', '',
-    [dropped.map((each) => (each ? keyShown(each, 'is not valid') : small('One cannot be read.'))),
-      nonSigners.map((each) => keyShown(each, 'has no say in this'))]);
+    'Some signatures were ignored.', '',
+    [dropped.map((each) =>
+      (each ? keyShown(each, 'is not valid') : small('Unreadable signature.'))),
+      nonSigners.map((each) => keyShown(each, 'is not a required signer'))]);
   const notice = outcome && !result && outcomeNotice(outcome);
   // A pending transaction can still be replaced, and a sequence number executes only once.
   if (notice && !['pending', 'queued'].includes(outcome.state)) {
@@ -200,20 +205,20 @@ export function view(page) {
   const storage = splitStorageCosts(simulation.events ?? [], transaction, chain);
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
-  return column(heading('Sign together'), notice, data.warning, terms([
+  return column(heading('Sign a shared transaction'), notice, data.warning, terms([
     ...summary, ...data.alike,
-    ['It costs', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
+    ['Fee', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
     ...storageRows(storage),
     simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
       && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
     ...preconditions(transaction, data),
-    ['The chain tried it', simulation.code === 'ok' ? [small('Dry run only:'),
+    ['Dry run', simulation.code === 'ok' ? [small('Simulated result:'),
       paragraphs(storage.events.map(eventText)),
       simulation.proposals.map(({ dryRun }) => changes(dryRun))]
       : trouble({ ...simulation, message: simulation.error }),
-    simulation.code === 'ok' && !result && [icon('seal', 'good'), ' It works now.']],
+    simulation.code === 'ok' && !result && [icon('seal', 'good'), ' The dry run succeeded.']],
     ...sets.map((set) => [set.role, signersShown(set, mark)]),
-  ]), ignored, failure, result ? receipt(result, { done: 'It is done',
+  ]), ignored, failure, result ? receipt(result, { done: 'Transaction executed',
     next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
   result && uploadReminder(actions, result),
   details, terminal('tx sign FILE --key KEY', 'tx submit FILE'));

@@ -11,22 +11,23 @@ import { amountOf } from '../components/say.js';
 export const load = ({ query }) => list('streams', { recipient: query.get('recipient') });
 
 export const streamTable = (streams) => table([
-  ['Number', ({ id }) => link(`streams/${id}`, id)], ['To', ({ recipient }) => who(recipient)],
-  ['All of it', ({ total, asset }) => amountOf(total, asset), 'n'],
-  ['Collected', ({ claimed, total }) => percent(claimed, total), 'n'],
+  ['Stream', ({ id }) => link(`streams/${id}`, id)],
+    ['Recipient', ({ recipient }) => who(recipient)],
+  ['Total amount', ({ total, asset }) => amountOf(total, asset), 'n'],
+  ['Claimed', ({ claimed, total }) => percent(claimed, total), 'n'],
 ], streams);
 
 export const view = ({ data }) =>
   html`${heading('Streams',
-    'The treasury has set these tokens aside; each account gets its own little by little.')}
-  ${data.length ? streamTable(data) : html`<p>There are none.</p>`}${terminal('stream list')}`;
+    'Treasury payments that vest over time.')}
+  ${data.length ? streamTable(data) : html`<p>No streams.</p>`}${terminal('stream list')}`;
 
 export const loadOne = ({ id }) => get(`streams/${id}`);
 
 const plan = ({ schedule, asset }) => (schedule.kind === 'linear'
-  ? html`Bit by bit from ${time(schedule.startMs)} to
+  ? html`Linear from ${time(schedule.startMs)} to
     ${time(schedule.endMs)}${schedule.cliffMs > schedule.startMs
-      ? html`, nothing before ${time(schedule.cliffMs)}` : ''}`
+      ? html`, with a cliff on ${time(schedule.cliffMs)}` : ''}`
   : schedule.tranches.map(({ timeMs, amount }) =>
     html`<p>${amountOf(amount, asset)} on ${time(timeMs)}</p>`));
 
@@ -34,10 +35,10 @@ export const viewOne = ({ id, data }) =>
   html`${heading(`Stream ${id}`, html`The treasury pays ${who(data.recipient)} over time.`,
     link('streams', 'All streams'))}
   ${terms([
-    ['All of it', amountOf(data.total, data.asset)], ['When', plan(data)],
-      ['Collected', amountOf(data.claimed, data.asset)],
-        ['Due now', bold(amountOf(data.claimable, data.asset))],
-    ['Decided by', numbered('proposal', data.proposal)],
+    ['Total amount', amountOf(data.total, data.asset)], ['Vesting', plan(data)],
+      ['Claimed', amountOf(data.claimed, data.asset)],
+        ['Claimable', bold(amountOf(data.claimable, data.asset))],
+    ['Approved by', numbered('proposal', data.proposal)],
   ])}
   ${isMine(data.recipient) && data.claimable !== '0'
-    && link(`do/claim-stream?id=${id}`, 'Collect it', 'button')}${terminal(`stream show ${id}`)}`;
+    && link(`do/claim-stream?id=${id}`, 'Claim', 'button')}${terminal(`stream show ${id}`)}`;

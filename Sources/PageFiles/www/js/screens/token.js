@@ -6,9 +6,11 @@ import { asking } from '../components/parts.js';
 const fields = [
   { name: 'name', type: 'text', bytesMax: 64 }, { name: 'symbol', type: 'symbol' },
   { name: 'decimals', type: 'integer', min: 0, max: 9 }, { name: 'supply', type: 'amount' },
-  { name: 'minter', type: 'account', description: 'who can make more, if anybody' },
+  { name: 'minter', type: 'account', description: 'mint authority',
+    hint: 'The account that can mint more. Leave empty for a fixed supply.' },
 ].map((each) => ({ ...each, required: each.name !== 'minter' }));
 
-export const view = () => asking('Make a token', 'The chain adds a number to its symbol.',
+export const view = () => asking('Create a token',
+  'The chain appends a unique number to the symbol.',
   reading((typed) => handOver('token', read(fields, typed, '0', []))),
   inputs(fields, '0', { typed: { '0.decimals': 6 } }));

@@ -34,18 +34,18 @@ export function view({ id, data: transaction }) {
     hint, code, expiresAtMs, rightsVersion } = transaction;
   const [tone, name, text] = states[status === 'ok' ? 'succeeded' : status];
   return html`${heading(html`<span class="${tone || 'good'}">${icon(name)}</span> ${text}`,
-    html`A transaction of ${who(sender)}.`)}
+    html`Sent by ${who(sender)}.`)}
     ${error && trouble({ message: error, hint, code })}
     ${terms([
     height && ['Block', link(`blocks/${height}`, height)],
-    events.length && ['What happened', paragraphs(events.map(eventText))],
-    ['It cost', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
-    feePayer && ['Paid by', who(feePayer)],
+    events.length && ['Events', paragraphs(events.map(eventText))],
+    ['Fee', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
+    feePayer && ['Fee payer', who(feePayer)],
     expiresAtMs != null && ['Expiry', date(expiresAtMs)],
     rightsVersion != null && ['Rights version', String(rightsVersion)],
-    memoText && ['Note', userText(memoText)],
+    memoText && ['Public note', userText(memoText)],
     ['Hash', mono(hash)],
   ])}
-    ${folded('What exactly was signed', listed('stack', actions, plain))}
+    ${folded('Raw actions', listed('stack', actions, plain))}
     ${terminal(`tx show ${hash}`)}`;
 }

@@ -18,12 +18,12 @@ export const load = ({ recall }) => gather({
 });
 
 export const view = ({ data: { treasury, streams, paid } }) => html`
-  ${heading('Treasury', 'It belongs to all holders. Only a vote can spend it.')}
+  ${heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.')}
   ${terms(treasury.balances.map((each) =>
     [each.symbol.toUpperCase(), bold(sure(treasury, inUnits(each.amount, each)))]))}
   <p>${link('propose/spend', 'Propose a payment', 'button plain')}</p>
-  ${streams.length ? section('streams', 'Paid over time', streamTable(streams)) : ''}
-  ${paid.length ? section('paid', 'Decided', table([
+  ${streams.length ? section('streams', 'Payment streams', streamTable(streams)) : ''}
+  ${paid.length ? section('paid', 'Executed proposals', table([
     ['Proposal', titled],
-    ['When', ({ result }) => (result ? instant(result.timeMs) : '')]], paid)) : ''}
+    ['Date', ({ result }) => (result ? instant(result.timeMs) : '')]], paid)) : ''}
   ${terminal('query treasury')}`;

@@ -63,7 +63,7 @@ function presence({ past, uptime, lastUptime }) {
 
 function strip(validator) {
   const { series, done, expected, value } = presence(validator);
-  if (!expected) return html`<span class="soft">Not yet</span>`;
+  if (!expected) return html`<span class="soft">No data</span>`;
   const from = epochsShown - series.length;
   return html`<span class="strip"><svg viewBox="0 0 149 20" preserveAspectRatio="none"
     aria-hidden="true">${series.map((epoch, index) => {
@@ -81,12 +81,12 @@ const record = (answers) => html`<ul class="record">${answers.map((weights) => {
     class="hear">${text}</span></li>`;
 })}</ul>`;
 
-const standings = { candidate: 'not elected', jailed: 'barred for now', leaving: 'leaving' };
+const standings = { candidate: 'not elected', jailed: 'jailed', leaving: 'leaving' };
 
 /** What the table can be sorted by. */
 const measures = {
-  Power: power, 'Stake behind it': ({ bonded }) => Number(bonded),
-  'Keeps of earnings': ({ commission }) => commission, 'Was there': (row) => presence(row).value,
+  'Voting power': power, 'Total stake': ({ bonded }) => Number(bonded),
+  Commission: ({ commission }) => commission, Uptime: (row) => presence(row).value,
 };
 
 function columns({ state, set }, most) {
@@ -99,12 +99,13 @@ function columns({ state, set }, most) {
     ['Name', ({ operator, moniker, status }) => html`${quiet(`validators/${operator}`,
       bdi(moniker))} <span class="small care">${standings[status]}</span>
       ${lookalikeWarning(operator)}`],
-    ['Power', (row) => html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
+    ['Voting power', (row) =>
+      html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
       width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
       ? sure(row, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
-    ['Stake behind it', (row) => sure(row, chain.staked(row.bonded)), 'n'],
-    ['Keeps of earnings', ({ commission }) => `${commission / 100}%`, 'n'],
-    ['Was there', strip], ['Last votes', ({ answers }) => record(answers)],
+    ['Total stake', (row) => sure(row, chain.staked(row.bonded)), 'n'],
+    ['Commission', ({ commission }) => `${commission / 100}%`, 'n'],
+    ['Uptime', strip], ['Recent votes', ({ answers }) => record(answers)],
     ['', ({ operator, moniker }) => button(html`Stake<span class="hear"> with ${moniker}</span>`,
       () => choose(operator), 'plain slim')],
   ].map(([name, cell, tone]) => [name, cell, tone,
@@ -114,14 +115,15 @@ function columns({ state, set }, most) {
 
 function consequences({ exit, nextElection }, { moniker, commission }) {
   const until = ({ atMs }) => Math.max(0, atMs - chainNow());
-  return html`<aside class="panel"><h2 class="small soft">What follows</h2>${times([
-    ['now', 'Now', 'It is staked', `It counts in ${eligibleVotes(chain, { nextElection })}`],
-    ['', duration(until(nextElection.expected)), 'It earns', html`From the next election on.
+  return html`<aside class="panel"><h2 class="small soft">Staking timeline</h2>${times([
+    ['now', 'Now', 'Bonded', `Your stake counts in ${eligibleVotes(chain, { nextElection })}`],
+    ['', duration(until(nextElection.expected)), 'Rewards start',
+      html`At the next validator election.
       ${bdi(moniker)} takes a commission of ${commission / 100}%`],
-    ['', duration(until(exit.free)), 'To get it back',
-      'From the day you leave; you can leave any day'],
-  ])}${note('care small', 'alert', html`If ${bdi(moniker)} cheats, or
-    did and it is found out now, you lose part or all of it.`)}</aside>`;
+    ['', duration(until(exit.free)), 'Unbonding period',
+      'Starts when you unbond, which you can do at any time'],
+  ])}${note('care small', 'alert', html`If ${bdi(moniker)} double-signs, or an earlier
+    offence is proven, part or all of your stake is slashed.`)}</aside>`;
 }
 
 function stakeForm({ data: { staking, free }, state, set }, rows) {
@@ -134,32 +136,31 @@ function stakeForm({ data: { staking, free }, state, set }, rows) {
     goTo('do/delegate', typed);
   });
   return html`<div class="two">${section('stake', html`Stake with
-    ${bdi(chosen.moniker)}`, form(review, 'Review my stake',
+    ${bdi(chosen.moniker)}`, form(review, 'Review stake',
       html`<div class="thirds halves">${select('validator', 'Validator',
         rows.map(validatorOption), chosen.operator, choose)}
-        ${field({ name: 'amount', label: 'How much', unit: chain.symbol, mode: 'decimal',
+        ${field({ name: 'amount', label: 'Amount', unit: chain.symbol, mode: 'decimal',
     required: true,
     hint: me ? `${chain.has(free)} available. Leave a little for fees.`
       : 'You need a wallet first' })}</div>`),
-  soft(`Your ${chain.symbol} stay yours. Stake earns, and ${stakeVotes(chain)}.`))}
+  soft(`You keep custody of your ${chain.symbol}. Stake earns rewards and ${stakeVotes(chain)}.`))}
     ${consequences(staking, chosen)}</div>`;
 }
 
 export function view(page) {
   const { state, data: { rows } } = page;
-  state.column ??= 'Power';
+  state.column ??= 'Voting power';
   state.isDown ??= true;
   const value = measures[state.column];
   const sorted = [...rows].sort((one, other) =>
     (state.isDown ? 1 : -1) * (value(other) - value(one)));
   const most = Math.max(...rows.map(power));
   return html`${heading('Validators',
-    'They make the blocks. Your stake decides who does, and earns with them.')}
+    'Validators produce blocks. Delegate stake to elect them and earn rewards.')}
     <section aria-label="Compare">${table(columns(page, most), sorted,
-      html`<caption>${rows.length} validators, and what they did in the last epochs</caption>`)}
-      ${small(`Power: its part of the signatures on blocks. Keeps: the part of your
-        earnings that goes to its operator. Presence and votes are by the word of this
-        node.`)}</section>
+      html`<caption>${rows.length} validators and their recent performance</caption>`)}
+      ${small(`Voting power is a validator’s weight in consensus. Commission is its share of your
+        rewards. Uptime and recent votes are unverified.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
 }
 
@@ -177,8 +178,8 @@ function site(text) {
 
 const warnings = ({ absence, jail, offences }) => [
   absence && caution('care', absence.message, absence.advice),
-  jail && caution('care', html`It is barred until ${time(jail.untilMs)} at least.`),
-  offences.length > 0 && caution('bad', 'It has signed two ways.', '', offences.map(
+  jail && caution('care', html`This validator is jailed until ${time(jail.untilMs)} at least.`),
+  offences.length > 0 && caution('bad', 'This validator has double-signed.', '', offences.map(
     ({ height, timeMs }) => small(html`Proven in ${numbered('block', height)},
       ${instant(timeMs)}`))),
 ];
@@ -189,19 +190,21 @@ export function viewOne({ data: validator }) {
   return html`${heading(bdi(moniker), lookalikeWarning(operator),
     link('validators', 'All validators'), html`
       <p class="row">${link('validators', 'Stake', 'button')}
-        ${link(`accounts/${operator}`, 'Its account', 'button plain')}</p>`)}
+        ${link(`accounts/${operator}`, 'Operator account', 'button plain')}</p>`)}
     ${warnings(validator)}
     ${terms([
-    ['Power', seat ? html`${sure(validator, percent(seat.power, seat.totalPower))} of all`
-      : nextSeat ? 'From the next epoch on' : 'None now'],
-    ['Stake behind it', sure(validator, chain.staked(bonded)),
-      `${chain.staked(selfBond)} are its own.`],
-    ['Keeps of earnings', `${commission / 100}%`,
-      rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)} on`],
-    ['Was there', strip(validator)],
-    ['Run by', [inFull(operator), paragraphs([website && site(website), contact && bdi(contact)])]],
-    ['Signs with', mono(publicKey)],
+    ['Voting power', seat
+      ? html`${sure(validator, percent(seat.power, seat.totalPower))} of the total`
+      : nextSeat ? 'From the next epoch' : 'None'],
+    ['Total stake', sure(validator, chain.staked(bonded)),
+      `Self-bond: ${chain.staked(selfBond)}`],
+    ['Commission', `${commission / 100}%`,
+      rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)}`],
+    ['Uptime', strip(validator)],
+    ['Operator', [inFull(operator),
+      paragraphs([website && site(website), contact && bdi(contact)])]],
+    ['Consensus key', mono(publicKey)],
   ])}
-    ${ballots('How it voted', votes)}
+    ${ballots('Governance votes', votes)}
     ${terminal(`validator status ${operator}`)}`;
 }

@@ -38,7 +38,8 @@ const cannot = () => (hasCrypto
     because anyone on the network could alter the app. You can still browse the chain.`),
   section('instead', 'What you can do', [paragraph('Ask the node’s operator for an HTTPS address.'),
     folded('If you run this node', paragraph(`Open an SSH tunnel to its API port, then visit
-      localhost:${apiPort}.`), shell(`ssh -L ${apiPort}:localhost:${apiPort} ${location.hostname}`))])]);
+      localhost:${apiPort}.`),
+        shell(`ssh -L ${apiPort}:localhost:${apiPort} ${location.hostname}`))])]);
 
 function settings(page) {
   const change = async (done) => {
@@ -50,21 +51,23 @@ function settings(page) {
   return section('own', 'Wallets in this browser', html`${listed('voices', accounts,
     ({ id, name, address }) => html`<b>${bdi(name)}</b>
       <p class="code">${short(address)}</p>
-      ${id === me.id ? html`<span class="soft">In use</span>`
-        : button('Use it', () => change(actAs(id)), 'plain slim')}`)}
+      ${id === me.id ? html`<span class="soft">Active</span>`
+        : button('Switch', () => change(actAs(id)), 'plain slim')}`)}
     ${account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
-    <p class="row">${account.links({ 'wallet?new': 'Add another', 'keys/use': 'Act for an account',
-    discover: 'Find my accounts', 'keys/group': 'Make a group', sign: 'Sign a file',
+    <p class="row">${account.links({ 'wallet?new': 'Add a wallet',
+      'keys/use': 'Add an existing account',
+    discover: 'Find my accounts', 'keys/group': 'Create a multisig', sign: 'Sign a file',
     book: 'Address book' })}
-      ${button('Remove this one', () => (me.publicKey ? page.set({ isForgetting: true })
+      ${button('Remove this wallet', () => (me.publicKey ? page.set({ isForgetting: true })
     : change(forgetKey(me.id))), 'plain slim')}</p>
-    ${page.state.isForgetting && caution('care', 'Are its 24 words on paper?',
-      `Without them or a backup file the key of ${me.name} is gone for good, for every account
-        that it signs for.`,
-      button('Remove it from this browser', () => change(forgetKey(me.id)), 'slim'))}
-    <h3>Keys in this browser</h3>${small('They are public. Others can add them to accounts.')}
+    ${page.state.isForgetting && caution('care', 'Have you saved the recovery phrase?',
+      `Without the phrase or a backup file, you permanently lose the key of ${me.name}, for every
+        account that uses it.`,
+      button('Remove from this browser', () => change(forgetKey(me.id)), 'slim'))}
+    <h3>Keys in this browser</h3>
+      ${small('These public keys are safe to share, for example to join a multisig.')}
     ${keyring.map((key) => keyShown(key,
-    key.credential && button('Forget it', () => change(forgetKey(key.id)), 'plain slim')))}`);
+    key.credential && button('Remove', () => change(forgetKey(key.id)), 'plain slim')))}`);
 }
 
 /** @param {{data: {mayEvict: boolean}}} page */
@@ -84,7 +87,7 @@ export function view(page) {
 }
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
-const steps = { write: 'Write down', compare: 'Compare', ready: 'Ready' };
+const steps = { write: 'Back up', compare: 'Confirm', ready: 'Ready' };
 
 function go(page, step, change) {
   page.set({ step, wrong: {}, ...change });
@@ -113,31 +116,31 @@ const head = (title, text) => html`<div class="head"><h2 id="step" tabindex="-1"
   ${soft(text)}</div>`;
 
 const naming = (value) =>
-  field({ label: 'A name for the wallet', name: 'name', hint: 'Only you see it.', value });
+  field({ label: 'Wallet name', name: 'name', hint: 'Stored only in this browser.', value });
 
 /** No page protects from the node that serves it, and nobody should find that out too late. */
 function trust(page) {
   const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
   return html`${isOwnMachine
-    ? html`<p>${icon('check')} This page comes from a program on this very machine.</p>`
-    : caution('care', `The operator of ${location.host} could change this page and take your
-      words.`,
-      `No page protects from the node that serves it. If you do not know these people, keep your
-      key in a program of your own:`,
+    ? html`<p>${icon('check')} This app is served from your own computer.</p>`
+    : caution('care', `The operator of ${location.host} could alter this app and steal your
+      recovery phrase.`,
+      `A web wallet cannot protect you from its own server. Unless you trust the operator, create
+      your key with the CLI:`,
       shell('althing keys new wallet'))}
-    <p class="row">${button('Make a new wallet', start, '')}
-      ${button('I have 24 words already', () => go(page, 'open'))}
-      ${link('keys/use', 'Act for an account', 'button plain')}</p>`;
+    <p class="row">${button('Create a wallet', start, '')}
+      ${button('Restore a wallet', () => go(page, 'open'))}
+      ${link('keys/use', 'Add an existing account', 'button plain')}</p>`;
 }
 
 function write(page) {
   const { words, isHidden } = page.state;
   const hide = () => page.set({ isHidden: !isHidden });
-  return html`${head('Write down these 24 words, in this order', `They are your wallet. With them
-    you can open it on any device, with this page or without it.`)}
+  return html`${head('Write down your recovery phrase', `These 24 words, in this order, restore your
+    wallet on any device or in the CLI. Anyone who has them controls your funds.`)}
     <ol class="${isHidden ? 'words veil' : 'words'}">${words.map((word) =>
       html`<li>${word}</li>`)}</ol>
-    <p class="row">${button('I wrote them down',
+    <p class="row">${button('I wrote it down',
     () => go(page, 'compare', { isHidden: false }), '')}
       ${button(isHidden ? 'Show the words' : 'Hide the words', hide)}</p>`;
 }
@@ -148,7 +151,7 @@ function compare(page) {
     const mistakes = places.map((place) => [place, typed.get(`word${place}`).trim().toLowerCase()])
       .filter(([place, word]) => word !== words[place])
       .map(([place, word]) =>
-        [place, word ? 'Not this one. Look at your paper' : 'Type this word']);
+        [place, word ? 'Incorrect word. Check your copy.' : 'Enter this word.']);
     if (!mistakes.length) {
       await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
       return;
@@ -156,9 +159,9 @@ function compare(page) {
     page.set({ wrong: Object.fromEntries(mistakes) });
     document.querySelector('[aria-invalid="true"]').focus();
   };
-  return html`${head('Compare three of them with your paper',
-    'A wrong letter is found now, not in a year.')}
-    ${form(check, 'Compare', [html`<div class="thirds">${places.map((place) =>
+  return html`${head('Confirm your recovery phrase',
+    'Enter these three words from your written copy.')}
+    ${form(check, 'Confirm', [html`<div class="thirds">${places.map((place) =>
       field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>`,
     naming(`wallet${accounts.length ? accounts.length + 1 : ''}`)],
     '', button('Show the words again', () => go(page, 'write')))}`;
@@ -170,13 +173,13 @@ function backup(page) {
   const seal = async (typed) => {
     const password = typed.get('password');
     page.set({ wrong: password.length < 10
-      ? { password: 'At least 10 characters; a sentence is easier to keep than a word' } : {} });
+      ? { password: 'Use at least 10 characters, such as a short sentence.' } : {} });
     if (page.state.wrong.password) return;
     save(`${me.name}.althing-wallet`, await sealed(me.name, seed, password));
   };
-  return folded('Save an encrypted copy besides', form(seal, 'Save the file', field({
-    label: 'A password for the file', name: 'password', type: 'password', wrong: wrong.password,
-    hint: 'The file opens with it alone, on this page.' }), 'plain'));
+  return folded('Save an encrypted backup', form(seal, 'Download backup', field({
+    label: 'Backup password', name: 'password', type: 'password', wrong: wrong.password,
+    hint: 'The file and this password restore your wallet in the web app.' }), 'plain'));
 }
 
 function ready(page) {
@@ -191,9 +194,9 @@ function ready(page) {
       <p class="code">${me.address}</p><p>${button('Open the wallet', open)}</p>
       ${discoveryNotice(page.state.found)}`;
   }
-  return html`${head('Your wallet is ready', 'Put the paper where you keep your passport.')}
-    <div><p class="soft small">Your address: with it people can send you tokens, and nothing
-      else</p><p class="code">${me.address}</p></div>
+  return html`${head('Your wallet is ready', 'Store your recovery phrase in a safe place.')}
+    <div><p class="soft small">Your address. Share it to receive tokens.</p>
+      <p class="code">${me.address}</p></div>
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
     ${discoveryNotice(page.state.found)}${evictionWarning(page)}${backup(page)}`;
 }
@@ -203,7 +206,8 @@ async function secretFrom(typed) {
   const file = typed.get('file');
   if (file?.size) {
     const found = await unsealed(await file.text(), typed.get('filePassword')).catch(() => null);
-    return found ?? { wrong: { file: 'This password does not open it, or it is another file.' } };
+    return found
+      ?? { wrong: { file: 'Cannot decrypt this backup. Check the password and the file.' } };
   }
   const text = typed.get('phrase').trim().toLowerCase();
   if (/^[0-9a-f]{64}$/.test(text)) return { seed: fromHex(text) };
@@ -219,32 +223,33 @@ function reopen(page) {
     if (seed) await keep(page, typed.get('name').trim() || name || 'wallet', seed);
     else page.set({ wrong: mistakes });
   };
-  return [head('Open your wallet'), form(open, 'Open it', html`
-      <div class="field"><label for="phrase">Its 24 words</label><textarea id="phrase" name="phrase"
+  return [head('Restore your wallet'), form(open, 'Restore', html`
+      <div class="field"><label for="phrase">Recovery phrase</label><textarea id="phrase"
+        name="phrase"
         rows="4" autocomplete="off" autocapitalize="none" spellcheck="false"
         aria-invalid="${Boolean(wrong.phrase)}" aria-describedby="phrase-more"></textarea>
         <span id="phrase-more" class="${wrong.phrase ? 'wrong' : 'hint'}">${wrong.phrase
-          ?? 'With spaces between them'}</span></div>
+          ?? '24 words, separated by spaces'}</span></div>
       ${folded('I have a backup file', html`<div class="thirds halves">
-        ${field({ label: 'The file', name: 'file', type: 'file', wrong: wrong.file })}
-        ${field({ label: 'Its password', name: 'filePassword', type: 'password' })}</div>`)}
+        ${field({ label: 'Backup file', name: 'file', type: 'file', wrong: wrong.file })}
+        ${field({ label: 'Backup password', name: 'filePassword', type: 'password' })}</div>`)}
       ${naming()}`, '', button('Back', () => go(page, null)))];
 }
 
 const advice = [
-  ['If this device breaks', 'Type the 24 words on another one. Everything is there.'],
-  ['If the paper is lost',
-    'Make a new wallet and give its key to the account now, before the browser deletes its copy.'],
-  ['If both are lost',
-    'Only guardians whom you named before can bring it back. Two papers in two places help.'],
-  ['If somebody asks for the words', 'They want to steal it. Nobody who helps you needs them.'],
+  ['If this device breaks', 'Restore your wallet on another device with the recovery phrase.'],
+  ['If you lose the phrase',
+    'Create a new wallet and switch your account to its key while this browser has the old key.'],
+  ['If you lose both',
+    'Only guardians set in advance can recover the account. Keep a second copy elsewhere.'],
+  ['If anyone asks for the phrase', 'It is a scam. Never share your recovery phrase.'],
 ];
 
 function newWallet(page) {
   const { step } = page.state;
   const show = { write, compare, ready, open: reopen }[step] ?? trust;
-  return html`<div class="two"><div class="main">${heading('Make a wallet',
-      'For a new wallet, you need three minutes, paper and a pen.', '', html`
+  return html`<div class="two"><div class="main">${heading('Set up a wallet',
+      'A new wallet takes about three minutes. Have pen and paper ready.', '', html`
       <ol class="steps">${Object.entries(steps).map(([id, name]) =>
         html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol>`)}
     <section>${show(page)}</section></div>

@@ -49,7 +49,7 @@ async function unit({ asset, symbol, decimals }, state) {
 
 export async function asset(answer, state) {
   await unit(answer, state);
-  same('there are', answer.supply, await state.amount(`020002${key(answer.asset)}`),
+  same('the supply is', answer.supply, await state.amount(`020002${key(answer.asset)}`),
     (sum) => inUnits(sum, answer));
 }
 
@@ -73,10 +73,10 @@ export async function account(answer, state) {
 const firstInflation = 130_000_000_000n;
 
 export async function staking({ bonded, supply, inflationRate }, state) {
-  same('all stake together is', bonded, await state.amount('040006'), exact);
-  same('there are', supply, await state.amount(`020002${key(0)}`), exact);
+  same('the total stake is', bonded, await state.amount('040006'), exact);
+  same('the supply is', supply, await state.amount(`020002${key(0)}`), exact);
   const rate = await state.read('040032', (reader) => reader.u64());
-  same('the part that is new each year is', inflationRate, rate ?? firstInflation);
+  same('the inflation rate is', inflationRate, rate ?? firstInflation);
 }
 
 // MARK: Stake
@@ -118,7 +118,7 @@ export async function stake({ address, bonded, unbonding, claimable }, state) {
   const sums = { bonded: 0n, unbonding: 0n, claimable: 0n };
   const places = state.keys(`040025${owner}`);
   const count = await state.read(`040024${owner}`, partly((reader) => reader.u32()));
-  refuseUnless(places.length === (count ?? 0), 'The node does not prove all stake.');
+  refuseUnless(places.length === (count ?? 0), 'The proof omits some stake positions.');
   for (const name of places) {
     const position = await state.read(name, partly((reader) =>
       ({ generation: reader.u64(), shares: reader.u128(),
@@ -129,7 +129,7 @@ export async function stake({ address, bonded, unbonding, claimable }, state) {
     sums.claimable += await earned(place, position, value, state);
   }
   same(`${whoText(address)} has staked`, bonded, sums.bonded, exact);
-  same(`what comes back to ${whoText(address)} is`, unbonding, sums.unbonding, exact);
+  same(`the unbonding stake of ${whoText(address)} is`, unbonding, sums.unbonding, exact);
   same(`${whoText(address)} has earned`, claimable, sums.claimable, exact);
 }
 
@@ -142,7 +142,8 @@ export async function validators({ items }, state) {
         reader.list(() => [addressOf(reader), reader.u64()]));
       same(`the power of ${moniker} is`, seat.power,
         set.find(([publicKey]) => publicKey === seat.publicKey)?.[1]);
-      same('the power of all is', seat.totalPower, set.reduce((sum, [, power]) => sum + power, 0n));
+      same('the total voting power is', seat.totalPower,
+        set.reduce((sum, [, power]) => sum + power, 0n));
     }
   }
 }
@@ -150,7 +151,7 @@ export async function validators({ items }, state) {
 // MARK: Contracts
 
 export async function contract({ address, code, keeper }, state) {
-  same('code and keeper are', [code, keeper && digits(keeper)],
+  same('the code hash and admin are', [code, keeper && digits(keeper)],
     await state.read(`060001${digits(address)}`, partly((reader) =>
       [addressOf(reader), reader.optional(addressOf)])));
 }
@@ -160,7 +161,7 @@ export async function contract({ address, code, keeper }, state) {
 /** Both lists have one order. */
 export async function parameters({ items }, state) {
   const signed = [...(await state.read('030000', readParameters)).values()];
-  same('there are so many parameters:', items.length, signed.length);
+  same('the parameter count is', items.length, signed.length);
   items.forEach(({ name, value }, index) => same(`${name} is`, value.denominator
     ? `${value.numerator}/${value.denominator}` : value, signed[index]));
 }
@@ -190,7 +191,7 @@ function readVote(reader) {
   // The track of a spend.
   reader.optional(() => reader.u8());
   const flags = reader.u8();
-  refuseUnless(flags < 16, 'This vote has rules that the page does not know.');
+  refuseUnless(flags < 16, 'This vote uses unsupported rules.');
   const [end] = [reader.u64(), reader.u64()];
   return { totalPower, rules, end, tally: readTally(reader), ballots: reader.u64(),
     isPassing: Boolean(reader.u8()), allowsSecondCall: Boolean(flags & 2),
@@ -216,10 +217,10 @@ async function content(proposal, state) {
   same(`proposal ${proposal.id} is`, proposal.title, title, (text) => `“${text}”`);
   const said = contentBytes({ ...proposal, body: proposal.body ?? body });
   same(`proposal ${proposal.id} is`, toHex(said), toHex(bytes), (hex) =>
-    (hex === toHex(bytes) ? 'something else' : 'what stands here'));
+    (hex === toHex(bytes) ? 'different content' : 'as shown here'));
   if (proposal.documents) {
     const record = await state.bytes(`050060${key(proposal.id)}`);
-    same('the documents are', toHex(documentBytes(proposal.documents)),
+    same('the attachments are', toHex(documentBytes(proposal.documents)),
       toHex(record?.slice(0, -8) ?? []));
   }
 }
@@ -228,7 +229,7 @@ const readUpgrade = optional(struct(upgradePlan)).read;
 
 const readChange = (reader) => {
   const form = reader.count();
-  refuseUnless(form <= 6, 'This dry run has a form that the page does not know.');
+  refuseUnless(form <= 6, 'This dry run has an unsupported format.');
   if (form === 0) return [reader.text(), readValue(reader), readValue(reader)];
   if (form === 3) return [reader.u8(), reader.raw(8 * reader.u8()), reader.raw(8 * reader.u8())];
   if (form === 4) return [reader.u64(), statuses[reader.u8()], statuses[reader.u8()]];
@@ -243,12 +244,13 @@ async function dryRun({ id, dryRun: run }, state) {
   if (!run || run.error || run.falseGuard) return;
   const signed = await state.read(`050020${key(id)}`, partly((reader) => {
     reader.raw(24);
-    same(`proposal ${id}`, 'works', reader.u8() || reader.u8() ? 'that it does not' : 'works');
+    same(`the dry run of proposal ${id} is`, 'a success',
+      reader.u8() || reader.u8() ? 'a failure' : 'a success');
     reader.list(addressOf);
     reader.raw(32);
     return reader.list(readChange);
   }));
-  same(`proposal ${id} changes so many things:`, run.changes.length, signed.length);
+  same(`the number of changes in proposal ${id} is`, run.changes.length, signed.length);
   run.changes.forEach((change, index) => {
     const { account: owner, asset, oldAmount, newAmount } = change;
     if (change.type === 'proposal') {
@@ -304,7 +306,7 @@ export async function proposal(answer, state) {
   if (vote) {
     same(`the stake that can vote on ${name} is`, totalPower ?? 0, vote.totalPower, exact);
     for (const each of answers) {
-      same(`${each} to ${name} has`, tally[each], vote.tally[each], exact);
+      same(`the “${each}” tally of ${name} is`, tally[each], vote.tally[each], exact);
     }
   }
   if (status === 'voting') {
@@ -338,7 +340,7 @@ export const votes = (id) => async ({ items }, state) => {
 export async function representatives({ address, topics: all }, state) {
   for (const { topic, representatives: lent } of all) {
     const [newest] = state.keys(`050011${digits(address)}0${topicNames.indexOf(topic)}`).sort();
-    refuseUnless(newest || !lent.length, 'The node does not prove who votes for an account.');
+    refuseUnless(newest || !lent.length, 'The proof omits the account’s representatives.');
     const signed = newest ? await state.read(newest, (reader) =>
       reader.list(() => [addressOf(reader), reader.u16()])) : [];
     same(`${whoText(address)} is represented by`,

@@ -49,7 +49,7 @@ export function instanceOf(chainID, { epoch, base, setHash }) {
 }
 
 export function readFinalization(reader) {
-  refuseUnless(reader.u8() === 0x13, 'These are no signatures that make a block final.');
+  refuseUnless(reader.u8() === 0x13, 'The certificate is not a finalization.');
   const epoch = Number(reader.u64());
   const views = reader.raw(16);
   const blockHash = reader.raw(32);
@@ -75,12 +75,12 @@ export async function signersOf(header, finalization, { epoch, instance, validat
   refuseUnless(finalization.epoch === header.epoch && epoch === header.epoch
     && toHex(blockHash) === await hashOfHeader(header), 'The signatures are for another block.');
   refuseUnless(size === Math.ceil(validators.length / 8)
-    && votes.every(({ seat }) => seat < validators.length), 'Somebody signed who has no seat.');
+    && votes.every(({ seat }) => seat < validators.length), 'A signer is not a validator.');
   const [power, totalPower] = [sum(votes.map(({ seat }) => validators[seat])), sum(validators)];
   refuseUnless(3n * power > 2n * totalPower, 'Too few validators signed the block.');
   const bytes = concat(utf8('alt.finalize.v1'), [0], fromHex(instance), views, blockHash);
   const valid = await Promise.all(votes.map(({ seat, signature }) =>
     isSigned(validators[seat].key, signature, bytes)));
-  refuseUnless(valid.every(Boolean), 'A signature on the block is wrong.');
+  refuseUnless(valid.every(Boolean), 'A block signature is invalid.');
   return { signers: votes.length, seats: validators.length, power, totalPower };
 }

@@ -43,7 +43,8 @@ const after = async (header) =>
 export async function fromCheckpoint(checkpoint, bytes, chainID) {
   const [{ end } = {}] = decode(bytes, readEpochs);
   const found = end && `${end.header.epoch}:${await hashOfHeader(end.header)}`;
-  refuseUnless(found === checkpoint, 'This epoch ends with another block here.');
+  refuseUnless(found === checkpoint,
+    'The checkpoint does not match this node’s chain. Check it, or use another node.');
   const { genesisHash, height, time } = end.header;
   return { chainID, genesisHash, origin: checkpoint, height, time, isForgeable: false,
     unbonding: standardUnbonding, epochs: [], next: await after(end.header) };
@@ -58,13 +59,14 @@ export async function follow(known, bytes) {
   let { next, epochs } = known;
   let hasMore = false;
   for (const { validators, end } of decode(bytes, readEpochs)) {
-    refuseUnless(await hashOfSet(validators) === next.setHash, 'An epoch has other validators.');
+    refuseUnless(await hashOfSet(validators) === next.setHash,
+      'A validator set does not match its hash.');
     const instance = await instanceOf(known.chainID, next);
     const epoch = { epoch: next.epoch, instance, validators, start: next };
     epochs = [...epochs.filter((each) => each.epoch !== epoch.epoch), epoch].slice(-epochsKept);
     hasMore = Boolean(end);
     if (!end) break;
-    refuseUnless(end.header.genesisHash === known.genesisHash, 'This is another chain.');
+    refuseUnless(end.header.genesisHash === known.genesisHash, 'The block is from another chain.');
     await signersOf(end.header, end.finalization, epoch);
     next = await after(end.header);
   }
@@ -95,13 +97,13 @@ export async function check(known, proof, now) {
     decode(fromHex(header), readHeader));
   for (const [index, header] of headers.slice(1).entries()) {
     refuseUnless(header.parentHash === await hashOfHeader(headers[index]),
-      'A block is no child of the one before.');
+      'A block does not match its parent.');
   }
   const last = headers.at(-1);
-  refuseUnless(last.genesisHash === known.genesisHash, 'This is another chain.');
-  refuseUnless(last.time <= now + drift, 'The block is from the future. Is this clock right?');
+  refuseUnless(last.genesisHash === known.genesisHash, 'The block is from another chain.');
+  refuseUnless(last.time <= now + drift, 'The block time is in the future. Check your clock.');
   const epoch = known.epochs.find((each) => each.epoch === last.epoch);
-  refuseUnless(epoch, 'The validators of this block are not known.');
+  refuseUnless(epoch, 'The block’s validator set is unknown.');
   const finalization = decode(fromHex(proof.finalization), readFinalization);
   const signed = await signersOf(last, finalization, epoch);
   const [header] = headers;

@@ -35,7 +35,7 @@ export async function checkAccount(answer, state, { time }) {
   };
   const same = (what, type, said, signed) => {
     if (`${encoded(type, said)}` === `${encoded(type, signed)}`) return;
-    throw new Lie(`${whoText(answer.address)} has`, `the ${what} shown here`, 'something else');
+    throw new Lie(`${whoText(answer.address)} has`, `the ${what} shown here`, 'a different value');
   };
   const own = (await read(`010000${owner}`, account))?.authority;
   const record = own?.type === 'rights' ? await read(`010003${owner}`, rights) : {};
@@ -63,7 +63,7 @@ export async function checkAccount(answer, state, { time }) {
     const spent = signed.day === Math.floor(time / 86_400_000) ? signed.spent : [];
     for (const { asset, amount, left } of each.daily) {
       const rest = BigInt(amount) - BigInt(spent.find((sum) => sum.asset === asset)?.amount ?? 0);
-      same('rest of the day', u64, left, rest > 0n ? rest : 0);
+      same('remaining daily limit', u64, left, rest > 0n ? rest : 0);
     }
   }
 }

@@ -43,9 +43,9 @@ async function open() {
   const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
   if (kept?.genesisHash === chain.genesisHash) return kept;
   refuseUnless(!kept || chain.kind === 'dev',
-    'This is another chain than the one that this browser knows.');
+    'This node’s chain differs from the one that this browser trusts.');
   const state = await fromGenesis(await getBytes('genesis'));
-  refuseUnless(state.genesisHash === chain.genesisHash, 'The node shows another genesis.');
+  refuseUnless(state.genesisHash === chain.genesisHash, 'The genesis does not match its hash.');
   return state;
 }
 
@@ -66,7 +66,7 @@ async function confirm(proof) {
   // The time of a development chain moves as one likes.
   const block = await check(state, proof, chain.kind === 'dev' ? Infinity : Date.now());
   refuseUnless(block.header.time > state.time - 60_000,
-    `The node shows what was so on ${date(block.header.time)}, and there are newer blocks.`);
+    `The node returned stale data from ${date(block.header.time)}.`);
   const records = new ProvenState(block.header.stateRoot, proof.records);
   // Holders may have changed how long stake answers for votes.
   const parameters = records.keys('030000').length && await records.read('030000', readParameters);
@@ -95,14 +95,14 @@ const mark = (answer, verdict) =>
 
 async function judge(answer, compare, page) {
   try {
-    refuseUnless(answer.proof, 'The node proves nothing.');
+    refuseUnless(answer.proof, 'The node sent no proof.');
     const { header, signed } = await blockOf(answer.proof);
     page.block = { height: header.height, ...signed };
     await compare(answer, new ProvenState(header.stateRoot, answer.proof.records), header);
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
-      : 'The proof has a form that this page does not know.';
+      : 'The proof has an unsupported format.';
     mark(answer, false);
   }
 }
@@ -153,7 +153,10 @@ export function learnCode({ code }) {
 /** Nobody signs an amount of an asset that is not checked. */
 export async function unitOf(id) {
   if (id) await learnUnit(id);
-  if (id && !units.has(id)) throw pageProblem('asset', `This page could not check asset ${id}.`);
+  if (id && !units.has(id)) {
+    throw pageProblem('asset', `Cannot verify asset ${id}.`,
+      'Check its number, or use another node.');
+  }
   return units.get(id) ?? chain;
 }
 

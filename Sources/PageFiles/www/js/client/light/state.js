@@ -55,9 +55,9 @@ export class ProvenState {
    */
   async bytes(key) {
     const record = this.records.get(key);
-    refuseUnless(record, 'The node does not prove all that it says.');
+    refuseUnless(record, 'The proof is incomplete.');
     record.isRight ??= await holds(this.root, record);
-    refuseUnless(record.isRight, 'The state of this block has something else.');
+    refuseUnless(record.isRight, 'A proof does not match the block’s state root.');
     return record.value == null ? null : fromHex(record.value);
   }
 
