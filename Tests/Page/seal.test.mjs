@@ -41,7 +41,8 @@ globalThis.fetch = async ({ pathname }) => {
 
 const { addressNamed, begin } = await import('../../Sources/PageFiles/www/js/client/session.js');
 const seal = await import('../../Sources/PageFiles/www/js/client/light/seal.js');
-const { sure } = await import('../../Sources/PageFiles/www/js/components/verification.js');
+const { seal: footer, sure } =
+  await import('../../Sources/PageFiles/www/js/components/verification.js');
 const { Lie, account, treasury } = await import('../../Sources/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
@@ -65,7 +66,9 @@ test('a validator cannot take an address as its name', () => {
 });
 
 test('a number without a proof has a mark, and is no lie', async () => {
+  assert.doesNotMatch(JSON.stringify(footer()), /Could not verify/);
   const answer = await ask('silent');
+  assert.match(JSON.stringify(footer()), /Could not verify some data/);
   assert.notEqual(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
 });

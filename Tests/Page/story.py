@@ -447,6 +447,7 @@ def look_at_all(browser, net):
         browser.open(f"{net.page}/#/{page}")
         browser.wait(PAGE_TEXTS.get(page, ""))
         assert "returned false data" not in browser.text("body"), browser.text("#notice")
+        assert "Could not verify" not in browser.text("footer"), browser.text("footer")
         browser.look(360, "dark")
         browser.check_width()
         browser.check()

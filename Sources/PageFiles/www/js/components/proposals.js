@@ -12,6 +12,7 @@ import { html } from './dom.js';
 import { bdi, caution, icon, link, listed, paragraph, small, soft, who } from './parts.js';
 import { voteBar } from './results.js';
 import { amountOf, effects } from './say.js';
+import { sure } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -145,7 +146,8 @@ function standing(proposal) {
   const { votes, lines, brief, failing } = verdict(proposal);
   const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
   const detail = failing ? `${failing.name}: ${failing.state}` : 'Meets all thresholds';
-  return html`<div class="glyph">${voteBar(votes, lines)}${small(`${lines[1].share} Yes`)}</div>
+  return html`<div class="glyph">${voteBar(votes, lines)}
+    ${small(sure(proposal, `${lines[1].share} Yes`))}</div>
     <div class="verdict small"><b>${brief}</b>
       ${soft(isUnopposed ? 'Passes unless opposed' : detail)}</div>
     <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;

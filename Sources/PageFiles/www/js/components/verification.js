@@ -25,8 +25,9 @@ export function seal() {
   }
   if (lie) return html`${icon('alert', 'bad')} This node returned false data.`;
   if (block) {
-    return html`${icon('seal', 'good')} Verified against block ${block.height},
-      signed by a validator quorum.
+    return html`${reason ? icon('alert', 'care') : icon('seal', 'good')} Verified against block
+      ${block.height}, signed by a validator quorum.
+      ${reason && `Could not verify some data. ${reason}`}
       ${hasMarks && 'A dashed underline marks unverified values.'}
       ${
         known?.isForgeable &&
