@@ -45,7 +45,9 @@ def hold_poll(browser, net, sign):
     """A draft survives a reload, and the home page leads to the vote."""
     browser.go("#/propose/text", "Attachments")
     browser.fill("Title", "Repair the roof")
-    browser.fill("Description", BODY)
+    browser.fill("Description", BODY[:-1] + Keys.TAB)
+    browser.fill("Description", BODY[-1])
+    assert values(browser, "#body", "value") == [BODY], "A redraw lost a keystroke"
     browser.open(f"{net.page}/#/propose/text", "Attachments")
     browser.press("Preview")
     check_markdown(browser)
@@ -57,7 +59,7 @@ def hold_poll(browser, net, sign):
     browser.press("Vote")
     browser.wait("Quorum: 0%")
     check_markdown(browser)
-    order = ["If this passes", "Proposer\u2019s description", "Current results"]
+    order = ["If this passes", "Proposer\u2019s description", "Results"]
     assert values(browser, "h2", "innerText")[:3] == order
     browser.go("#/", "Deposit refund")
     browser.press("Claim")

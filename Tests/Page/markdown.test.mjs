@@ -47,7 +47,7 @@ for (const source of [
 
 test('a link shows its real host, and the text is labelled as unverified', () => {
   const shown = proposalText('[apple.test\u202e](https://\u0430pple.test:8/)');
-  assert.match(fullText(shown), /not verified.*apple.test� xn--pple-43d.test:8/);
+  assert.match(fullText(shown), /not verified.*apple.test�xn--pple-43d.test:8/);
   assert.match(markup(shown), /rel="noopener noreferrer/);
 });
 

@@ -197,19 +197,20 @@ const conditionTexts = {
  */
 export const particulars = ({ actions, conditions }) => html`<div class="stack">${[
   paymentList(actions),
+  actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
   conditions?.map((each) =>
     paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
   bytesGiven({ actions })]}</div>`;
 
 /** What a parameter is about, as the node says it. */
-const labelOf = (name) => chain.entry(name)?.description?.replace(/\.$|`/g, '') || name;
+const parameterHelp = (name) => chain.entry(name)?.description?.replaceAll('`', '');
 
 const costs = 'It pays {payments}, and up to {depositMax} for storage.';
 const keeping = 'The admin of {contract} is set to {keeper}';
 
 const decisions = {
   setParameter: ({ name, text, expectedText }) =>
-    html`${labelOf(name)}: ${expectedText ? html`${expectedText}
+    html`${name}: ${expectedText ? html`${expectedText}
       <span class="arrow" aria-hidden="true">→</span><span class="hear">becomes</span> `
         : ''}${text}`,
   spend: spendText,

@@ -94,7 +94,7 @@ function stakes({ stake, staking }, mine) {
   const release = ({ free }) => (free ? free.isFree ? 'Now'
     : `${free.isEstimate ? 'About' : 'Topic'} ${date(free.atMs)}`
     : `About ${date(staking.exit.free.atMs)}, if unbonded now`);
-  const states = { bucket: ', unbonding', lot: ', redelegated' };
+  const states = { bucket: ' (unbonding)', lot: ' (redelegated)' };
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'None'
     : mode === 'paying' ? `Claimable: ${chain.has(claimable)}` : 'Reinvested');
   return section('stake', 'Stake', html`${table([
@@ -140,7 +140,7 @@ function aftermath({ recent }, address) {
   const done = recent.slice(change + 1).filter(({ sender }) => sender === address).slice(0, 20);
   return change >= 0 && chainNow() - since[change].timeMs < 30 * 86_400_000 && done.length > 0
     && section('before', 'Activity before the recovery', entries(done),
-      soft('Recovery undoes none of this. Check for unauthorized votes, delegations and payments.'));
+      soft('Recovery undoes nothing. Check for unauthorized votes, delegations and payments.'));
 }
 
 function keys({ account, staking, set }, mine) {

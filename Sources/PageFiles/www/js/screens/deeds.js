@@ -171,7 +171,7 @@ export async function leave(query) {
     title: `Unbond from ${whoText(query.validator)}`,
     lead: `Amount: ${amount === 'all' ? 'all stake' : chain.exact(amount)}.`,
     terms: [['Available', html`on <b>${free}</b>`, whileUnbonding]],
-    after: [['Reversible', 'Until then, you can rebond the stake from your wallet.'], risk],
+    after: [['Reversible', 'Until unbonding ends, you can rebond the stake from your wallet.'], risk],
     action: { type: 'undelegate', from: place(query), amount },
     command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
     done: 'Unbonding started',
@@ -374,7 +374,7 @@ export async function propose() {
   const earlyVote = await earlyVoteText(proposal);
   return {
     back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
-    title: 'Submit proposal', lead: html`${userText(title)}.`,
+    title: 'Submit proposal', lead: userText(title),
     warning: [outflowWarning(proposal), await contractWarning(proposal.actions)],
     terms: [
       ['If it passes', [sentences(proposal), changes(dryRun)]],

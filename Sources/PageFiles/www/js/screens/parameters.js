@@ -1,6 +1,6 @@
 // What holders may change, with what each of it does.
 
-import { duration, grouped } from '../client/format.js';
+import { exactDuration, grouped } from '../client/format.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { protocolVersion } from '../client/protocol.js';
@@ -12,7 +12,7 @@ import { sure } from '../components/verification.js';
 export const load = ({ recall }) => recall('parameters', () =>
   proven('gov/params', {}, check.parameters), 'gov');
 
-const units = { ms: duration, baseUnits: chain.exact,
+const units = { ms: (value) => exactDuration(value) || '0', baseUnits: chain.exact,
   ratio: ({ numerator, denominator }) => `${numerator}/${denominator}` };
 const bound = (value, unit) => (units[unit] ?? grouped)(value);
 

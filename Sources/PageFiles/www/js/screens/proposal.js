@@ -49,8 +49,8 @@ const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
       <span>${phases[proposal.status].name}</span>
       ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}`);
 
-function tried({ dryRun, status }) {
-  if (!dryRun) return '';
+function tried({ dryRun, status, actions, conditions }) {
+  if (!dryRun || (!actions.length && !conditions.length)) return '';
   const place = numbered('block', dryRun.height);
   if (status === 'executed') return html`${icon('check', 'good')} Executed in ${place}.`;
   const reason = dryRun.error ?? dryRun.falseGuard;
@@ -180,7 +180,7 @@ function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
   const [head, text] = isVoting
     ? [result.fact, state.answer && 'Preview: this vote is not cast yet.']
     : story(proposal, canReopen, earlyVote);
-  return section('passing', isVoting ? 'Current results' : phases[status].name,
+  return section('passing', isVoting ? 'Results' : phases[status].name,
     status !== 'deposit' && totalPower
       && results(proposal, result, isVoting && requirement(proposal, result)),
     [paragraph(head, 'lead'), soft(text)]);

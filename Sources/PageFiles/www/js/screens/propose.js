@@ -25,7 +25,8 @@ export async function load(page) {
     && (!name || before.typed['0.name'] === name);
   const { typed, counts, documents = [] } = isResumed ? before
     : { typed: { '0.name': name }, counts: {} };
-  Object.assign(page.state, { typed, counts, documents });
+  // Binding the text area to `typed` would let a redraw overwrite what is being typed.
+  Object.assign(page.state, { typed, counts, documents, initialBody: typed.body ?? '' });
   return { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
     all: proposalTypes(kinds.items) };
 }
@@ -116,13 +117,13 @@ export function view(page) {
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
       <div class="field"><label for="body">Description</label><textarea id="body" name="body"
-        rows="8" aria-describedby="body-more" .value="${state.typed.body ?? ''}"
+        rows="8" aria-describedby="body-more" .value="${state.initialBody}"
         @input="${edit}"></textarea><span id="body-more" class="hint">Supports Markdown headings,
         emphasis, lists, tables, code and HTTPS links.</span></div>
       <details class="terminal" .open="${Boolean(state.isPreviewing)}"
         @toggle="${({ target }) => page.set({ isPreviewing: target.open })}">
         <summary>Preview</summary>
-        ${state.isPreviewing && proposalText(state.body ?? state.typed.body ?? '')}</details>
+        ${state.isPreviewing && proposalText(state.body ?? state.initialBody)}</details>
       ${attachments(page)}${conditions(page, form)}
       <button class="button">Review proposal</button></form>
     ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a

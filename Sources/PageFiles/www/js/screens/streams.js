@@ -11,7 +11,7 @@ import { amountOf } from '../components/say.js';
 export const load = ({ query }) => list('streams', { recipient: query.get('recipient') });
 
 export const streamTable = (streams) => table([
-  ['Stream', ({ id }) => link(`streams/${id}`, id)],
+  ['Stream', ({ id }) => link(`streams/${id}`, `Stream ${id}`)],
     ['Recipient', ({ recipient }) => who(recipient)],
   ['Total amount', ({ total, asset }) => amountOf(total, asset), 'n'],
   ['Claimed', ({ claimed, total }) => percent(claimed, total), 'n'],
