@@ -68,6 +68,9 @@ static const struct PageFile files[] = {
     {"js/client/light/chain.js", (const unsigned char[]){
 #embed "www/js/client/light/chain.js" suffix(, 0)
     }},
+    {"js/client/light/community.js", (const unsigned char[]){
+#embed "www/js/client/light/community.js" suffix(, 0)
+    }},
     {"js/client/light/genesis.js", (const unsigned char[]){
 #embed "www/js/client/light/genesis.js" suffix(, 0)
     }},
@@ -115,6 +118,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/signers.js", (const unsigned char[]){
 #embed "www/js/client/signers.js" suffix(, 0)
+    }},
+    {"js/client/streams.js", (const unsigned char[]){
+#embed "www/js/client/streams.js" suffix(, 0)
     }},
     {"js/client/tally.js", (const unsigned char[]){
 #embed "www/js/client/tally.js" suffix(, 0)

@@ -10,7 +10,7 @@ const parameterValue = both(
     : writer.u8(0).u64(value)),
   (reader) => (reader.u8() ? ratio : u64).read(reader));
 
-const schedule = oneOf({
+export const schedule = oneOf({
   linear: [[0], { amount: u64, startMs: u64, cliffMs: u64, endMs: u64 }],
   tranches: [[1], { tranches: list(struct({ timeMs: u64, amount: u64 })) }],
   relativeLinear: [[2, 0], { amount: u64, startAfterMs: u64, cliffAfterMs: u64, endAfterMs: u64 }],
@@ -41,6 +41,9 @@ export const contracts = (tag) => ({
 
 export const upgradePlan = { name: text, version: bytes, firstEpoch: u64, lastEpoch: u64 };
 
+export const publicProfile = { name: text, statement: text, link: text };
+export const milestones = list(struct({ label: text, ...sum, after: u64 }));
+
 const decision = oneOf({
   setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
   spend: [[33], { payments: list(struct({ recipient: address, ...sum })) }],
@@ -60,6 +63,10 @@ const decision = oneOf({
   ...contracts(45),
   pauseContract: [[46], { contract: address, duration: u64 }],
   resumeContract: [[47], { contract: address }],
+  budget: [[48, 0], { manager: address, ...sum, over: u64, expires: u64 }],
+  grant: [[48, 1], { recipient: address, reviewer: address, milestones, expires: u64 }],
+  vesting: [[48, 2], { recipient: address, amount: u64, cliff: u64, over: u64 }],
+  describe: [[48, 3], publicProfile],
 });
 
 export const content =

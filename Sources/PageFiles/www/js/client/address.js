@@ -1,6 +1,6 @@
 // Addresses as people write them: Bech32m (BIP-350) over 32 bytes, behind the chain's prefix.
 
-import { digest } from './bytes.js';
+import { digest, integer } from './bytes.js';
 
 const letters = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
 const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
@@ -43,3 +43,10 @@ export function addressBytes(text, prefix = text.slice(0, text.lastIndexOf('1'))
 }
 
 export const addressOfKey = (publicKey) => digest('alt.address.v1', publicKey);
+
+/**
+ * One of a module's numbered accounts, such as a stream's.
+ * @type {(module: number, id: number) => Promise<Uint8Array>}
+ */
+export const numberedAccount = (module, id) =>
+  digest('alt.module.v1', integer(module, 2), integer(id, 8));

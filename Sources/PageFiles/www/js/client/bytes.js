@@ -101,7 +101,7 @@ export class Reader {
   }
 
   blob() { return this.raw(this.count()); }
-  text() { return new TextDecoder('utf-8', { fatal: true }).decode(this.blob()); }
+  text() { return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(this.blob()); }
   list(read) { return Array.from({ length: this.count() }, () => read(this)); }
 
   optional(read) {

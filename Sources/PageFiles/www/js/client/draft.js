@@ -11,6 +11,8 @@ import { asTyped } from './format.js';
  * @property {(name: string) => {unit: string}} entry
  */
 
+const DURATIONS = ['duration', 'over', 'cliff', 'expires', 'after'];
+
 /**
  * @param {Fields} draft
  * @param {Lookup} lookup
@@ -31,7 +33,7 @@ export async function proposalFile({ title, body, actions, conditions }, lookup)
       if (Array.isArray(part))
         fields[key] = await Promise.all(part.map((item) => convert(item, unit)));
       else if (key === 'amount' || key === 'depositMax') fields[key] = asTyped(part, unit);
-      else if (key === 'duration') fields[key] = `${part}ms`;
+      else if (DURATIONS.includes(key) && !schedule) fields[key] = `${part}ms`;
     }
     return fields;
   }

@@ -17,6 +17,12 @@ export function protocolVersion(chain) {
 }
 
 /**
+ * Whether budgets, grants, vesting, invitations and profiles exist.
+ * @param {Chain} chain
+ */
+export const hasCommunity = (chain) => protocolVersion(chain) >= 3;
+
+/**
  * Whether a transaction must carry the rights version that its signers reviewed. Stopping a change
  * and revoking a key never do, so that a thief cannot invalidate them.
  * @param {Chain} chain

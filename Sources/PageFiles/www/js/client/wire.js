@@ -1,6 +1,7 @@
 // The bytes of transactions and of the rights of accounts. The page never takes them from a node.
 
-import { content, contracts, documents, keeper, sum, topicNames } from './actions.js';
+import { content, contracts, documents, keeper, publicProfile, sum, topicNames }
+  from './actions.js';
 import { address, blob, both, bytes, choice, fixed, flagged, joined, list, oneOf, optional, struct,
   text, u16, u32, u64, u8 } from './codec.js';
 
@@ -78,6 +79,14 @@ export const actions = list(oneOf({
   createAccount: [[13, 3], authority],
   grantSession: [[13, 4], session],
   revokeSession: [[13, 5], { key }],
+
+  payFromStream: [[15, 0], { stream: u64, to: address, ...sum, paidBefore: optional(u64) }],
+  closeStream: [[15, 1], { stream: u64 }],
+  delegateFromStream: [[15, 2], { stream: u64, validator: address, amount: u64 }],
+  createInvitation: [[15, 3], { key: bytes, amount: u64, expires: u64 }],
+  cancelInvitation: [[15, 4], { invitation: u64 }],
+  acceptInvitation: [[15, 5], { invitation: u64 }],
+  setProfile: [[15, 6], publicProfile],
 }));
 
 export const transaction = joined(

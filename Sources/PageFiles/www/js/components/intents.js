@@ -8,7 +8,7 @@ import { html } from './dom.js';
 import { proposalText } from './markdown.js';
 import { caution, inFull, mono, paragraph, paragraphs, userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
-import { amountOf, effects, fill, particulars, topics } from './say.js';
+import { amountOf, effects, fill, particulars, profileFields, topics } from './say.js';
 
 const sum = ({ amount, asset }) => (amount === 'all' ? 'all' : amountOf(amount, asset));
 const json = (value) => JSON.stringify(value);
@@ -42,6 +42,16 @@ const words = {
   executeProposal: 'Retries the execution of {proposal}',
   signPetition: 'Petitions to {kind} {proposal}',
   claimStream: 'Claims the vested amount of {stream}',
+  payFromStream: 'Pays {amount} from {stream} to {to}{paidBefore}',
+  closeStream: 'Closes {stream} and returns its unspent funds to the treasury',
+  delegateFromStream: 'Stakes {amount} from vesting {stream} with {validator}',
+  createInvitation: (each) => [['Invites', [
+    fill('with {amount}, valid for {expires}, whoever has the link with the key ', each),
+    mono(each.key)]]],
+  cancelInvitation: 'Cancels invitation {invitation} and takes back its funds',
+  acceptInvitation: 'Accepts invitation {invitation}',
+  setProfile: (each) => [profileFields(each).length ? ['Publishes', profileFields(each)]
+    : ['Removes', 'its public profile']],
   storeCode: ({ image }) => [['Stores', `${image.length / 2} bytes of contract code`]],
   createContract: `Deploys code {code}{arguments}, with {keeper} as contract admin, ${costs}`,
   callContract: `Calls {method} of {contract}{arguments}, ${costs}`,
@@ -89,12 +99,19 @@ export const intents = (actions) => actions.flatMap((action) => {
 });
 
 /** Thieves make addresses that look like one that somebody uses, and wait for a slip. */
-export async function likeness(sender, recipient) {
-  const to = recipient.toLowerCase();
+export async function likenesses(sender, recipients) {
   const past = await list(`accounts/${sender}/history`, { kind: 'transfers' }, 300).catch(() => []);
   // What came in does not count: that is how thieves get into a history.
   const paid = past.flatMap((item) => (item.sender === sender ? item.events : []))
-    .filter(({ type, from }) => type === 'transferred' && from === sender).map((each) => each.to);
+    .filter(({ type, from }) =>
+      type === 'streamPaid' || (type === 'transferred' && from === sender))
+    .map((each) => each.to ?? each.recipient);
+  return recipients.map((recipient) => similarity(recipient.toLowerCase(), paid));
+}
+
+export const likeness = async (sender, recipient) => (await likenesses(sender, [recipient]))[0];
+
+function similarity(to, paid) {
   const start = to.slice(0, chain.prefix.length + 5);
   const known = new Set([...Object.keys(book()), ...accounts.map((each) => each.address), ...paid]);
   const alike = [...known].filter((each) =>
@@ -103,3 +120,8 @@ export async function likeness(sender, recipient) {
     'This address resembles one that you know, but is different.',
     'You have not paid it before. Compare every character with:', paragraphs(alike.map(inFull)))];
 }
+
+/** @param {Record<string, any>[]} actions */
+export const paymentsIn = (actions) => actions
+  .filter(({ type }) => type === 'transfer' || type === 'payFromStream')
+  .map(({ to, asset, amount }) => ({ recipient: to, asset, amount }));

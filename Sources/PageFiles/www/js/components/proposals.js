@@ -36,7 +36,8 @@ export const titled = (proposal, tone = 'quiet') =>
   link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
 
 const TREASURY_ACTIONS =
-  ['spend', 'stream', 'mint', 'createContract', 'callContract', 'migrateContract', 'setKeeper'];
+  ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting', 'createContract', 'callContract',
+    'migrateContract', 'setKeeper'];
 
 /** @param {{type: string, name?: string}} action */
 const concernsTreasury = ({ type, name }) =>

@@ -3,7 +3,7 @@
 
 import { argumentsIn, contractText } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
-import { date, exactDuration, grouped, inUnits } from '../client/format.js';
+import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
 import { chain, short } from '../client/session.js';
 import { html } from './dom.js';
@@ -87,6 +87,13 @@ const native = (amount) => chain.exact(amount);
 /** How fields of events and actions are written, by their names. */
 const writers = {
   amount: (amount, { asset }) => amountOf(amount, asset),
+  returned: (amount, { asset }) => amountOf(amount, asset),
+  paidBefore: (amount, { asset }) =>
+    (amount == null ? '' : [', only if it has paid ', amountOf(amount, asset), ' so far']),
+  over: exactDuration, cliff: exactDuration, expires: exactDuration,
+  milestones: (all) => all.map(({ label, amount, asset, after }, index) => [index > 0 && '; ',
+    amountOf(amount, asset), ' for ', userText(label),
+    Number(after) > 0 && `, not before ${afterExecution(after)}`]),
   taken: native, depositMax: native,
   proposal: (id) => numbered('proposal', id),
   stream: (id) => numbered('stream', id),
@@ -146,7 +153,7 @@ const INLINE_PAYMENTS_MAX = 3;
 const total = (payments) => payments.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
 
 /** @param {Payment[]} payments */
-const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))].map((asset) =>
+export const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))].map((asset) =>
   amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
 
 /** @param {{payments: Payment[]}} spend */
@@ -181,13 +188,16 @@ function paymentList(actions) {
     payments.length > 1
       && paragraph(html`<b>Total of ${payments.length} payments: ${totals(payments)}</b>`),
     payments.length > INLINE_PAYMENTS_MAX && rows(payments, (each) => fill('{amount}', each)),
+    actions.map((each) => ['budget', 'grant', 'vesting'].includes(each.type)
+      && ['manager', 'recipient', 'reviewer'].map((role) =>
+        each[role] && paragraph([`${capital(role)}: `, inFull(each[role])], 'small'))),
     actions.map((each) => each.supply && rows(each.supply, ({ amount }) => inUnits(amount, each))),
   ];
 }
 
 const conditionTexts = {
   treasuryAtLeast: 'Executes only if the treasury holds at least {amount}.',
-  heightAtMost: 'Executes only up to block {height}.',
+  heightAtMost: 'The proposal expires unless it executes by block {height}.',
   executed: 'Executes only if {proposal} has been executed.',
 };
 
@@ -208,6 +218,15 @@ const parameterHelp = (name) => chain.entry(name)?.description?.replaceAll('`', 
 const costs = 'It pays {payments}, and up to {depositMax} for storage.';
 const keeping = 'The admin of {contract} is set to {keeper}';
 
+const unspent = 'Unspent funds return to the treasury after {expires}.';
+
+/**
+ * The published fields of a profile; empty if it is being removed.
+ * @param {Record<string, string>} profile
+ */
+export const profileFields = (profile) => series(['name', 'statement', 'link']
+  .filter((name) => profile[name]).map((name) => [`the ${name} `, userText(profile[name])]));
+
 const decisions = {
   setParameter: ({ name, text, expectedText }) =>
     html`${name}: ${expectedText ? html`${expectedText}
@@ -215,7 +234,17 @@ const decisions = {
         : ''}${text}`,
   spend: spendText,
   stream: streamText,
-  recallStream: 'The treasury cancels {stream}, pays what has vested and takes back the rest.',
+  recallStream: 'The treasury cancels {stream}, pays what is claimable and takes back the rest.',
+  budget: (each) => fill(`The treasury gives {manager} a budget of {amount}, available
+    ${Number(each.over) ? 'gradually over {over}' : 'at once'}. ${unspent}`, each),
+  grant: (each) => ['The treasury grants ', totals(each.milestones), fill(` to {recipient}, paid as
+    {reviewer} approves each milestone: {milestones}. ${unspent}`, each)],
+  vesting: (each) => fill(`The treasury gives {recipient} {amount}, vesting over {over}${
+    Number(each.cliff) ? ' with a cliff of {cliff}' : ''}. It cannot be cancelled, and all of it can
+    be staked and vote.`, each),
+  describe: (each) => (profileFields(each).length
+    ? ['The community’s profile is replaced with ', profileFields(each), '.']
+    : 'The community’s profile is removed.'),
   createAsset: assetText,
   mint: 'The chain mints {amount} for {recipient}.',
   returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
@@ -274,6 +303,12 @@ const sentences = {
   parameterChanged: '{parameter} changed from {fromText} to {toText}, by {proposal}',
   streamCreated: '{stream} of {amount} to {recipient} was created',
   streamClaimed: '{recipient} claimed {amount} from {stream}',
+  streamPaid: '{manager} paid {recipient} {amount} from {stream}',
+  streamClosed: '{stream} ended, and {returned} returned to the treasury',
+  invitationCreated: '{funder} funded invitation {invitation} with {amount}',
+  invitationAccepted: '{member} accepted invitation {invitation} from {funder} and got {amount}',
+  invitationReturned: 'Invitation {invitation} ended unused, and {amount} returned to {funder}',
+  profileChanged: 'The public profile of {account} changed',
   validatorRewarded: '{validator} and its delegators earned {amount}',
   validatorJailed: '{validator} was jailed: {reason}',
   codeStored: '{sender} stored the code {code}',

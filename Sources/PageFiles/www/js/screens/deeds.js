@@ -359,7 +359,8 @@ function trackReason({ track, actions }) {
     return ': with fewer validator seats, less stake can halt or control the chain';
   }
   if (actions.some(({ type }) => type === 'setParameter')) return ', which governs this parameter';
-  return actions.some(({ type }) => ['spend', 'stream', 'mint'].includes(type))
+  return actions.some(({ type }) =>
+    ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting'].includes(type))
     ? `. The amount’s share of the treasury sets the track: spend-S up to 0.1%, spend-M up to 1%,
       spend-L up to 10%, and constitution above that` : '';
 }

@@ -16,14 +16,14 @@ import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, likeness } from '../components/intents.js';
+import { intents, likenesses, paymentsIn } from '../components/intents.js';
 import { outcomeNotice } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   paragraphs, save, small, terminal, terms, trouble, userText } from '../components/parts.js';
 import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
-import { eventText } from '../components/say.js';
+import { eventText, totals } from '../components/say.js';
 import { linkTo, receipt, storageRows } from './review.js';
 
 /** Adds what a file has to what is there. */
@@ -72,10 +72,9 @@ export async function load(page) {
   // A submission attempt invalidates the cached status.
   return { ...await page.recall(`facts${state.attempts}`, async () => ({
     ...await standing(transaction), pace: await blockTime(),
-    warning: await contractWarning(actions.flatMap((each) =>
-      (each.type === 'transfer' ? { recipient: each.to } : each.actions ?? []))),
-    alike: await Promise.all(actions.filter(({ to }) => to).slice(0, 8).map(({ to }) =>
-      likeness(sender, to))),
+    warning: await contractWarning(
+      [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
+    alike: await likenesses(sender, actions.flatMap(({ to }) => to ?? [])),
   })),
   sets: await setsOf(transaction, await rightsOf(sender), feePayer && await rightsOf(feePayer),
     [...await learnKeys(signatures), ...keyring]) };
@@ -186,7 +185,10 @@ export function view(page) {
   }
   const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
   const { simulation, sets, outcome } = data;
-  const summary = [['Sender', inFull(sender)], ...intents(actions),
+  const payments = paymentsIn(actions);
+  const summary = [['Sender', inFull(sender)],
+    payments.length > 1 && ['Total', bold([totals(payments), ` in ${payments.length} payments`])],
+    ...intents(actions),
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
   const details = allFields(wire.transaction, transaction);
   const nonSigners = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));

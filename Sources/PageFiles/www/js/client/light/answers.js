@@ -20,14 +20,15 @@ export class Lie extends Error {
   }
 }
 
-function same(what, said, signed, write = String) {
+/** @type {(what: string, said: unknown, signed: unknown, write?: Function) => void} */
+export function same(what, said, signed, write = String) {
   if (String(said) !== String(signed)) throw new Lie(what, write(said), write(signed));
 }
 
 const exact = (amount) => chain.exact(amount);
-const digits = (address) => toHex(addressBytes(address));
+export const digits = (address) => toHex(addressBytes(address));
 /** A number as keys have it. */
-const key = (number) => BigInt(number).toString(16).padStart(16, '0');
+export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
 const addressOf = (reader) => toHex(reader.raw(32));
 /** Reads what is known of a value and leaves out the rest. */
 const partly = (read) => (reader) => {

@@ -44,7 +44,7 @@ function read(reader) {
   const delegations = reader.list(() => [reader.raw(32), toHex(reader.raw(32)), reader.u64()]);
   // Version 1 has no name.
   if (reader.rest) reader.text();
-  // Keys and guardians of accounts may follow; the state proves them.
+  // Authorities, vesting streams and the community profile may follow; the state proves them.
   if (accounts.length) reader.raw(reader.rest);
   return { chainID, time, parameters, accounts, entries, delegations };
 }
