@@ -32,6 +32,12 @@ static const struct PageFile files[] = {
     {"js/client/authority.js", (const unsigned char[]){
 #embed "www/js/client/authority.js" suffix(, 0)
     }},
+    {"js/client/bulk/journal.js", (const unsigned char[]){
+#embed "www/js/client/bulk/journal.js" suffix(, 0)
+    }},
+    {"js/client/bulk/sender.js", (const unsigned char[]){
+#embed "www/js/client/bulk/sender.js" suffix(, 0)
+    }},
     {"js/client/bytes.js", (const unsigned char[]){
 #embed "www/js/client/bytes.js" suffix(, 0)
     }},
@@ -40,6 +46,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/codec.js", (const unsigned char[]){
 #embed "www/js/client/codec.js" suffix(, 0)
+    }},
+    {"js/client/delegates.js", (const unsigned char[]){
+#embed "www/js/client/delegates.js" suffix(, 0)
     }},
     {"js/client/draft.js", (const unsigned char[]){
 #embed "www/js/client/draft.js" suffix(, 0)
@@ -52,6 +61,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/governance.js", (const unsigned char[]){
 #embed "www/js/client/governance.js" suffix(, 0)
+    }},
+    {"js/client/invitations.js", (const unsigned char[]){
+#embed "www/js/client/invitations.js" suffix(, 0)
     }},
     {"js/client/keys.js", (const unsigned char[]){
 #embed "www/js/client/keys.js" suffix(, 0)
@@ -82,6 +94,21 @@ static const struct PageFile files[] = {
     }},
     {"js/client/light/state.js", (const unsigned char[]){
 #embed "www/js/client/light/state.js" suffix(, 0)
+    }},
+    {"js/client/lists/account-list.js", (const unsigned char[]){
+#embed "www/js/client/lists/account-list.js" suffix(, 0)
+    }},
+    {"js/client/lists/amount.js", (const unsigned char[]){
+#embed "www/js/client/lists/amount.js" suffix(, 0)
+    }},
+    {"js/client/lists/csv.js", (const unsigned char[]){
+#embed "www/js/client/lists/csv.js" suffix(, 0)
+    }},
+    {"js/client/lists/entries.js", (const unsigned char[]){
+#embed "www/js/client/lists/entries.js" suffix(, 0)
+    }},
+    {"js/client/lists/layout.js", (const unsigned char[]){
+#embed "www/js/client/lists/layout.js" suffix(, 0)
     }},
     {"js/client/lookalikes.js", (const unsigned char[]){
 #embed "www/js/client/lookalikes.js" suffix(, 0)
@@ -119,6 +146,9 @@ static const struct PageFile files[] = {
     {"js/client/signers.js", (const unsigned char[]){
 #embed "www/js/client/signers.js" suffix(, 0)
     }},
+    {"js/client/staking.js", (const unsigned char[]){
+#embed "www/js/client/staking.js" suffix(, 0)
+    }},
     {"js/client/streams.js", (const unsigned char[]){
 #embed "www/js/client/streams.js" suffix(, 0)
     }},
@@ -152,6 +182,12 @@ static const struct PageFile files[] = {
     {"js/components/intents.js", (const unsigned char[]){
 #embed "www/js/components/intents.js" suffix(, 0)
     }},
+    {"js/components/invitation-review.js", (const unsigned char[]){
+#embed "www/js/components/invitation-review.js" suffix(, 0)
+    }},
+    {"js/components/list-form.js", (const unsigned char[]){
+#embed "www/js/components/list-form.js" suffix(, 0)
+    }},
     {"js/components/markdown.js", (const unsigned char[]){
 #embed "www/js/components/markdown.js" suffix(, 0)
     }},
@@ -160,6 +196,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/parts.js", (const unsigned char[]){
 #embed "www/js/components/parts.js" suffix(, 0)
+    }},
+    {"js/components/profile.js", (const unsigned char[]){
+#embed "www/js/components/profile.js" suffix(, 0)
     }},
     {"js/components/proposal-types.js", (const unsigned char[]){
 #embed "www/js/components/proposal-types.js" suffix(, 0)
@@ -170,6 +209,9 @@ static const struct PageFile files[] = {
     {"js/components/recipients.js", (const unsigned char[]){
 #embed "www/js/components/recipients.js" suffix(, 0)
     }},
+    {"js/components/recovery-phrase.js", (const unsigned char[]){
+#embed "www/js/components/recovery-phrase.js" suffix(, 0)
+    }},
     {"js/components/results.js", (const unsigned char[]){
 #embed "www/js/components/results.js" suffix(, 0)
     }},
@@ -179,8 +221,20 @@ static const struct PageFile files[] = {
     {"js/components/say.js", (const unsigned char[]){
 #embed "www/js/components/say.js" suffix(, 0)
     }},
+    {"js/components/spend-import.js", (const unsigned char[]){
+#embed "www/js/components/spend-import.js" suffix(, 0)
+    }},
+    {"js/components/stream-actions.js", (const unsigned char[]){
+#embed "www/js/components/stream-actions.js" suffix(, 0)
+    }},
+    {"js/components/stream-table.js", (const unsigned char[]){
+#embed "www/js/components/stream-table.js" suffix(, 0)
+    }},
     {"js/components/tasks.js", (const unsigned char[]){
 #embed "www/js/components/tasks.js" suffix(, 0)
+    }},
+    {"js/components/unavailable.js", (const unsigned char[]){
+#embed "www/js/components/unavailable.js" suffix(, 0)
     }},
     {"js/components/verification.js", (const unsigned char[]){
 #embed "www/js/components/verification.js" suffix(, 0)
@@ -197,11 +251,17 @@ static const struct PageFile files[] = {
     {"js/screens/book.js", (const unsigned char[]){
 #embed "www/js/screens/book.js" suffix(, 0)
     }},
+    {"js/screens/bulk.js", (const unsigned char[]){
+#embed "www/js/screens/bulk.js" suffix(, 0)
+    }},
     {"js/screens/contracts.js", (const unsigned char[]){
 #embed "www/js/screens/contracts.js" suffix(, 0)
     }},
     {"js/screens/deeds.js", (const unsigned char[]){
 #embed "www/js/screens/deeds.js" suffix(, 0)
+    }},
+    {"js/screens/delegates.js", (const unsigned char[]){
+#embed "www/js/screens/delegates.js" suffix(, 0)
     }},
     {"js/screens/devnet.js", (const unsigned char[]){
 #embed "www/js/screens/devnet.js" suffix(, 0)
@@ -214,6 +274,12 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/home.js", (const unsigned char[]){
 #embed "www/js/screens/home.js" suffix(, 0)
+    }},
+    {"js/screens/invitations.js", (const unsigned char[]){
+#embed "www/js/screens/invitations.js" suffix(, 0)
+    }},
+    {"js/screens/invite.js", (const unsigned char[]){
+#embed "www/js/screens/invite.js" suffix(, 0)
     }},
     {"js/screens/keys.js", (const unsigned char[]){
 #embed "www/js/screens/keys.js" suffix(, 0)
@@ -229,6 +295,12 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/parameters.js", (const unsigned char[]){
 #embed "www/js/screens/parameters.js" suffix(, 0)
+    }},
+    {"js/screens/payroll.js", (const unsigned char[]){
+#embed "www/js/screens/payroll.js" suffix(, 0)
+    }},
+    {"js/screens/profile.js", (const unsigned char[]){
+#embed "www/js/screens/profile.js" suffix(, 0)
     }},
     {"js/screens/proposal.js", (const unsigned char[]){
 #embed "www/js/screens/proposal.js" suffix(, 0)

@@ -5,8 +5,8 @@ import { chainNow, syncClock } from './client/clock.js';
 import { date, duration } from './client/format.js';
 import { beginSeal, lie } from './client/light/seal.js';
 import { Problem, contact, follow, get, sleep } from './client/node.js';
-import { begin, chain } from './client/session.js';
-import { draw, html } from './components/dom.js';
+import { begin, chain, community } from './client/session.js';
+import { draw, html, printable } from './components/dom.js';
 import { bdi, caution, heading, paragraphs, trouble } from './components/parts.js';
 import { seal, warning } from './components/verification.js';
 
@@ -17,13 +17,14 @@ import { seal, warning } from './components/verification.js';
 const pages = {
   '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
-  keys: [null, 'keys'],
+  keys: [null, 'keys'], bulk: [null, 'bulk'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
-  'search', 'sign', 'book', 'discover']) pages[name] = [name, name];
+  'search', 'sign', 'book', 'discover', 'invite', 'invitations', 'payroll', 'profile',
+  'delegates']) pages[name] = [name, name];
 
-const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse'].map((id) =>
+const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'name'].map((id) =>
   [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
@@ -96,16 +97,18 @@ async function open() {
   head?.focus({ preventScroll: true });
 }
 
+const siteName = () => printable(community.name) || 'Althing';
+
 function show(own) {
   if (!own.isOpen()) return;
   if (own.problem) {
     if (!(own.problem instanceof Problem)) console.error(own.problem);
-    document.title = 'Althing';
+    document.title = siteName();
     draw(places.main, [heading('Cannot load this page'), trouble(own.problem)]);
   } else if (own.data !== undefined) {
     draw(places.main, own.module.view(own));
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
-    document.title = `${title} · Althing`;
+    document.title = `${title} · ${siteName()}`;
   }
   showFrame();
 }
@@ -126,6 +129,7 @@ async function refresh(own) {
 }
 
 function showFrame() {
+  draw(places.name, siteName());
   const age = Date.now() - contact.at;
   const isOld = contact.isLost && age > 5_000;
   if (status) {

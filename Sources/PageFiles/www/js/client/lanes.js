@@ -30,7 +30,8 @@ export const lanesOf = ({ address }) => list(`accounts/${address}/lanes`);
 
 /**
  * Keeps other tabs from choosing a lane until `task` has reserved its own.
- * @param {() => Promise<unknown>} task
+ * @param {() => Promise<any>} task
+ * @returns {Promise<any>}
  */
 export const withLaneLock = (task) => navigator.locks.request('lanes', task);
 

@@ -8,7 +8,7 @@ import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
 import { findLookalikes } from './lookalikes.js';
 import { get, getBytes, list } from './node.js';
-import { protocolVersion } from './protocol.js';
+import { hasCommunity, protocolVersion } from './protocol.js';
 
 /** `H("alt.module.v1", 8)`. Precomputed, because a page served over plain HTTP cannot hash. */
 const DEPOSIT_ACCOUNT = fromHex('455e7ad465c2eef7739319ce37dc4ff2e367bf141ed2c8f0187dc6a37f7cae70');
@@ -19,7 +19,12 @@ export let chain;
 export let accounts = [];
 /** @type {any} */
 export let me = null;
+/** @type {any[]} */
 export let keyring = [];
+
+/** The community's profile, as the node reports it. The home page verifies it. */
+export const community = { name: '', statement: '', link: '' };
+export const communityName = () => community.name || chain.chainID;
 
 let given = new Map();
 export let monikers = new Map();
@@ -53,7 +58,9 @@ export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
   if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
   chain = chainOf(answer, address);
-  await Promise.all([learnValidators(), openAccounts(), chain.kind === 'dev' && learnCommon()]);
+  await Promise.all([learnValidators(), openAccounts(), chain.kind === 'dev' && learnCommon(),
+    hasCommunity(chain)
+      && get('community').then((profile) => Object.assign(community, profile), () => {})]);
 }
 
 async function learnCommon() {

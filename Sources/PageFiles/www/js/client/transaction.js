@@ -55,14 +55,16 @@ export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)
  *
  * @param options `rightsVersion` comes from the account data that the user reviewed. Reading it
  *   here instead would let a stale form undo a newer key change.
+ *   `payerKey` is the one-time key of an invitation that pays the fee.
  * @returns also `isWhole`: whether the keys suffice, and `isShortened`: whether a reused lane
  *   limits the file's validity.
  * @throws the problem that sending it would meet.
  */
 export async function plan(sender, actions, options = {}) {
-  const { memo = '', feePayer, keys = keyring, rightsVersion } = options;
+  const { memo = '', feePayer, payerKey, keys = keyring, rightsVersion } = options;
   const [account, payer, { height, timeMs }] = await Promise.all([get(`accounts/${sender}`),
-    feePayer && get(`accounts/${feePayer}`), get('status')]);
+    payerKey ? { authority: { publicKey: payerKey } } : feePayer && get(`accounts/${feePayer}`),
+    get('status')]);
   const floor = chain.parameter('fees.priceFloor');
   // What saves an account takes the place of whatever a thief lets wait.
   const isUrgent = /^(stop|revoke)/.test(actions[0].type);
@@ -142,7 +144,7 @@ export const signed = async ({ transaction, sets }, keys = keyring) => withSigna
  * Where the node stops answering the same bytes go out again and again: they happen once, however
  * often they arrive.
  *
- * @param onSilence is told that it is not known yet whether the transaction arrived.
+ * @param {() => void} [onSilence] is told that it is not known yet whether the transaction arrived.
  * @returns the transaction with its receipt, and how many `seconds` it took.
  * @throws the node's problem, with an `outcome` unless the node never accepted the transaction.
  */

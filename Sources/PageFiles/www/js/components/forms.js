@@ -56,7 +56,7 @@ const types = {
   time: [(text) => new Date(text).getTime() || null, 'Choose a date and time.'],
 };
 
-function readScalar(field, typed, path) {
+export function readScalar(field, typed, path) {
   const text = (typed.get(path) ?? '').trim();
   if (!text && !field.required) return field.type === 'asset' ? 0 : field.fallback;
   const [parse, complaint] = types[field.name === 'arguments' ? 'bytes' : field.type] ?? types.text;
@@ -160,8 +160,14 @@ function input(field, name, form) {
   const { type, required, hint } = field;
   const value = form.typed[name] ?? '';
   const options = choices(field, form);
+  if (field.name === 'statement') {
+    return html`<div class="field"><label for="${name}">${label(field)}</label>
+      <textarea id="${name}" name="${name}" rows="6" aria-describedby="${name}-more"
+        .value="${value}"></textarea><span id="${name}-more" class="hint">${hint}</span></div>`;
+  }
   return options ? select(name, label(field), options, value)
-    : line({ name, label: label(field), value, required, hint, isProse: type === 'text',
+    : line({ name, label: label(field), value, required, hint,
+      isProse: type === 'text' && field.name !== 'link',
       type: type === 'time' ? 'datetime-local' : 'text',
       mode: { amount: 'decimal', integer: 'numeric' }[type] });
 }

@@ -82,7 +82,10 @@ export const note = (tone, name, content) =>
 export const caution = (tone, head, text, rest) =>
   note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
 
-/** What went wrong, whether anything happened, and what can be done; the code last. */
+/**
+ * What went wrong, whether anything happened, and what can be done; the code last.
+ * @type {(problem: Record<string, any>, consequence?: string) => unknown}
+ */
 export const trouble = ({ message, hint, code }, consequence = '') =>
   caution('bad', message, `${consequence} ${hint ?? ''}`.trim(), small(code));
 
@@ -114,8 +117,11 @@ export const section = (id, title, content, lead, tone) => html`<section aria-la
 /**
  * A table that becomes a list of cards where the window is narrow.
  *
- * @param columns `[name, cell]` each, and `n` where numbers are compared. The first one names a
+ * @param {[string, (item: any) => unknown, ...unknown[]][]} columns
+ *   `[name, cell]` each, and `n` where numbers are compared. The first one names a
  *   row; one without a name has what can be done. Then may come what sorts by it, and its order.
+ * @param {any[]} items
+ * @param {unknown} [caption]
  */
 export const table = (columns, items, caption) => html`<table class="cards" role="table">${caption}
   <thead role="rowgroup"><tr role="row">${columns.map(([name, , tone, head = name, order]) =>
@@ -141,7 +147,8 @@ export const times = (steps) => html`<ol class="times">${steps.map(([tone, at, n
 /**
  * A line to write in.
  *
- * @param wrong what is the matter with what was written; without it `hint` says what can be.
+ * @type {(options: Record<string, any>) => unknown}
+ * `wrong` is what is the matter with what was written; without it `hint` says what can be.
  */
 export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...rest }) =>
   html`<div class="field"><label for="${name}">${label}</label><span class="unit">
@@ -152,7 +159,7 @@ export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...
       aria-invalid="${Boolean(wrong)}" aria-describedby="${name}-more">${unit}</span>
     <span id="${name}-more" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;
 
-/** @param options `[value, text]` each. */
+/** A menu, whose `options` are `[value, text]` pairs. */
 export const select = (name, label, options, chosen, change) => html`<div class="field">
   <label for="${name}">${label}</label><select id="${name}" name="${name}" @change="${change}">
   ${options.map(([value, text]) => html`<option value="${value}"
@@ -190,3 +197,10 @@ export function bar(parts, threshold) {
 
 export const act = (text, path, about) =>
   link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
+
+/** @param {import('../client/staking.js').Validator} validator */
+export function validatorChoice(validator) {
+  const [operator, name] = validatorOption(validator);
+  const standing = validator.status === 'active' ? '' : ', not elected';
+  return [operator, `${name} (${validator.commission / 100}% commission${standing})`];
+}

@@ -8,11 +8,17 @@ import { chain } from '../client/session.js';
 /** @typedef {{kind: string, action?: string, summary?: string, fields: Field[]}} Kind */
 
 const GROUPS = {
-  Community: { text: ['Poll', 'Ask a Yes/No question. Nothing is executed.'] },
+  Community: {
+    text: ['Poll', 'Ask a Yes/No question. Nothing is executed.'],
+    describe: ['Community profile', 'Replace the community’s name, statement and link.'],
+  },
   Treasury: {
     spend: ['Treasury payment', 'Pay one or more recipients.'],
-    stream: ['Payment stream', 'Fund a grant or salary that vests over time.'],
-    'recall-stream': ['Cancel a stream', 'Pay what has vested and return the rest.'],
+    stream: ['Payment stream', 'Fund a revocable payment that vests over time.'],
+    budget: ['Budget', 'Fund a manager who can then pay anyone without another vote.'],
+    grant: ['Milestone grant', 'Pay a recipient as a reviewer approves each milestone.'],
+    vesting: ['Vesting allocation', 'Give tokens irrevocably. They can be staked while they vest.'],
+    'recall-stream': ['Cancel a stream', 'Pay what is claimable and return the rest.'],
   },
   Protocol: {
     param: ['Change a parameter', 'Adjust fees, staking or governance rules.'],
@@ -53,6 +59,13 @@ const CONDITIONS = {
 const FIELDS = {
   'param.name': ['Parameter'],
   'schedule.amount': ['Total amount'],
+  'budget.over': [
+    'Release period',
+    'For example, 365d. Leave empty to release everything at once.',
+  ],
+  'vesting.cliff': ['Cliff', 'Optional. Nothing can be claimed for this long after execution.'],
+  'vesting.over': ['Vesting period', 'For example, 730d, counted from execution.'],
+  after: ['Earliest payment', 'Optional, such as 90d after execution.'],
   amount: ['Amount'],
   arguments: ['Arguments', 'Encoded as hexadecimal bytes.'],
   asset: ['Asset'],
@@ -64,19 +77,29 @@ const FIELDS = {
   duration: ['Duration', 'For example, 12h or 3d.'],
   end: ['End date'],
   escrow: ['Slashing escrow number'],
+  expires: [
+    'Expires after',
+    'For example, 395d. Must outlast the schedule. Unspent funds then return.',
+  ],
   firstEpoch: ['First epoch'],
   height: ['Block height'],
   keeper: ['Contract admin', 'Can replace the code. Leave empty to make the contract immutable.'],
+  label: ['Milestone name'],
   lastEpoch: ['Last epoch', 'The window can span up to 1,000 epochs.'],
+  link: ['Link', 'Optional. Starts with https://.'],
+  manager: ['Manager', 'Usually a multisig. It needs its own tokens for fees.'],
   method: ['Method'],
+  milestones: ['Milestones, in order'],
   mintAuthority: ['Mint authority'],
   module: ['Module'],
   name: ['Name'],
   payments: ['Payments'],
   proposal: ['Proposal number'],
   recipient: ['Recipient'],
+  reviewer: ['Reviewer', 'Approves the milestones. Cannot be the recipient.'],
   schedule: ['Vesting'],
   start: ['Start date'],
+  statement: ['Statement', 'Shown on the home page and in invitations.'],
   stream: ['Stream number'],
   supply: ['Initial supply'],
   symbol: ['Symbol', '2 to 12 letters or digits, starting with a letter.'],
@@ -91,7 +114,14 @@ const labelled = (fields, parent) =>
   fields.map((field) => {
     const [description = field.description, hint] =
       FIELDS[`${parent}.${field.name}`] ?? FIELDS[field.name] ?? [];
-    return { ...field, description, hint, fields: labelled(field.fields ?? [], field.name) };
+    const fallback = { duration: 0, text: '' }[String(field.type)];
+    return {
+      ...field,
+      description,
+      hint,
+      fallback,
+      fields: labelled(field.fields ?? [], field.name),
+    };
   });
 
 /**

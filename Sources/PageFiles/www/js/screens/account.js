@@ -5,9 +5,11 @@ import { chainNow } from '../client/clock.js';
 import { date, inUnits } from '../client/format.js';
 import { stakeVotes } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
+import { checkStream, profileOf, provenList } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { claimsOf, watched } from '../client/pending.js';
+import { hasCommunity } from '../client/protocol.js';
 import { callIt, chain, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf, short }
   from '../client/session.js';
 import { among, keyText } from '../client/signers.js';
@@ -16,10 +18,12 @@ import { reading, unused } from '../components/forms.js';
 import { act, answered, bdi, button, column, copy, field, figures, folded, form, heading, icon,
   instant, link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table, terminal,
   terms, userText, who } from '../components/parts.js';
+import { profileCard } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
 import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
   from '../components/rights.js';
 import { amountOf, happened, series, topics } from '../components/say.js';
+import { streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
 export const title = ({ id }) => nameOf(id) ?? short(id);
@@ -46,6 +50,9 @@ export function load({ id, query, recall }) {
       ? recall(`claims${id}`, () => claimsOf(id, recent).catch(() => null)) : [],
     stake: proven(`${path}/stake`, { limit: 100 }, check.stake),
     representation: proven(`${path}/representatives`, {}, check.representatives),
+    profile: hasCommunity(chain) && recall(`profile${id}`, () => profileOf(id)),
+    streams: recall(`streams${id}`, () =>
+      provenList('streams', { recipient: id }, 100, checkStream), 'gov'),
     votes: get(`${path}/votes`, { limit: 10 }),
     history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,
   });
@@ -92,7 +99,7 @@ function stakes({ stake, staking }, mine) {
       soft('No stake yet. Only staked tokens earn rewards and vote.'));
   }
   const release = ({ free }) => (free ? free.isFree ? 'Now'
-    : `${free.isEstimate ? 'About' : 'Topic'} ${date(free.atMs)}`
+    : `${free.isEstimate ? 'About' : 'On'} ${date(free.atMs)}`
     : `About ${date(staking.exit.free.atMs)}, if unbonded now`);
   const states = { bucket: ' (unbonding)', lot: ' (redelegated)' };
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'None'
@@ -121,6 +128,13 @@ function representatives({ representation }, mine) {
     ], Object.entries(topics)),
     soft(`Representatives vote with this stake unless its owner votes. They cannot move the stake
       or delegate its votes further.`));
+}
+
+function membership(address, profile, mine) {
+  const card = profileCard(address, profile);
+  return mine ? section('community', 'Community', [card, paragraph(links({
+    profile: 'Edit your profile', delegates: 'Find a representative', invitations: 'Invite members',
+  }), 'row')]) : card;
 }
 
 const kinds = { all: 'All', transfers: 'Transfers', stake: 'Stake', votes: 'Votes',
@@ -206,6 +220,8 @@ export function view(page, warning) {
         ${link('keys/guardians', 'set guardians')}.</p>`}
       ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
     ${warning}${possessions(data, mine)}${claimList(data.claims)}
+    ${data.streams.length > 0 && section('streams', 'Streams', streamTable(data.streams))}
+    ${data.profile && membership(address, data.profile, mine)}
     ${aftermath(data, address)}${stakes(data, mine)}
     ${representatives(data, mine)}${!module && keys(data, mine)}
     ${ballots('Votes', data.votes)}${past(data, address)}

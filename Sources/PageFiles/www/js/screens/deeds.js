@@ -13,14 +13,15 @@ import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
-import { chain, getMine, lentFor, maturedStake, me, monikers, whoText } from '../client/session.js';
+import { chain, getMine, isMine, lentFor, maturedStake, me, monikers, whoText }
+  from '../client/session.js';
 import { answers, ballot } from '../client/tally.js';
 import { plan } from '../client/transaction.js';
 import { proposalDetails } from '../components/details.js';
 import { caveat, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
-import { intents, likeness } from '../components/intents.js';
+import { intents, likeness, paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
 import { bold, caution, inFull, paragraphs, quoted, time, userText, who }
   from '../components/parts.js';
@@ -30,7 +31,8 @@ import { contractWarning } from '../components/recipients.js';
 import { amountOf, becomesFree, effects, fill, holder, particulars, refund, series, topics,
   whileUnbonding } from '../components/say.js';
 
-export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return };
+export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return,
+  draftedActions as actions };
 
 /** Links bypass the forms, so their numbers are validated here too. */
 function parseQuery(name, text, parse, unit) {
@@ -73,10 +75,11 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
 }
 
 async function claimStream({ id }) {
-  const { claimable, asset } = await get(`streams/${id}`);
+  const { claimable, asset, recipient } = await get(`streams/${id}`);
   return {
     back: [`streams/${id}`, 'Back to the stream'], title: 'Claim a stream payment',
     lead: html`${amountOf(claimable, asset)} is claimable from stream ${id}.`,
+    sender: isMine(recipient) ? recipient : undefined,
     ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
   };
 }
@@ -110,6 +113,28 @@ export function token() {
     eventsMax: 1, action, done: 'Token created',
     command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
       quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
+  };
+}
+
+/** Actions that a form has handed over, described as they are to co-signers. */
+async function draftedActions() {
+  const { subject, after = [], ...draft } = draftOf('actions');
+  const { actions, memo, sender = me.address } = draft;
+  const [{ type, to, validator }] = actions;
+  if (to) after.push(['Irreversible', 'Only the recipient can return the tokens.']);
+  if (validator) {
+    after.push(['Voting', `This stake counts in ${await futureVotes()}.`],
+      (await risks(validator)).risk);
+  }
+  if (type === 'setRepresentatives') {
+    after.push(['Changeable', `At any time, also by topic in your wallet. This replaces your current
+      representatives in ${await futureVotes()}. Your own vote always overrides theirs.`]);
+  }
+  return {
+    next: draft.back, ...draft, after, lead: subject && userText(subject),
+    warning: await contractWarning(paymentsIn(actions)),
+    terms: [...intents(actions), to && await likeness(sender, to),
+      memo && ['Public note', userText(memo)]],
   };
 }
 

@@ -2,13 +2,17 @@
 
 import { duration, pace, percent } from '../client/format.js';
 import * as check from '../client/light/answers.js';
+import { profileOf } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/proposals.js';
-import { chain, learnValidators, me, nativeOf } from '../client/session.js';
+import { hasCommunity } from '../client/protocol.js';
+import { chain, community, communityName, learnValidators, me, nativeOf }
+  from '../client/session.js';
 import { draw, html } from '../components/dom.js';
 import { bar, bdi, figures, heading, link, more, paragraph, quiet, section, soft }
   from '../components/parts.js';
+import { profileStatement } from '../components/profile.js';
 import { proposalList } from '../components/proposals.js';
 import { loadTasks, taskList } from '../components/tasks.js';
 import { sure } from '../components/verification.js';
@@ -18,6 +22,8 @@ export function load({ recall, state }) {
     recall(`proposals.${status}`, () => listProposals({ status, limit }), 'gov');
   state.beat ??= document.createElement('div');
   return gather({
+    profile: hasCommunity(chain) && recall('profile', async () =>
+      Object.assign(community, await profileOf(chain.treasury)), 'gov'),
     status: get('status'), latest: get('blocks/latest').catch(() => null),
     blocks: recall('blocks', () => list('blocks', {}, 20)),
     validators: recall('validators', learnValidators),
@@ -101,13 +107,15 @@ export function view(page) {
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
   const recent = newest.items.filter(({ status }) => !['voting', 'queued'].includes(status));
   return [
-    heading([bdi(chain.chainID), ' governance'],
-      !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.']),
+    heading([bdi(communityName()), !community.name && ' governance'],
+      !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
+      profileStatement(community)),
     me && taskList(wallet, open),
     section('open', 'Open votes', [open.length ? proposalList(open) : soft('No votes are open.'),
       more('proposals', voting, 'More open votes', { status: 'voting' }),
       paragraph([link('propose', 'New proposal', 'button plain slim'),
-        link('proposals', 'All proposals')], 'row')]),
+        link('proposals', 'All proposals'),
+        hasCommunity(chain) && link('delegates', 'Delegates')], 'row')]),
     queued.items.length > 0 && section('queued', 'Queued for execution',
       [proposalList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
     common(page.data),

@@ -1,6 +1,8 @@
 // The proposal list. Its search text and status filter are kept in the URL.
 
 import { searchProposals } from '../client/proposals.js';
+import { hasCommunity } from '../client/protocol.js';
+import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { asked, goTo, heading, link, more, paragraph } from '../components/parts.js';
 import { phases, proposalList } from '../components/proposals.js';
@@ -35,7 +37,8 @@ export function view({ data, query }) {
   const filter = filterOf(query);
   const empty = filter.q || filter.status ? 'No matching proposals.' : 'No proposals yet.';
   return html`${heading('Proposals', 'Stakers vote, and approved proposals execute automatically.',
-    '', paragraph(link('propose', 'New proposal', 'button')))}
+    '', paragraph([link('propose', 'New proposal', 'button'),
+      hasCommunity(chain) && link('delegates', 'Delegates')], 'row'))}
     <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>${controls(filter)}
       ${data.items.length ? proposalList(data.items)
     : paragraph(data.next ? 'No matches so far.' : empty)}

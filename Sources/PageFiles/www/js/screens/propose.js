@@ -4,7 +4,7 @@ import { attach, isLoaded, requireLoaded } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
 import { grouped } from '../client/format.js';
 import { get, list } from '../client/node.js';
-import { protocolVersion } from '../client/protocol.js';
+import { hasCommunity, protocolVersion } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { filePicker } from '../components/file-picker.js';
@@ -13,6 +13,11 @@ import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,
   trouble } from '../components/parts.js';
 import { conditionType, proposalTypes } from '../components/proposal-types.js';
+import { spendActions, spendImport } from '../components/spend-import.js';
+
+/** The proposal replaces the whole profile, so its form starts with the current one. */
+const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
+  Object.entries(await get('community')).map(([name, text]) => [`0.${name}`, text])) : {});
 
 export async function load(page) {
   if (page.data) return page.data;
@@ -23,10 +28,11 @@ export async function load(page) {
   const name = page.query.get('name');
   const isResumed = page.id && before.kind === page.id
     && (!name || before.typed['0.name'] === name);
-  const { typed, counts, documents = [] } = isResumed ? before
-    : { typed: { '0.name': name }, counts: {} };
+  const { typed, counts, documents = [], imported } = isResumed ? before
+    : { typed: page.id === 'describe' ? await currentProfile() : { '0.name': name }, counts: {} };
   // Binding the text area to `typed` would let a redraw overwrite what is being typed.
-  Object.assign(page.state, { typed, counts, documents, initialBody: typed.body ?? '' });
+  Object.assign(page.state,
+    { typed, counts, documents, imported, initialBody: typed.body ?? '' });
   return { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
     all: proposalTypes(kinds.items) };
 }
@@ -47,8 +53,8 @@ function conditionsFrom(typed, { kinds, assets }) {
 
 const review = ({ data, state }, kind) => reading((typed) => handOver('propose', {
   kind: kind.kind,
-  actions: kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }]
-    : [],
+  actions: state.imported ? spendActions(state.imported.payments)
+    : kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [],
   title: typed.get('title').trim(), body: typed.get('body').trim(),
   conditions: conditionsFrom(typed, data), documents: state.documents,
 }));
@@ -58,9 +64,10 @@ const review = ({ data, state }, kind) => reading((typed) => handOver('propose',
  * @param {{id: string, state: {counts: Record<string, number>, documents: object[]}}} page
  * @param {HTMLFormElement} form
  */
-function saveDraft({ id: kind, state: { counts, documents } }, form) {
+function saveDraft({ id: kind, state: { counts, documents, imported } }, form) {
   const typed = Object.fromEntries(new FormData(form));
-  sessionStorage.setItem('propose.form', JSON.stringify({ kind, typed, counts, documents }));
+  sessionStorage.setItem('propose.form',
+    JSON.stringify({ kind, typed, counts, documents, imported }));
 }
 
 function conditions({ data: { kinds } }, form) {
@@ -113,7 +120,8 @@ export function view(page) {
     link('propose', 'All proposal types'))}
     <form class="stack" @submit="${submit}" @change="${change}"
       @input="${({ target }) => saveDraft(page, target.form)}">
-      ${inputs(kind.fields, '0', form)}
+      ${!state.imported && inputs(kind.fields, '0', form)}
+      ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
       <div class="field"><label for="body">Description</label><textarea id="body" name="body"

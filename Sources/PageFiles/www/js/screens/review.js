@@ -50,7 +50,7 @@ async function replan(reviewed, reason) {
   const [now, before] = [fresh.transaction, reviewed.transaction];
   const change = (now.maxFee > before.maxFee && ['fee_rose', 'The fee has risen.'])
     || (fresh.isWhole !== reviewed.isWhole
-      && ['keys_changed', 'Your signature is no longer enough, or the account’s keys have changed.'])
+      && ['keys_changed', 'The number of signatures needed has changed.'])
     || (fresh.isShortened && now.validUntil < before.validUntil
       && ['expiry_changed', 'The file would expire earlier.']);
   if (!change) return fresh;

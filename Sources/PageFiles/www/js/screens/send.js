@@ -4,7 +4,7 @@ import { inUnits } from '../client/format.js';
 import { parsePositiveAmount } from '../client/numbers.js';
 import { addressNamed, chain, getMine } from '../client/session.js';
 import { parseField, reading } from '../components/forms.js';
-import { asking, field, goTo, select } from '../components/parts.js';
+import { asking, field, goTo, link, select } from '../components/parts.js';
 
 export const load = () => getMine();
 
@@ -24,5 +24,5 @@ export function view({ data: account, query }) {
     field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',
       value: query.get('amount') }),
     field({ name: 'memo', label: 'Public note', max: 200, isProse: true,
-      hint: 'Optional. Anyone can read it.' })]);
+      hint: 'Optional. Anyone can read it.' })], 'Review', link('payroll', 'Pay a CSV list'));
 }

@@ -1,44 +1,122 @@
-// Payments over time: all of them, and one.
+// The list of treasury streams, and the page of one.
 
-import { percent } from '../client/format.js';
-import { get, list } from '../client/node.js';
-import { isMine } from '../client/session.js';
+import { checkStream, provenList } from '../client/light/community.js';
+import { proven, unitOf } from '../client/light/seal.js';
+import { isMine, learnValidators } from '../client/session.js';
+import { validatorsWithCapacity } from '../client/staking.js';
+import { milestonesOf, streamKind } from '../client/streams.js';
 import { html } from '../components/dom.js';
-import { bold, heading, link, numbered, table, terminal, terms, time, who }
-  from '../components/parts.js';
-import { amountOf } from '../components/say.js';
+import {
+  bold,
+  heading,
+  link,
+  numbered,
+  paragraph,
+  section,
+  table,
+  terminal,
+  terms,
+  time,
+  userText,
+  who,
+} from '../components/parts.js';
+import { amountOf, fill } from '../components/say.js';
+import { streamActions } from '../components/stream-actions.js';
+import { streamTable } from '../components/stream-table.js';
+import { sure } from '../components/verification.js';
 
-export const load = ({ query }) => list('streams', { recipient: query.get('recipient') });
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../client/streams.js').Stream} Stream */
 
-export const streamTable = (streams) => table([
-  ['Stream', ({ id }) => link(`streams/${id}`, `Stream ${id}`)],
-    ['Recipient', ({ recipient }) => who(recipient)],
-  ['Total amount', ({ total, asset }) => amountOf(total, asset), 'n'],
-  ['Claimed', ({ claimed, total }) => percent(claimed, total), 'n'],
-], streams);
+/** @param {Fields} page */
+export const load = ({ query, recall }) =>
+  recall(
+    'streams',
+    () => provenList('streams', { recipient: query.get('recipient') }, 500, checkStream),
+    'gov',
+  );
 
-export const view = ({ data }) =>
-  html`${heading('Streams',
-    'Treasury payments that vest over time.')}
-  ${data.length ? streamTable(data) : html`<p>No streams.</p>`}${terminal('stream list')}`;
+/** @param {Fields} page */
+export const view = ({ data }) => [
+  heading('Streams', 'Treasury funds that are paid out over time.'),
+  data.length ? streamTable(data) : paragraph('No streams.'),
+  terminal('stream list'),
+];
 
-export const loadOne = ({ id }) => get(`streams/${id}`);
+/** @param {Fields} page */
+export async function loadOne({ id, data }) {
+  const stream = await proven(`streams/${id}`, {}, checkStream);
+  // Loaded once, because reordering the menu would change the user's choice.
+  const validators =
+    data?.validators ?? (stream.vesting ? validatorsWithCapacity(await learnValidators(), 1n) : []);
+  return {
+    stream,
+    validators,
+    unit: isMine(stream.managed?.manager) && (await unitOf(stream.asset)),
+  };
+}
 
-const plan = ({ schedule, asset }) => (schedule.kind === 'linear'
-  ? html`Linear from ${time(schedule.startMs)} to
-    ${time(schedule.endMs)}${schedule.cliffMs > schedule.startMs
-      ? html`, with a cliff on ${time(schedule.cliffMs)}` : ''}`
-  : schedule.tranches.map(({ timeMs, amount }) =>
-    html`<p>${amountOf(amount, asset)} on ${time(timeMs)}</p>`));
+const LEADS = {
+  Stream: 'The treasury pays {recipient} over time.',
+  Budget: '{recipient} can pay anyone from this budget without another vote.',
+  Grant: 'The treasury pays {recipient} as a reviewer approves milestones.',
+  Vesting: '{recipient} can stake these tokens while they vest. The stream cannot be cancelled.',
+};
 
-export const viewOne = ({ id, data }) =>
-  html`${heading(`Stream ${id}`, html`The treasury pays ${who(data.recipient)} over time.`,
-    link('streams', 'All streams'))}
-  ${terms([
-    ['Total amount', amountOf(data.total, data.asset)], ['Vesting', plan(data)],
-      ['Claimed', amountOf(data.claimed, data.asset)],
-        ['Claimable', bold(amountOf(data.claimable, data.asset))],
-    ['Approved by', numbered('proposal', data.proposal)],
-  ])}
-  ${isMine(data.recipient) && data.claimable !== '0'
-    && link(`do/claim-stream?id=${id}`, 'Claim', 'button')}${terminal(`stream show ${id}`)}`;
+/** @param {Stream} stream */
+function scheduleText({ schedule: { tranches, startMs, cliffMs, endMs }, asset }) {
+  if (tranches)
+    return tranches.map(({ timeMs, amount }) =>
+      paragraph([amountOf(amount, asset), ' on ', time(timeMs)]),
+    );
+  if (startMs === endMs) return ['All on ', time(startMs)];
+  return [
+    'Linear from ',
+    time(startMs),
+    ' to ',
+    time(endMs),
+    cliffMs > startMs && [', with a cliff on ', time(cliffMs)],
+  ];
+}
+
+/** @param {Stream} stream */
+const milestoneTable = (stream) =>
+  table(
+    [
+      ['Milestone', ({ label }) => html`<span>${userText(label)}</span>`],
+      ['Earliest payment', ({ fromMs }) => time(fromMs)],
+      ['Amount', ({ amount }) => amountOf(amount, stream.asset), 'n'],
+      ['Paid', ({ paid, unpaid }) => (unpaid ? amountOf(paid, stream.asset) : 'In full'), 'n'],
+    ],
+    milestonesOf(stream),
+  );
+
+/** @param {Fields} page */
+export function viewOne({ data }) {
+  const { stream } = data;
+  const { id, managed, vesting, proposal } = stream;
+  const kind = streamKind(stream);
+  /** @param {string} amount */
+  const shown = (amount) => sure(stream, amountOf(amount, stream.asset));
+  return [
+    heading(`${kind} ${id}`, fill(LEADS[kind], stream), link('streams', 'All streams')),
+    terms([
+      ['Total amount', shown(stream.total)],
+      kind === 'Grant' ? ['Reviewer', who(managed.manager)] : ['Schedule', scheduleText(stream)],
+      [managed ? 'Paid' : 'Claimed', shown(stream.claimed)],
+      managed
+        ? ['Available now', bold(shown(managed.available))]
+        : ['Claimable', bold(shown(stream.claimable))],
+      vesting && [
+        'Staked',
+        shown(vesting.staked),
+        'To claim vested tokens that are staked, unbond them first.',
+      ],
+      managed && ['Expires', time(managed.expiresMs), 'Unspent funds then return to the treasury.'],
+      ['Approved by', proposal ? numbered('proposal', proposal) : 'The genesis'],
+    ]),
+    kind === 'Grant' && section('milestones', 'Milestones', milestoneTable(stream)),
+    streamActions(data),
+    terminal(`stream show ${id}`),
+  ];
+}

@@ -12,6 +12,8 @@ import { among } from '../client/signers.js';
 import { html } from '../components/dom.js';
 import { bdi, button, caution, copy, field, folded, form, heading, icon, link, listed, paragraph,
   save, section, shell, small, soft } from '../components/parts.js';
+import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
+  from '../components/recovery-phrase.js';
 import { keyShown } from '../components/rights.js';
 import * as account from './account.js';
 import { discoveryNotice, findAccounts } from './discover.js';
@@ -94,9 +96,6 @@ function go(page, step, change) {
   document.getElementById('step')?.focus();
 }
 
-/** Three places of the 24, each from another part. */
-const asked = () => [0, 8, 16].map((from) => from + Math.floor(Math.random() * 8));
-
 /**
  * Whether the account's keys were changed to ones that this browser does not have.
  * @param {string} address
@@ -120,7 +119,8 @@ const naming = (value) =>
 
 /** No page protects from the node that serves it, and nobody should find that out too late. */
 function trust(page) {
-  const start = async () => go(page, 'write', { words: await newWords(), asked: asked() });
+  const start = async () =>
+    go(page, 'write', { words: await newWords(), asked: positionsToConfirm() });
   return html`${isOwnMachine
     ? html`<p>${icon('check')} This app is served from your own computer.</p>`
     : caution('care', `The operator of ${location.host} could alter this app and steal your
@@ -138,8 +138,7 @@ function write(page) {
   const hide = () => page.set({ isHidden: !isHidden });
   return html`${head('Write down your recovery phrase', `These 24 words, in this order, restore your
     wallet on any device or in the CLI. Anyone who has them controls your funds.`)}
-    <ol class="${isHidden ? 'words veil' : 'words'}">${words.map((word) =>
-      html`<li>${word}</li>`)}</ol>
+    ${phraseList(words, isHidden)}
     <p class="row">${button('I wrote it down',
     () => go(page, 'compare', { isHidden: false }), '')}
       ${button(isHidden ? 'Show the words' : 'Hide the words', hide)}</p>`;
@@ -148,21 +147,12 @@ function write(page) {
 function compare(page) {
   const { words, asked: places, wrong } = page.state;
   const check = async (typed) => {
-    const mistakes = places.map((place) => [place, typed.get(`word${place}`).trim().toLowerCase()])
-      .filter(([place, word]) => word !== words[place])
-      .map(([place, word]) =>
-        [place, word ? 'Incorrect word. Check your copy.' : 'Enter this word.']);
-    if (!mistakes.length) {
-      await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
-      return;
-    }
-    page.set({ wrong: Object.fromEntries(mistakes) });
-    document.querySelector('[aria-invalid="true"]').focus();
+    if (!confirmPhrase(page, typed, words, places)) return;
+    await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
   };
   return html`${head('Confirm your recovery phrase',
     'Enter these three words from your written copy.')}
-    ${form(check, 'Confirm', [html`<div class="thirds">${places.map((place) =>
-      field({ label: `Word ${place + 1}`, name: `word${place}`, wrong: wrong[place] }))}</div>`,
+    ${form(check, 'Confirm', [phraseFields(places, wrong),
     naming(`wallet${accounts.length ? accounts.length + 1 : ''}`)],
     '', button('Show the words again', () => go(page, 'write')))}`;
 }

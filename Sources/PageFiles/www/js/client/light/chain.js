@@ -80,6 +80,10 @@ export async function follow(known, bytes) {
 export const persistable = (known, epoch) => ({ ...known, epochs: [],
   next: known.epochs.find((each) => each.epoch === epoch)?.start ?? known.next });
 
+/** Whether the trusting period has expired. A validator that has unbonded has nothing to lose. */
+export const hasLapsed = (known, now) =>
+  known.isForgeable || now > known.time + (known.unbonding / 3) * 2;
+
 /** Whether the epochs from `known.next` on have to be followed before a proof can be checked. */
 export const isAhead = (known, proof) => {
   const { epoch } = decode(fromHex(proof.descendants.at(-1) ?? proof.header), readHeader);
@@ -107,8 +111,7 @@ export async function check(known, proof, now) {
   const finalization = decode(fromHex(proof.finalization), readFinalization);
   const signed = await signersOf(last, finalization, epoch);
   const [header] = headers;
-  // A validator whose stake is free by then has nothing to lose.
-  const isForgeable = known.isForgeable || now > known.time + (known.unbonding / 3) * 2;
+  const isForgeable = hasLapsed(known, now);
   const newest = header.height > known.height ? { height: header.height, time: header.time } : {};
   return { known: { ...known, isForgeable, ...newest }, header, signed };
 }

@@ -6,7 +6,7 @@ import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
-import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable, unbondingOf }
+import { check, follow, fromCheckpoint, fromGenesis, hasLapsed, isAhead, persistable, unbondingOf }
   from './chain.js';
 import { readParameters } from './genesis.js';
 import { ProvenState } from './state.js';
@@ -53,6 +53,25 @@ async function open() {
 export async function trust(checkpoint) {
   const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
   const state = await fromCheckpoint(checkpoint, proof, chain.chainID);
+  blocks.clear();
+  keep(state);
+}
+
+/**
+ * Starts from an invitation's checkpoint, unless this browser still trusts its own view of the
+ * chain, or trusts another chain.
+ * @param {string} checkpoint
+ */
+export async function adoptCheckpoint(checkpoint) {
+  const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
+  const state = await fromCheckpoint(checkpoint, proof, chain.chainID).catch(() => null);
+  if (state?.genesisHash !== chain.genesisHash) {
+    throw pageProblem('checkpoint', 'This node’s history does not match the invitation.',
+      'Do not continue. Tell the person who invited you.');
+  }
+  await last;
+  const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
+  if (kept && !(kept.genesisHash === state.genesisHash && hasLapsed(kept, Date.now()))) return;
   blocks.clear();
   keep(state);
 }

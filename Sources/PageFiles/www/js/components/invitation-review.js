@@ -1,0 +1,43 @@
+// The terms that a new member reads before accepting an invitation.
+
+import { splitStorageCosts } from '../client/fees.js';
+import { duration } from '../client/format.js';
+import { eligibleVotes } from '../client/governance.js';
+import { chain } from '../client/session.js';
+import { bold, inFull, terms } from './parts.js';
+import { sure } from './verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** @type {(invitation: Fields, planned: Fields, staking: Fields) => unknown} */
+export function acceptanceTerms(invitation, { transaction, simulation }, staking) {
+  /** @type {Fields[]} */
+  const actions = transaction.actions;
+  const stake = actions.find(({ type }) => type === 'delegate');
+  const representative = actions.at(-1)?.representatives?.[0].account;
+  const { deposit } = splitStorageCosts(simulation.events, transaction, chain);
+  const unbonding = duration(Number(chain.parameter('staking.unbonding')));
+  return terms([
+    ['You receive', bold(sure(invitation, chain.exact(invitation.amount)))],
+    stake
+      ? [
+          'You stake',
+          [chain.exact(stake.amount), ' with ', inFull(stake.validator)],
+          `The rest pays your fees. Unbonding takes at least ${unbonding}. If the validator
+          double-signs, you can lose some or all of this stake.`,
+        ]
+      : ['You stake', 'Nothing', 'You need stake to vote. You can stake later.'],
+    stake && [
+      'Voting',
+      `Your stake counts in ${eligibleVotes(chain, /** @type {any} */ (staking))}.`,
+    ],
+    representative && [
+      'Representative',
+      inFull(representative),
+      'On all topics, replacing any earlier choice. Your own vote overrides theirs.',
+    ],
+    ['Fee', `${chain.exact(transaction.maxFee)} at most`, 'Paid from the invitation.'],
+    deposit > 0n && ['Storage deposit', chain.exact(deposit), 'Refundable.'],
+    ['Signing account', inFull(transaction.sender)],
+  ]);
+}

@@ -1,0 +1,46 @@
+// Self-declared profiles. A name never appears without its address.
+
+import { nameOf, short } from '../client/session.js';
+import { html } from './dom.js';
+import { bdi, mono, userText } from './parts.js';
+import { sure } from './verification.js';
+
+/** @typedef {import('../client/light/community.js').Profile} Profile */
+/** @typedef {import('../client/delegates.js').Delegate} Delegate */
+
+/** @type {(address: string, profile: Profile) => unknown} */
+export const declaredName = (address, { name }) => [
+  name ? userText(name) : bdi(nameOf(address)),
+  ' ',
+  mono(short(address)),
+];
+
+/**
+ * For menus, which cut off long text: the address comes first.
+ * @param {Delegate} delegate
+ */
+export const delegateOption = ({ address, profile }) => [
+  address,
+  `${short(address)} ${profile.name || (nameOf(address) ?? '')}`,
+];
+
+/** @param {string} target */
+function website(target) {
+  const url = URL.canParse(target) && new URL(target);
+  // Credentials can make one host look like another.
+  if (!url || url.protocol !== 'https:' || url.username || url.password) return null;
+  return html`<p><a href="${url.href}" target="_blank"
+    rel="noopener noreferrer nofollow">${url.href}</a></p>`;
+}
+
+/** @param {Profile} profile */
+export const profileStatement = ({ statement, link }) =>
+  (statement || link) &&
+  html`<div class="markdown">${statement && html`<p dir="auto">${statement}</p>`}
+    ${website(link)}</div>`;
+
+/** @type {(address: string, profile: Profile) => unknown} */
+export const profileCard = (address, profile) =>
+  (profile.name || profile.statement || profile.link) &&
+  html`<figure class="said narrow"><figcaption>${sure(profile, 'Self-declared profile')}:
+    ${declaredName(address, profile)}</figcaption>${profileStatement(profile)}</figure>`;

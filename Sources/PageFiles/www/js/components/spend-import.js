@@ -1,0 +1,65 @@
+// Fills a treasury payment proposal from a CSV list.
+
+import { chunked } from '../client/bulk/journal.js';
+import { ListError } from '../client/lists/csv.js';
+import { listPayments, nativeAsset } from '../client/lists/entries.js';
+import { chosenList, listFields, reportingList } from './list-form.js';
+import { bold, button, column, folded, note, paragraph, small } from './parts.js';
+import { totals } from './say.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** A proposal holds 16 actions of 16 payments. */
+const PAYMENTS_PER_ACTION = 16;
+const PAYMENTS_MAX = 256;
+
+/** @param {Fields[]} payments */
+export const spendActions = (payments) =>
+  chunked(
+    payments.map(({ recipient, asset, amount }) => ({ recipient, asset, amount })),
+    PAYMENTS_PER_ACTION,
+  ).map((part) => ({ type: 'spend', payments: part }));
+
+/**
+ * @param {Fields} page its state's `imported` holds the payments
+ * @param {(form: HTMLFormElement) => void} onChange
+ */
+export function spendImport(page, onChange) {
+  const { imported, listProblem } = page.state;
+  /** @type {(form: HTMLFormElement, value: Fields | null) => void} */
+  const keep = (form, value) => {
+    page.set({ imported: value });
+    onChange(form);
+  };
+  /** @param {{target: {form: HTMLFormElement}}} event */
+  const remove = ({ target }) => keep(target.form, null);
+  /** @param {{target: {form: HTMLFormElement}}} event */
+  const read = ({ target: { form } }) =>
+    reportingList(page, async () => {
+      const payees = await chosenList(form);
+      if (!payees) throw new ListError('no file is chosen');
+      const payments = listPayments(payees, [nativeAsset(), ...page.data.assets]);
+      if (payments.length > PAYMENTS_MAX)
+        throw new ListError(`a proposal holds at most ${PAYMENTS_MAX} payments; split the list`);
+      keep(form, { payments, notes: payees.notes });
+    });
+  if (!imported)
+    return folded(
+      'Import payments from a CSV file',
+      column(
+        listFields(`Up to ${PAYMENTS_MAX} rows, with the columns “address” and “amount”.`, false),
+        listProblem,
+        button('Import list', read),
+      ),
+    );
+  return note('', 'check', [
+    paragraph(
+      bold([
+        `Imported payments: ${imported.payments.length}, totalling `,
+        totals(imported.payments),
+      ]),
+    ),
+    small(imported.notes.join(' ')),
+    button('Remove list', remove, 'plain slim'),
+  ]);
+}

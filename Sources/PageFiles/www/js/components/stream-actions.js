@@ -1,0 +1,215 @@
+// What a stream's manager or recipient can do with it. Each action opens the review.
+
+import { chainNow } from '../client/clock.js';
+import { asTyped, date, inUnits } from '../client/format.js';
+import { parsePositiveAmount } from '../client/numbers.js';
+import { chain, isMine, me } from '../client/session.js';
+import { milestonesOf, streamKind } from '../client/streams.js';
+import { handOver, parseField, readScalar, reading } from './forms.js';
+import {
+  button,
+  field,
+  folded,
+  form,
+  link,
+  paragraph,
+  quoted,
+  section,
+  select,
+  soft,
+  userText,
+  validatorChoice,
+  who,
+} from './parts.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../client/streams.js').Stream} Stream */
+/** @typedef {import('../client/numbers.js').Unit} Unit */
+/** @typedef {import('../client/staking.js').Validator} Validator */
+
+/** @type {(stream: Stream, draft: Fields, action: Fields) => void} */
+const review = ({ id }, draft, action) =>
+  handOver('actions', {
+    back: [`streams/${id}`, 'Back to the stream'],
+    // The action may end the stream.
+    next: ['streams', 'All streams'],
+    actions: [{ ...action, stream: id }],
+    ...draft,
+  });
+
+/** @type {(stream: Stream, unit: Unit) => unknown} */
+function paymentForm(stream, unit) {
+  const { id, asset, managed, claimed, recipient } = stream;
+  const isGrant = streamKind(stream) === 'Grant';
+  /** @param {FormData} typed */
+  const submit = (typed) => {
+    const to = isGrant ? recipient : readScalar({ type: 'account', required: true }, typed, 'to');
+    const amount = parseField(typed, 'amount', parsePositiveAmount, unit);
+    const memo = String(typed.get('memo')).trim();
+    const command = `stream pay ${id} ${to} ${asTyped(amount, unit)}`;
+    review(
+      stream,
+      {
+        title: `Pay ${inUnits(amount, unit)}`,
+        sender: managed?.manager,
+        memo,
+        command: memo ? `${command} --memo ${quoted(memo)}` : command,
+        done: 'Payment complete',
+      },
+      { type: 'payFromStream', to, asset, amount, paidBefore: isGrant ? claimed : null },
+    );
+  };
+  return form(
+    reading(submit),
+    'Review payment',
+    [
+      !isGrant &&
+        field({
+          name: 'to',
+          label: 'To',
+          required: true,
+          hint: 'An address or an address book name',
+        }),
+      field({
+        name: 'amount',
+        label: 'Amount',
+        required: true,
+        mode: 'decimal',
+        unit: unit.symbol.toUpperCase(),
+      }),
+      field({
+        name: 'memo',
+        label: 'Public note',
+        max: 200,
+        isProse: true,
+        hint: 'Optional. Anyone can read it.',
+      }),
+    ],
+    '',
+    !isGrant && link(`payroll?stream=${id}`, 'Pay a CSV list', 'button plain'),
+  );
+}
+
+/** @type {(stream: Stream, unit: Unit) => unknown} */
+function managerSection(stream, unit) {
+  const { id, asset, managed, claimed, recipient } = stream;
+  const next = milestonesOf(stream).find(({ unpaid }) => unpaid > 0n);
+  if (!next) return section('pay', 'Pay from this budget', paymentForm(stream, unit));
+  // With `paidBefore`, a duplicate approval fails instead of paying the following milestone.
+  const approve = () =>
+    review(
+      stream,
+      {
+        title: 'Approve a milestone',
+        subject: next.label,
+        sender: managed?.manager,
+        command: `stream approve ${id} ${quoted(next.label)}`,
+        done: 'Milestone approved',
+      },
+      {
+        type: 'payFromStream',
+        to: recipient,
+        asset,
+        amount: String(next.unpaid),
+        paidBefore: claimed,
+      },
+    );
+  return section(
+    'approve',
+    'Next milestone',
+    next.unpaid > BigInt(managed?.available)
+      ? soft(`You can approve it from ${date(next.fromMs)}.`)
+      : [
+          paragraph(button('Approve milestone', approve, '')),
+          folded('Pay a different amount', paymentForm(stream, unit)),
+        ],
+    paragraph([userText(next.label), `: ${inUnits(next.unpaid, unit)}`]),
+  );
+}
+
+/** @type {(stream: Stream, validators: Validator[]) => unknown} */
+function stakeSection(stream, validators) {
+  /** @param {FormData} typed */
+  const submit = (typed) => {
+    const [validator, amount] = [
+      typed.get('validator'),
+      parseField(typed, 'amount', parsePositiveAmount, chain),
+    ];
+    review(
+      stream,
+      {
+        title: `Stake ${chain.exact(amount)}`,
+        sender: stream.recipient,
+        command: `stake delegate ${validator} ${chain.typed(amount)} --stream ${stream.id}`,
+        done: 'Stake delegated',
+      },
+      { type: 'delegateFromStream', validator, amount },
+    );
+  };
+  const fields = [
+    select('validator', 'Validator', validators.map(validatorChoice)),
+    field({
+      name: 'amount',
+      label: 'Amount',
+      required: true,
+      mode: 'decimal',
+      unit: chain.symbol,
+      hint: `Up to ${chain.exact(stream.vesting.stakeable)}`,
+    }),
+  ];
+  return section(
+    'stake',
+    'Stake from this stream',
+    validators.length
+      ? form(reading(submit), 'Review stake', fields)
+      : soft('No validator has capacity right now.'),
+    soft('Staked tokens earn rewards and vote. When you unbond them, they return to the stream.'),
+  );
+}
+
+/** @type {(stream: Stream, sender: string) => unknown} */
+function closeSection(stream, sender) {
+  const title = `Close this ${streamKind(stream).toLowerCase()}`;
+  const close = () =>
+    review(
+      stream,
+      {
+        title,
+        sender,
+        after: [['Irreversible', 'Only a new proposal can fund it again.']],
+        command: `stream close ${stream.id}`,
+        done: 'Stream closed',
+      },
+      { type: 'closeStream' },
+    );
+  return section('close', 'Return unspent funds', paragraph(button(title, close)));
+}
+
+/** @param {{stream: Stream, unit: Unit, validators: Validator[]}} data */
+export function streamActions({ stream, unit, validators }) {
+  const { id, managed, vesting, recipient, claimable, schedule } = stream;
+  if (managed) {
+    const closer = [managed.manager, recipient].find(isMine);
+    return [
+      isMine(managed.manager)
+        ? managerSection(stream, unit)
+        : me &&
+          soft([
+            'If you sign for ',
+            who(managed.manager),
+            ', ',
+            link(`keys/use?account=${managed.manager}`, 'add that account'),
+            ' to make payments.',
+          ]),
+      closer && closeSection(stream, closer),
+    ];
+  }
+  // The last claim removes a vesting stream, even if it pays nothing.
+  const canClaim = claimable !== '0' || (vesting && schedule.endMs <= chainNow());
+  return (
+    isMine(recipient) && [
+      canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button')),
+      vesting && vesting.stakeable !== '0' && stakeSection(stream, validators),
+    ]
+  );
+}

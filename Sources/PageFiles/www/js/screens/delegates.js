@@ -1,0 +1,152 @@
+// The delegate directory: statements, voting power and voting records.
+
+import { topicNames } from '../client/actions.js';
+import {
+  DELEGATES_MAX,
+  delegatePower,
+  listDelegates,
+  representEverywhere,
+} from '../client/delegates.js';
+import { profileOf } from '../client/light/community.js';
+import { gather, list } from '../client/node.js';
+import { chain, me, nameOf, short } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { handOver } from '../components/forms.js';
+import {
+  answered,
+  bold,
+  button,
+  column,
+  folded,
+  goTo,
+  heading,
+  link,
+  more,
+  paragraph,
+  section,
+  small,
+  soft,
+  terminal,
+  terms,
+  userText,
+} from '../components/parts.js';
+import { declaredName, profileStatement } from '../components/profile.js';
+import { titled } from '../components/proposals.js';
+import { topics } from '../components/say.js';
+import { requireCommunity } from '../components/unavailable.js';
+import { sure } from '../components/verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../client/delegates.js').Delegate} Delegate */
+
+/** Each entry takes two requests. */
+const PAGE_SIZE = 10;
+const VOTES_SHOWN = 5;
+
+/** @param {Fields} page */
+export async function load({ query, data }) {
+  requireCommunity();
+  // Loads once, so that entries do not move under the pointer.
+  if (data) return data;
+  const [q, start] = [query.get('q')?.trim() ?? '', Number(query.get('cursor')) || 0];
+  const all = await listDelegates();
+  const matches = all.filter(({ address, profile }) =>
+    [address, nameOf(address), profile.name, profile.statement]
+      .join(' ')
+      .toLowerCase()
+      .includes(q.toLowerCase()),
+  );
+  const end = start + PAGE_SIZE;
+  const items = await Promise.all(
+    matches.slice(start, end).map((each) =>
+      gather({
+        ...each,
+        profile: profileOf(each.address),
+        votes: list(`accounts/${each.address}/votes`, {}, VOTES_SHOWN),
+      }),
+    ),
+  );
+  return { q, items, next: end < matches.length && end, isPartial: all.length >= DELEGATES_MAX };
+}
+
+/** @param {string} address */
+const delegateVotes = (address) =>
+  handOver('actions', {
+    title: 'Delegate your votes',
+    actions: representEverywhere(address),
+    back: ['delegates', 'Back to the directory'],
+    command: topicNames.flatMap((topic) => [
+      `gov represent remove all --topic ${topic}`,
+      `gov represent add ${address}=100% --topic ${topic}`,
+    ]),
+    done: 'Representatives updated',
+  });
+
+/** @param {Fields} vote */
+const voteLine = (vote) => [
+  paragraph([answered(vote.weights), ' on ', titled({ ...vote, id: vote.proposal })]),
+  vote.reason && small(userText(vote.reason)),
+];
+
+/** @param {Delegate & {votes: Fields[]}} delegate */
+function entry(delegate) {
+  const { address, profile, votes } = delegate;
+  const received = Object.entries(topics).map(([id, name]) =>
+    paragraph([
+      `${name}: `,
+      sure(null, chain.staked(delegate.topics.find(({ topic }) => topic === id)?.received ?? 0)),
+    ]),
+  );
+  const statement = profileStatement(profile);
+  return section(
+    address,
+    sure(profile, declaredName(address, profile)),
+    column(
+      statement && html`<figure class="said">${statement}</figure>`,
+      terms([
+        [
+          'Voting power',
+          [
+            paragraph(bold(sure(null, chain.staked(delegatePower(delegate))))),
+            folded('Delegated votes by topic', received),
+          ],
+        ],
+        ['Recent votes', votes.length ? votes.map(voteLine) : 'None yet'],
+      ]),
+      paragraph(
+        [
+          address !== me?.address &&
+            button(
+              html`Delegate votes<span class="hear"> to ${short(address)}</span>`,
+              () => delegateVotes(address),
+              'slim',
+            ),
+          link(`accounts/${address}?kind=votes`, 'Voting history'),
+        ],
+        'row',
+      ),
+    ),
+  );
+}
+
+/** @param {Fields} page */
+export function view({ data }) {
+  const { q, items, isPartial } = data;
+  /** @param {FormData} typed */
+  const search = (typed) => goTo('delegates', typed);
+  return [
+    heading('Delegates', 'A representative votes with your stake whenever you do not.', '', [
+      soft('Names and statements are self-declared, and names are not unique. Check the address.'),
+      paragraph(link('profile', 'Edit your profile')),
+      html`<form class="row narrow" role="search" @submit="${search}">
+        <label for="q" class="hear">Search delegates</label>
+        <span class="field wide"><input id="q" name="q" type="search" .value="${q}"
+          placeholder="Name, statement or address" autocomplete="off"></span>
+        <button class="button plain">Search</button></form>`,
+    ]),
+    items.length ? items.map(entry) : paragraph(q ? 'No matching delegates.' : 'No delegates yet.'),
+    more('delegates', data, 'More delegates', { q }),
+    isPartial && soft(`This directory covers only the first ${DELEGATES_MAX} accounts.`),
+    terminal('gov delegates'),
+  ];
+}

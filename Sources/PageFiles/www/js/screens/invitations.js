@@ -1,0 +1,197 @@
+// Creates, lists and cancels an organizer's invitations.
+
+import { BULK_ROWS_MAX, openRun, savedRuns } from '../client/bulk/journal.js';
+import { random, toHex } from '../client/bytes.js';
+import { date, grouped } from '../client/format.js';
+import { endedInvitations, invitationKey, invitationURL } from '../client/invitations.js';
+import { checkInvitation, provenList } from '../client/light/community.js';
+import { listGuests } from '../client/lists/entries.js';
+import { gather, get } from '../client/node.js';
+import { parseInteger, parsePositiveAmount } from '../client/numbers.js';
+import { chain, me } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { Mistake, handOver, parseField, reading } from '../components/forms.js';
+import { chosenList, listFields, reportingList, unfinishedRuns } from '../components/list-form.js';
+import {
+  bdi,
+  button,
+  caution,
+  field,
+  form,
+  heading,
+  link,
+  section,
+  select,
+  small,
+  soft,
+  table,
+  who,
+} from '../components/parts.js';
+import { needsWallet, requireCommunity } from '../components/unavailable.js';
+import { sure } from '../components/verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+const SHOWN_MAX = 1_000;
+const LIFETIME_DAYS = [7, 30, 90, 180];
+
+/** @param {Fields} page */
+export function load({ recall }) {
+  requireCommunity();
+  const fetchAll = () =>
+    gather({
+      open: provenList(`accounts/${me.address}/invitations`, {}, SHOWN_MAX, checkInvitation),
+      ended: endedInvitations(me.address),
+    });
+  return me && recall('invitations', fetchAll);
+}
+
+/** @type {(typed: FormData, element: HTMLFormElement) => Promise<Fields & {guests: Fields[]}>} */
+async function guestsIn(typed, element) {
+  const members = await chosenList(element);
+  const amount =
+    members && !typed.get('amount')
+      ? undefined
+      : parseField(typed, 'amount', parsePositiveAmount, chain);
+  if (members) {
+    const { titles, guests } = listGuests(members, amount);
+    return {
+      titles,
+      guests,
+      notes: [
+        `Inviting the ${guests.length} of ${members.rows.length} rows without an address.`,
+        ...members.notes,
+      ],
+    };
+  }
+  const count = Number(parseField(typed, 'count', parseInteger));
+  if (count < 1 || count > BULK_ROWS_MAX)
+    throw new Mistake('count', `Enter a number from 1 to ${BULK_ROWS_MAX}.`);
+  return { titles: [], notes: [], guests: Array(count).fill({ cells: [], amount }) };
+}
+
+/** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
+async function create(typed, element) {
+  const { titles, guests, notes } = await guestsIn(typed, element);
+  const { checkpoint } = await get('status');
+  const expires = Number(typed.get('days')) * 86_400_000;
+  const rows = [];
+  const links = [[...titles, 'amount', 'link']];
+  for (const [index, { cells, amount }] of guests.entries()) {
+    const secret = toHex(random(32));
+    const { publicKey: key } = await invitationKey(secret);
+    rows.push({
+      label: cells[0] || `Link ${index + 1}`,
+      action: { type: 'createInvitation', key, amount, expires },
+    });
+    links.push([
+      ...cells,
+      chain.exact(amount),
+      invitationURL(location.origin + location.pathname, {
+        chain: chain.genesisHash,
+        from: me.address,
+        checkpoint,
+        secret,
+      }),
+    ]);
+  }
+  const id = await openRun({ sender: me.address, memo: '', notes, rows });
+  // The secrets stay out of the permanent journal.
+  sessionStorage.setItem(`links.${id}`, JSON.stringify(links));
+  location.hash = `#/bulk/${id}`;
+}
+
+/** @param {Fields} page */
+function creation(page) {
+  /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
+  const submit = (typed, element) =>
+    reportingList(page, () => reading(() => create(typed, element))(typed, element));
+  return form(submit, 'Review invitations', [
+    location.protocol !== 'https:' &&
+      caution(
+        'care',
+        `Links to ${location.host} work only on this computer.`,
+        'To invite other people, open this app at its public HTTPS address.',
+      ),
+    field({
+      name: 'amount',
+      label: 'Amount per invitation',
+      mode: 'decimal',
+      unit: chain.symbol,
+      hint: `More than the minimum stake of ${chain.exact(chain.parameter('staking.minDelegation'))}.`,
+    }),
+    field({ name: 'count', label: 'Number of invitations', mode: 'numeric', value: '1' }),
+    select(
+      'days',
+      'Valid for',
+      LIFETIME_DAYS.map((days) => [days, `${days} days`]),
+      '30',
+    ),
+    listFields(
+      `Optional, instead of a number. Invites each row without an address, with the row’s
+      amount if it has one. Names and e-mail addresses stay on this device.`,
+      false,
+    ),
+    page.state.listProblem,
+  ]);
+}
+
+/** @param {Fields} invitation */
+const cancel = ({ id }) =>
+  handOver('actions', {
+    title: `Cancel invitation ${id}`,
+    actions: [{ type: 'cancelInvitation', invitation: id }],
+    back: ['invitations', 'Back to the invitations'],
+    command: `invite cancel ${id}`,
+    done: 'Invitation cancelled',
+  });
+
+/** @param {{open: Fields[], ended: Fields[]}} data */
+function overview({ open, ended }) {
+  const rows = savedRuns().flatMap(({ batches }) => batches.flatMap((batch) => batch.rows));
+  const labels = new Map(rows.map(({ action, label }) => [action.key, label]));
+  const own = ended
+    .filter(({ funder }) => funder === me.address)
+    .map((each) => ({ ...each, id: each.invitation }));
+  const all = [...open, ...own].sort((one, other) => other.id - one.id);
+  /** @param {Fields} invitation */
+  const status = ({ expiresMs, member }) => {
+    if (member) return html`<span>Accepted by ${who(member)}</span>`;
+    return expiresMs ? `Open until ${date(expiresMs)}` : 'Refunded';
+  };
+  if (!all.length) return soft('No invitations yet.');
+  return [
+    table(
+      [
+        ['Invitation', ({ id, key }) => [`#${id}\u00a0`, bdi(labels.get(key))]],
+        ['Amount', (each) => sure(each, chain.exact(each.amount)), 'n'],
+        ['Status', status],
+        [
+          '',
+          (each) =>
+            each.expiresMs &&
+            button(
+              html`Cancel<span class="hear"> invitation ${each.id}</span>`,
+              () => cancel(each),
+              'plain slim',
+            ),
+        ],
+      ],
+      all,
+    ),
+    small(`Shows up to ${grouped(SHOWN_MAX)} open invitations, and those that ended recently.`),
+  ];
+}
+
+/** @param {Fields} page */
+export const view = (page) =>
+  needsWallet() || [
+    heading(
+      'Invitations',
+      'A link gives a new member their own account with stake. Unused links are refunded.',
+      link('wallet', 'Back to the wallet'),
+      unfinishedRuns(me.address),
+    ),
+    section('new', 'Invite members', creation(page)),
+    section('sent', 'Your invitations', overview(page.data)),
+  ];

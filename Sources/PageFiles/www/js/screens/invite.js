@@ -1,0 +1,398 @@
+// Accepts an invitation in five screens: welcome, recovery phrase, confirmation, review and result.
+// The tab's session storage keeps the progress across reloads. It holds the phrase until that is
+// confirmed, and the link until it is used.
+
+import { addressBytes } from '../client/address.js';
+import { hasCrypto, toHex } from '../client/bytes.js';
+import { listDelegates } from '../client/delegates.js';
+import { eligibleVotes } from '../client/governance.js';
+import {
+  findInvitation,
+  invitationStake,
+  parseInvitation,
+  planAcceptance,
+} from '../client/invitations.js';
+import { canKeepKeys, keepKey } from '../client/keys.js';
+import { adoptCheckpoint, lie } from '../client/light/seal.js';
+import { newWords, seedOf } from '../client/mnemonic.js';
+import { Problem, get, pageProblem } from '../client/node.js';
+import {
+  accounts,
+  actAs,
+  chain,
+  community,
+  communityName,
+  isMine,
+  learnValidators,
+  me,
+} from '../client/session.js';
+import { validatorsWithCapacity } from '../client/staking.js';
+import { send, signed } from '../client/transaction.js';
+import * as wire from '../client/wire.js';
+import { allFields } from '../components/details.js';
+import { html } from '../components/dom.js';
+import { acceptanceTerms } from '../components/invitation-review.js';
+import {
+  bdi,
+  button,
+  column,
+  form,
+  heading,
+  link,
+  mono,
+  note,
+  paragraph,
+  select,
+  small,
+  terms,
+  time,
+  trouble,
+  validatorChoice,
+  who,
+} from '../components/parts.js';
+import { delegateOption, profileCard, profileStatement } from '../components/profile.js';
+import {
+  confirmPhrase,
+  phraseFields,
+  phraseList,
+  positionsToConfirm,
+} from '../components/recovery-phrase.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../client/delegates.js').Delegate} Delegate */
+
+/** @returns {Fields} */
+const savedProgress = () => JSON.parse(sessionStorage.getItem('invite') ?? '{}');
+
+/** @param {Fields} progress */
+const saveProgress = (progress) => sessionStorage.setItem('invite', JSON.stringify(progress));
+
+/**
+ * Moves the link from the address bar into session storage.
+ * @param {Fields} page
+ */
+function takeLink({ query }) {
+  if (!location.hash.includes('?')) return;
+  if (savedProgress().query !== String(query))
+    saveProgress({ query: String(query), step: 'welcome' });
+  history.replaceState(null, '', '#/invite');
+}
+
+/** @param {Fields} page */
+export async function load(page) {
+  if (page.data) return page.data;
+  // The link stays in the address bar here, so that it can be opened in another browser.
+  if (!hasCrypto)
+    return {
+      problem: {
+        message: 'Invitations need HTTPS.',
+        hint: 'Ask the sender for a link that starts with https://.',
+      },
+    };
+  if (!(await canKeepKeys()))
+    return {
+      problem: {
+        message: 'This browser cannot store keys.',
+        hint: 'Open the link in an up-to-date browser, outside private browsing.',
+      },
+    };
+  if (page.isOpen()) takeLink(page);
+  return loadStep().catch(asProblem);
+}
+
+/** @param {unknown} problem */
+function asProblem(problem) {
+  if (!(problem instanceof Problem)) throw problem;
+  return { problem };
+}
+
+/** @returns {Promise<Fields>} */
+async function loadStep() {
+  const progress = savedProgress();
+  if (['phrase', 'confirm', 'done'].includes(progress.step)) return progress;
+  const invite = parseInvitation(new URLSearchParams(progress.query));
+  // Verification starts once the user has agreed to the link's checkpoint.
+  const { invitation, ending } = await findInvitation(invite, progress.step === 'review');
+  if (!invitation) {
+    if (progress.outcome && ending?.member === progress.account) return finish();
+    throw endedProblem(ending);
+  }
+  const data = { ...progress, invite, invitation };
+  return progress.step === 'review' ? { ...data, ...(await loadReview(data)) } : data;
+}
+
+/** @param {Fields} [ending] */
+function endedProblem(ending) {
+  /** @type {(detail: string, hint?: string) => Error} */
+  const ended = (detail, hint = 'Ask the sender for a new link.') =>
+    pageProblem('invitation_ended', detail, hint);
+  if (!ending)
+    return ended('This invitation was used or cancelled, has expired, or is not funded yet.');
+  if (!ending.member) return ended('This invitation has expired or was cancelled.');
+  if (isMine(ending.member))
+    return ended('You have already accepted this invitation.', 'The tokens are in your wallet.');
+  return ended(
+    'This invitation has already been used.',
+    'If you accepted it on another device, restore your wallet here. Otherwise, tell the sender.',
+  );
+}
+
+/** @type {Delegate[] | undefined} */
+let directory;
+
+/** @param {Fields} data */
+async function loadReview({ invite, invitation, account, representative, validator: chosen }) {
+  const [all, staking] = await Promise.all([learnValidators(), get('staking')]);
+  directory ??= await listDelegates();
+  const validators = validatorsWithCapacity(all, invitationStake(invitation));
+  const isOffered = chosen === '' || validators.some(({ operator }) => operator === chosen);
+  const validator = isOffered ? chosen : (validators[0]?.operator ?? '');
+  saveProgress({ ...savedProgress(), validator });
+  const planned = await planAcceptance(invite, invitation, {
+    account,
+    validator,
+    representative,
+  }).catch(asProblem);
+  return { validators, validator, staking, planned };
+}
+
+function finish() {
+  const { account, outcome } = savedProgress();
+  saveProgress({ step: 'done', account, outcome });
+  return savedProgress();
+}
+
+/**
+ * Saves the progress that `task` returns, and shows the resulting step. Tasks run in order.
+ * @type {(page: Fields, task: () => Fields | Promise<Fields>) => void}
+ */
+function advance(page, task) {
+  const turn = Promise.resolve(page.state.turn).then(async () => {
+    const before = page.data.step;
+    try {
+      const change = await task();
+      saveProgress({ ...savedProgress(), ...change });
+    } catch (error) {
+      page.set(asProblem(error));
+    }
+    page.data = await loadStep().catch(asProblem);
+    if (page.state.turn === turn) page.set({ turn: null });
+    if (page.data.step === before || !page.isOpen()) return;
+    scrollTo(0, 0);
+    document.getElementById('main')?.focus({ preventScroll: true });
+  });
+  page.set({ turn, problem: null });
+}
+
+/** @type {(page: Fields, text: unknown, task: () => Fields, tone?: string) => unknown} */
+const stepButton = (
+  page,
+  text,
+  task,
+  tone,
+) => html`<button class="button ${tone}" type="button" @click="${() => advance(page, task)}"
+    ?disabled="${page.state.turn || lie}">${text}</button>`;
+
+/** @param {Fields} page */
+function welcome(page) {
+  const { invite, invitation } = page.data;
+  /** @param {string} [account] */
+  const start = (account) => async () => {
+    if (invite.checkpoint) await adoptCheckpoint(invite.checkpoint);
+    if (account) return { step: 'review', account };
+    return {
+      step: 'phrase',
+      words: savedProgress().words ?? (await newWords()),
+      positions: positionsToConfirm(),
+    };
+  };
+  return [
+    heading(
+      ['Join ', bdi(communityName())],
+      `You are invited, with ${chain.exact(invitation.amount)} to stake and vote.`,
+    ),
+    profileStatement(community),
+    terms([
+      ['Invited by', who(invite.from)],
+      ['Valid until', time(invitation.expiresMs)],
+    ]),
+    paragraph('A new account takes about three minutes. Have pen and paper ready.'),
+    paragraph(
+      [
+        accounts.map(({ name, address }) =>
+          stepButton(page, ['Accept with ', bdi(name)], start(address)),
+        ),
+        stepButton(
+          page,
+          me ? 'Create another account' : 'Create my account',
+          start(),
+          me ? 'plain' : '',
+        ),
+      ],
+      'row',
+    ),
+    !me &&
+      small([
+        'Already have an account? ',
+        link('wallet', 'Restore your wallet'),
+        ', then open the link again.',
+      ]),
+    small(`Continue only if you trust the sender and ${location.host}. The link tells this browser
+      which chain to trust, and the site’s operator could alter this app and steal your keys.`),
+  ];
+}
+
+/** @param {Fields} page */
+const phrase = (page) => [
+  heading('Write down your recovery phrase', '', 'Step 2 of 5'),
+  paragraph(`Only these 24 words, in this order, can restore your account. Never share them, not
+    even with the person who invited you.`),
+  phraseList(page.data.words),
+  paragraph(
+    [
+      stepButton(page, 'I wrote it down', () => ({ step: 'confirm' })),
+      stepButton(page, 'Back', () => ({ step: 'welcome' }), 'plain'),
+    ],
+    'row',
+  ),
+];
+
+/** @param {Fields} page */
+function confirm(page) {
+  const { words, positions } = page.data;
+  const create = async () => {
+    await actAs(
+      await keepKey(`wallet${accounts.length ? accounts.length + 1 : ''}`, await seedOf(words)),
+    );
+    return { step: 'review', account: me.address, words: null };
+  };
+  /** @param {FormData} typed */
+  const submit = (typed) =>
+    !page.state.turn && confirmPhrase(page, typed, words, positions) && advance(page, create);
+  return [
+    heading(
+      'Confirm your recovery phrase',
+      'Enter these three words from your written copy.',
+      'Step 3 of 5',
+    ),
+    form(
+      submit,
+      'Confirm',
+      phraseFields(positions, page.state.wrong),
+      '',
+      stepButton(page, 'Show the words again', () => ({ step: 'phrase' }), 'plain'),
+    ),
+  ];
+}
+
+/** @param {Fields} data */
+async function accept({ invite, invitation, account, validator, representative, planned }) {
+  /** @type {any} */
+  const fresh = await planAcceptance(invite, invitation, { account, validator, representative });
+  if (fresh.transaction.maxFee > planned.transaction.maxFee)
+    throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
+  const votes = eligibleVotes(chain, await get('staking'));
+  const outcome = validator
+    ? `You have staked ${chain.exact(invitationStake(invitation))}. It counts in ${votes}.`
+    : 'The tokens are in your wallet. Stake them to vote.';
+  saveProgress({ ...savedProgress(), outcome });
+  await actAs(toHex(addressBytes(account)));
+  const result = await send(await signed(fresh, fresh.keys));
+  if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
+  return finish();
+}
+
+/** @param {Fields} page */
+function review(page) {
+  const {
+    invitation,
+    planned,
+    staking,
+    validators,
+    validator,
+    account,
+    representative = '',
+  } = page.data;
+  const delegates = (directory ?? []).filter(({ address }) => address !== account);
+  const chosen = delegates.find(({ address }) => address === representative);
+  /** @param {{target: HTMLSelectElement}} event */
+  const change = ({ target: { name, value } }) => advance(page, () => ({ [name]: value }));
+  return [
+    heading('Review and join', '', 'Step 4 of 5'),
+    select(
+      'validator',
+      'Validator',
+      [...validators.map(validatorChoice), ['', 'Do not stake now']],
+      validator,
+      change,
+    ),
+    small(
+      validators.length
+        ? 'Validators run the network and cannot spend your stake. You can switch later.'
+        : 'No validator has capacity for this stake right now.',
+    ),
+    delegates.length > 0 && [
+      select(
+        'representative',
+        'Representative (optional)',
+        [['', 'None'], ...delegates.map(delegateOption)],
+        representative,
+        change,
+      ),
+      small('Votes for you whenever you do not. Names are self-declared, so check the address.'),
+      chosen && profileCard(chosen.address, chosen.profile),
+    ],
+    planned.problem
+      ? trouble(planned.problem, 'Nothing was signed. Try other choices.')
+      : acceptanceTerms(invitation, planned, staking),
+    paragraph(
+      [
+        !planned.problem &&
+          stepButton(page, page.state.turn ? 'Please wait…' : 'Sign and join', () =>
+            accept(page.data),
+          ),
+        stepButton(page, 'Back', () => ({ step: 'welcome' }), 'plain'),
+      ],
+      'row',
+    ),
+    planned.transaction && allFields(wire.actions, planned.transaction.actions),
+  ];
+}
+
+/** @param {Fields} page */
+const done = ({ data: { account, outcome } }) => [
+  heading(['Welcome to ', bdi(communityName())]),
+  note('', 'check', paragraph(outcome)),
+  terms([['Your address', mono(account), 'Share it to receive tokens.']]),
+  paragraph(
+    [link('', 'See open votes', 'button'), link('wallet', 'Open the wallet', 'button plain')],
+    'row',
+  ),
+  small(
+    'Keep your recovery phrase safe. Browsers can delete a wallet that you have not opened for 7 days.',
+  ),
+];
+
+/** @type {Record<string, (page: Fields) => unknown>} */
+const STEPS = { welcome, phrase, confirm, review, done };
+
+/** @param {Fields} page */
+export function view(page) {
+  const { data, state } = page;
+  if (data.problem) {
+    return column(
+      heading('Cannot open this invitation'),
+      trouble(data.problem),
+      paragraph(
+        [button('Try again', () => location.reload()), link('wallet', 'Open the wallet')],
+        'row',
+      ),
+    );
+  }
+  return column(
+    STEPS[data.step](page),
+    state.problem &&
+      data.step !== 'done' &&
+      html`<div role="alert">${trouble(state.problem)}</div>`,
+  );
+}

@@ -1,0 +1,74 @@
+// A form to pay a CSV list from the user's account, or from the budget in `?stream=`.
+
+import { rightsOf } from '../client/authority.js';
+import { openRun } from '../client/bulk/journal.js';
+import { checkStream } from '../client/light/community.js';
+import { proven, unitOf } from '../client/light/seal.js';
+import { listPayments, nativeAsset } from '../client/lists/entries.js';
+import { pageProblem } from '../client/node.js';
+import { me } from '../client/session.js';
+import { chosenList, listFields, reportingList, unfinishedRuns } from '../components/list-form.js';
+import { column, field, form, heading, link, who } from '../components/parts.js';
+import { needsWallet } from '../components/unavailable.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** @param {Fields} page */
+export async function load({ query, data }) {
+  if (data || !me) return data;
+  if (!query.has('stream'))
+    return {
+      sender: me.address,
+      assets: [nativeAsset(), ...(await rightsOf(me.address)).balances],
+    };
+  const { id, managed, asset } = await proven(
+    `streams/${Number(query.get('stream'))}`,
+    {},
+    checkStream,
+  );
+  if (!managed)
+    throw pageProblem('not_managed', `Stream ${id} is not a budget.`, 'Check the link.');
+  return { stream: id, sender: managed.manager, assets: [{ ...(await unitOf(asset)), asset }] };
+}
+
+/** @type {(data: Fields, element: HTMLFormElement) => Promise<void>} */
+async function review({ stream, sender, assets }, element) {
+  const payees = await chosenList(element);
+  if (!payees) return;
+  const rows = listPayments(payees, assets).map(({ line, recipient, asset, amount }) => ({
+    label: `Line ${line}`,
+    action: { type: stream ? 'payFromStream' : 'transfer', stream, to: recipient, asset, amount },
+  }));
+  const memo = element.memo.value.trim();
+  location.hash = `#/bulk/${await openRun({ sender, memo, notes: payees.notes, rows })}`;
+}
+
+/** @param {Fields} page */
+export function view(page) {
+  if (!me) return needsWallet();
+  const { stream, sender, assets } = page.data;
+  /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
+  const submit = (_, element) => reportingList(page, () => review(page.data, element));
+  return column(
+    heading(
+      'Pay a list',
+      ['From ', stream ? `budget ${stream}` : who(sender), '.'],
+      stream ? link(`streams/${stream}`, 'Back to the budget') : link('send', 'Send one payment'),
+    ),
+    unfinishedRuns(sender),
+    form(submit, 'Review payments', [
+      listFields(
+        `With the columns “address” and “amount”, in ${assets[0].symbol.toUpperCase()} by default.`,
+        true,
+      ),
+      field({
+        name: 'memo',
+        label: 'Public note',
+        max: 64,
+        isProse: true,
+        hint: 'For example, the month. This browser pays a list only once per note.',
+      }),
+      page.state.listProblem,
+    ]),
+  );
+}

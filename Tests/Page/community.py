@@ -1,0 +1,383 @@
+"""A community funds its work and invites a member, in a real browser under mainnet rules.
+
+$SCREENSHOTS may name a directory for pictures of each screen.
+"""
+
+import base64
+import csv
+import json
+import os
+import pathlib
+import re
+import subprocess
+import tempfile
+import threading
+
+from browser import until
+from proxy import WWW, Proxy
+from story import PORTS, ask, sign, step, visit
+
+# story.py covers the default periods, which take minutes to warp.
+SETTINGS = ["treasury=20000000alt", "staking.warmUp=1d"] + [
+    f"gov.{track}{rule}"
+    for track in ("spendSmall", "param")
+    for rule in ("Confirm=30m", "Period=1h", "Delay=1h")
+]
+ADDRESSES = """
+const { addressText } = await import(process.argv[1]);
+for (let n = 1; n <= 70; n += 1) console.log(addressText(new Uint8Array(32).fill(n), 'alth'));
+"""
+
+
+class Story:
+    def __init__(self, browser, net, folder):
+        self.browser, self.net, self.folder = browser, net, folder
+        command = [
+            "node",
+            "--no-warnings",
+            "--input-type=module",
+            "-e",
+            ADDRESSES,
+            WWW / "js/client/address.js",
+        ]
+        self.payees = subprocess.check_output(command, text=True).split()
+        self.payroll = "address;amount\n" + "".join(f"{each};1,5\n" for each in self.payees)
+        browser.look(360, "light")
+        browser.driver.execute_cdp_cmd(
+            "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(folder)}
+        )
+
+    def get(self, path):
+        return ask(self.net.node, path)
+
+    def cli(self, command):
+        return self.net.run(*command.split())
+
+    def put(self, values):
+        for name, value in values.items():
+            self.browser.run(
+                "document.getElementById(arguments[0]).value = arguments[1]", name, value
+            )
+
+    def upload(self, text):
+        path = self.folder / "list.csv"
+        path.write_text(text)
+        self.put({"list": ""})
+        self.browser.driver.find_element("id", "list").send_keys(str(path))
+
+    def see(self, name, text):
+        """Waits for a screen, which must fit a phone and contain nothing that failed its proof."""
+        browser = self.browser
+        browser.wait(text)
+        browser.check_width()
+        body = browser.text("body")
+        assert not re.search(r"undefined|NaN|\[object|Could not verify|false data", body), body
+        if directory := os.environ.get("SCREENSHOTS"):
+            for width in (1280, 360):
+                browser.look(width, "light")
+                height = min(2400, browser.run("return document.documentElement.scrollHeight"))
+                clip = {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}
+                shot = browser.driver.execute_cdp_cmd(
+                    "Page.captureScreenshot", {"captureBeyondViewport": True, "clip": clip}
+                )
+                pathlib.Path(directory, f"{name}-{width}.png").write_bytes(
+                    base64.b64decode(shot["data"])
+                )
+
+    def assert_each_payee_has(self, amount):
+        for payee in self.payees:
+            (balance,) = self.get(f"accounts/{payee}")["balances"]
+            assert int(balance["amount"]) == amount, (payee, balance)
+
+    def restore(self, page, name):
+        self.browser.open(f"{page}/#/wallet", "Restore a wallet")
+        self.browser.press("Restore a wallet")
+        self.put({"phrase": self.cli(f"keys export {name} -q"), "name": name})
+        self.browser.press("Restore")
+        self.browser.wait("is ready")
+        return self.browser.text("p.code")
+
+    def propose(self, kind, values):
+        browser = self.browser
+        browser.go(f"#/propose/{kind}", "Review proposal")
+        if kind == "grant":
+            browser.press("Add row")
+        if kind == "spend":
+            browser.press("Import payments")
+            self.upload(self.payroll)
+            browser.press("Import list")
+            browser.wait("70, totalling 105 ALT")
+        self.put({"title": f"Our {kind}"} | {f"0.{name}": text for name, text in values.items()})
+        self.see(f"propose-{kind}", "Review proposal")
+        browser.press("Review proposal")
+        self.see(f"review-{kind}", "Signing account")
+        file = self.folder / "proposal.json"
+        file.write_text(browser.run("return document.querySelector('details > code').textContent"))
+        self.cli(f"gov propose custom --file {file} --from alice --dry-run")
+        sign(browser, "Proposal submitted")
+
+    def fund(self):
+        """proposals for a budget, a grant, vesting, a payroll and a name"""
+        self.cli("account create --keys alice,bob --threshold 2 --name crew --from alice -y")
+        self.cli("send crew 10alt --from alice -y")
+        self.crew = json.loads(self.cli("account show crew"))["address"]
+        self.cli("devnet warp 3d")
+        self.alice = self.restore(self.net.page, "alice")
+        self.propose("budget", {"manager": self.crew, "amount": "200", "expires": "395d"})
+        milestones = {
+            "0.label": "design",
+            "0.amount": "20",
+            "1.label": "launch",
+            "1.amount": "80",
+            "1.after": "90d",
+        }
+        self.propose(
+            "grant",
+            {"recipient": "dave", "reviewer": "alice", "expires": "180d"}
+            | {f"milestones.{name}": text for name, text in milestones.items()},
+        )
+        self.propose("vesting", {"recipient": "alice", "amount": "500", "over": "730d"})
+        self.propose("spend", {})
+        self.propose(
+            "describe", {"name": "Harbour Cooperative", "statement": "We run the harbour together."}
+        )
+        self.browser.leave()
+        for number in range(1, 6):
+            self.cli(f"gov vote {number} yes --from @validators -y")
+        for _ in ("vote", "timelock"):
+            self.cli("devnet warp 2h")
+        until(lambda: self.get("community")["name"], lambda: self.get("gov/proposals/5"))
+        self.assert_each_payee_has(1_500_000)
+        self.browser.open(self.net.page)
+        self.see("home", "We run the harbour together.")
+        assert "Harbour Cooperative" in self.browser.text("header")
+        assert self.browser.driver.title.endswith("Harbour Cooperative")
+
+    def use_streams(self):
+        """a milestone, and stake from a vesting stream"""
+        browser = self.browser
+        browser.go("#/treasury", "Grant 2")
+        self.see("treasury", "Vesting 3")
+        browser.press("Grant 2")
+        self.see("grant", "Next milestone")
+        browser.press("Approve milestone")
+        self.see("approve", "only if it has paid 0 ALT so far")
+        sign(browser, "Milestone approved")
+        assert self.get("streams/2")["claimed"] == "20000000"
+        browser.go("#/streams/2", "You can approve it from")
+        browser.press("Close this grant")
+        browser.wait("80 ALT returned to the treasury")
+        sign(browser, "Stream closed")
+        browser.go("#/streams/3", "Stake from this stream")
+        browser.fill("Amount", "400")
+        browser.press("Review stake")
+        sign(browser, "Stake delegated")
+        browser.go("#/streams/3", "Stake from this stream")
+        self.see("vesting", "400 ALT")
+        browser.press("Claim")
+        sign(browser, "Finalized in")
+        _, vesting = self.get("streams")["items"]
+        assert vesting["vesting"]["staked"] == "400000000" and vesting["claimed"] != "0"
+
+    def invite(self):
+        """a profile, and invitations from a spreadsheet"""
+        browser = self.browser
+        browser.go("#/profile", "Display name")
+        browser.fill("Display name", "Alice Ash")
+        browser.fill("Statement", "I vote for open accounts.")
+        browser.fill("Link", "https://alice.test")
+        self.see("profile", "Display name")
+        browser.press("Review")
+        sign(browser, "Profile updated")
+        browser.go("#/invitations", "No invitations yet")
+        self.upload("name,e-mail,amount\n=Zoë,zoe@a.test,50\nYan,yan@a.test,7\n")
+        browser.press("Review invitations")
+        self.see("fund", "Fund 2 invitations")
+        assert browser.text("button:disabled") == "Sign and send"
+        browser.press("Download links")
+        (file,) = until(lambda: list(self.folder.glob("invitations-*.csv")), lambda: "No download")
+        sign(browser, "All invitations are funded")
+        self.zoe, self.yan = csv.DictReader(file.read_text("utf-8-sig").splitlines())
+        assert self.zoe["name"] == "'=Zoë"
+        browser.press("Back to the invitations")
+        self.see("invitations", "Open until")
+        browser.press("Cancel invitation 2")
+        sign(browser, "Invitation cancelled")
+
+    def review_payroll(self, path, memo, expected="Send 70 payments"):
+        self.browser.go(path, "Review payments")
+        self.upload(self.payroll)
+        self.put({"memo": memo})
+        self.browser.press("Review payments")
+        self.browser.wait(expected)
+
+    def pay_from_multisig(self):
+        """a multisig pays 70 people from its budget"""
+        browser = self.browser
+        browser.go("#/streams/1", "If you sign for")
+        browser.press("add that account")
+        browser.wait("Add an existing account")
+        self.put({"0.name": "crew"})
+        browser.press("Add account")
+        browser.wait("Budget 1")
+        browser.press("Budget 1")
+        self.see("budget", "Pay from this budget")
+        self.put({"to": "dave", "amount": "5"})
+        browser.press("Review payment")
+        browser.wait("crew paid dave 5 ALT from stream 1")
+        self.review_payroll("#/payroll?stream=1", "March")
+        browser.press("Sign and share")
+        self.see("shared", "Open transaction 2")
+        file = self.folder / "transaction.json"
+        for number in (2, 1):
+            browser.press(f"Open transaction {number}")
+            self.see("cosign", "Download file")
+            file.write_bytes(
+                base64.urlsafe_b64decode(browser.driver.current_url.split("file=")[1] + "==")
+            )
+            self.cli(f"tx sign {file} --key bob -y")
+            self.cli("tx wait " + self.cli(f"tx submit {file} -q"))
+            self.review_payroll("#/payroll?stream=1", "March")
+        browser.wait("paid in full")
+        self.assert_each_payee_has(3_000_000)
+        self.review_payroll("#/payroll?stream=1", "April", "stream.above_allowance")
+        browser.check()
+
+    def reload_while_sending(self, proxy):
+        """Reloads after the next transaction has executed, but before the browser hears of it."""
+        executed, reloaded = threading.Event(), threading.Event()
+
+        def withhold(path, body):
+            if path.startswith("/v1/txs?"):
+                executed.set()
+                reloaded.wait(120)
+            return body
+
+        proxy.change = withhold
+        self.browser.press("Sign and")
+        assert executed.wait(120), self.browser.text()
+        self.browser.driver.refresh()
+        reloaded.set()
+
+    def join(self, phone):
+        """a new member joins in five screens, reloading each"""
+        browser = self.browser
+        link = self.zoe["link"].replace(self.net.page, phone.address)
+        secret = link[-64:]
+        screens = []
+
+        def arrive(text):
+            browser.wait(text)
+            before = browser.text("h1"), browser.text(".words")
+            browser.driver.refresh()
+            screens.append(before[0])
+            self.see(f"join-{len(screens)}", text)
+            assert (browser.text("h1"), browser.text(".words")) == before
+            assert secret not in browser.driver.current_url
+
+        browser.open(link)
+        arrive("Join Harbour Cooperative")
+        assert browser.run("return localStorage.length") == 0
+        browser.press("Create my account")
+        arrive("Write down")
+        assert f"={browser.run('return JSON.parse(localStorage.chain).origin')}&" in link
+        words = browser.text(".words").split()
+        browser.press("I wrote it down")
+        arrive("Enter these three words")
+        for number in re.findall(r"Word (\d+)", browser.text()):
+            browser.fill(f"Word {number}", words[int(number) - 1])
+        browser.press("Confirm")
+        browser.wait("Sign and join")
+        browser.fill("Representative", "a")
+        arrive("I vote for open accounts.")
+        browser.press("Sign and join")
+        arrive("You have staked")
+        browser.wait("after a warm-up of about 1 day (from about")
+        assert len(set(screens)) == 5, screens
+
+        self.member = browser.text(".terms .code")
+        assert int(self.get(f"accounts/{self.member}/stake")["bonded"]) > 49_000_000
+        for topic in self.get(f"accounts/{self.member}/representatives")["topics"]:
+            assert topic["representatives"][0]["account"] == self.alice
+        stored = browser.run("return JSON.stringify([localStorage, sessionStorage])")
+        assert secret not in stored and "words" not in stored
+        for entry in browser.driver.get_log("performance"):
+            request = json.loads(entry["message"])["message"]["params"].get("request", {})
+            assert secret not in str([request.get(part) for part in ("url", "headers", "postData")])
+        browser.check()
+
+    def open_other_links(self, phone):
+        """an existing wallet accepts the CLI's link; bad links say why they fail"""
+        browser, file = self.browser, self.folder / "links.csv"
+        self.cli(f"invite create 200alt --page {phone.address} --to {file} --from bob -y")
+        link = file.read_text().split(",")[-1].strip()
+        browser.open(re.sub(r":\w{64}", ":" + "0" * 64, link))
+        browser.press("Accept with wallet")
+        browser.wait("history does not match")
+        browser.open(link)
+        browser.press("Accept with wallet")
+        browser.wait("Sign and join")
+        browser.fill("Validator", "D")
+        browser.wait("You can stake later")
+        self.reload_while_sending(phone)
+        browser.wait("The tokens are in your wallet. Stake them")
+        browser.open(link, "You have already accepted")
+        browser.open(link[:-9], "link is incomplete")
+        browser.open(self.yan["link"], "expired or was cancelled")
+        browser.open(self.zoe["link"])
+        self.see("used", "already been used")
+        for entry in browser.driver.get_log("browser"):
+            assert re.search(r"/invitations/.*404", entry["message"]), entry
+
+    def pay_with_reload(self, phone):
+        """an interrupted list pays each row once"""
+        browser = self.browser
+        browser.open(f"{phone.address}/#/payroll", "Review payments")
+        self.upload(self.payroll + "Alice Ash;1")
+        browser.press("Review payments")
+        self.see("payroll", "Line 72: “Alice Ash” is neither an address")
+        self.review_payroll("#/payroll", "Bonus")
+        self.reload_while_sending(phone)
+        self.see("resume", "64 of 70 rows")
+        sign(browser, "paid in full")
+        self.review_payroll("#/payroll", "Bonus", "paid in full")
+        self.assert_each_payee_has(4_500_000)
+
+    def choose_delegate(self, _):
+        """the delegate directory"""
+        browser = self.browser
+        self.cli("account describe --name Olga --statement Thrift. --from validator1 -y")
+        browser.go("#/delegates", "I vote for open accounts.")
+        self.see("delegates", "Our budget")
+        browser.press("Delegate votes")
+        self.see("delegate", "Signing account")
+        sign(browser, "Representatives updated")
+        olga = json.loads(self.cli("account show validator1"))["address"]
+        for topic in self.get(f"accounts/{self.member}/representatives")["topics"]:
+            assert topic["representatives"][0]["account"] == olga
+        browser.go(f"#/accounts/{self.alice}", "Self-declared profile")
+        self.see("account", "accepted invitation 1")
+
+
+def tell(folder):
+    with visit(folder, *SETTINGS) as (browser, net), Proxy(net.node, PORTS + 181) as phone:
+        # Another origin has its own storage, like another device.
+        browser.allowed.add(phone.host)
+        story = Story(browser, net, folder)
+        for chapter in (story.fund, story.use_streams, story.invite, story.pay_from_multisig):
+            step(chapter.__doc__)
+            chapter()
+        for chapter in (
+            story.join,
+            story.open_other_links,
+            story.pay_with_reload,
+            story.choose_delegate,
+        ):
+            step(chapter.__doc__)
+            chapter(phone)
+    step("done")
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as path:
+        tell(pathlib.Path(path))
