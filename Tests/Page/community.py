@@ -18,7 +18,7 @@ from proxy import WWW, Proxy
 from story import PORTS, ask, sign, step, visit
 
 # story.py covers the default periods, which take minutes to warp.
-SETTINGS = ["treasury=20000000alt", "staking.warmUp=1d"] + [
+SETTINGS = ["treasury=20000000alt", "staking.warmUp=2h", "community.name=Harbour"] + [
     f"gov.{track}{rule}"
     for track in ("spendSmall", "param")
     for rule in ("Confirm=30m", "Period=1h", "Delay=1h")
@@ -70,6 +70,8 @@ class Story:
         browser = self.browser
         browser.wait(text)
         browser.check_width()
+        ids = browser.run("return [...document.querySelectorAll('[id]')].map(({ id }) => id)")
+        assert len(ids) == len(set(ids)), ids
         body = browser.text("body")
         assert not re.search(r"undefined|NaN|\[object|Could not verify|false data", body), body
         if directory := os.environ.get("SCREENSHOTS"):
@@ -121,7 +123,7 @@ class Story:
         self.cli("account create --keys alice,bob --threshold 2 --name crew --from alice -y")
         self.cli("send crew 10alt --from alice -y")
         self.crew = json.loads(self.cli("account show crew"))["address"]
-        self.cli("devnet warp 3d")
+        self.cli("devnet warp 12h")
         self.alice = self.restore(self.net.page, "alice")
         self.propose("budget", {"manager": self.crew, "amount": "200", "expires": "395d"})
         milestones = {
@@ -146,7 +148,7 @@ class Story:
             self.cli(f"gov vote {number} yes --from @validators -y")
         for _ in ("vote", "timelock"):
             self.cli("devnet warp 2h")
-        until(lambda: self.get("community")["name"], lambda: self.get("gov/proposals/5"))
+        until(lambda: self.get("community")["statement"], lambda: self.get("gov/proposals/5"))
         self.assert_each_payee_has(1_500_000)
         self.browser.open(self.net.page)
         self.see("home", "We run the harbour together.")
@@ -162,6 +164,7 @@ class Story:
         self.see("grant", "Next milestone")
         browser.press("Approve milestone")
         self.see("approve", "only if it has paid 0 ALT so far")
+        assert browser.text().count("dave 20 ALT") == 1, browser.text()
         sign(browser, "Milestone approved")
         assert self.get("streams/2")["claimed"] == "20000000"
         browser.go("#/streams/2", "You can approve it from")
@@ -292,7 +295,7 @@ class Story:
         arrive("I vote for open accounts.")
         browser.press("Sign and join")
         arrive("You have staked")
-        browser.wait("after a warm-up of about 1 day (from about")
+        browser.wait("after a warm-up of about 2 hours (from about")
         assert len(set(screens)) == 5, screens
 
         self.member = browser.text(".terms .code")

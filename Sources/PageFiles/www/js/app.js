@@ -24,7 +24,7 @@ for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'con
   'search', 'sign', 'book', 'discover', 'invite', 'invitations', 'payroll', 'profile',
   'delegates']) pages[name] = [name, name];
 
-const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'name'].map((id) =>
+const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand'].map((id) =>
   [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
@@ -129,7 +129,7 @@ async function refresh(own) {
 }
 
 function showFrame() {
-  draw(places.name, siteName());
+  draw(places.brand, siteName());
   const age = Date.now() - contact.at;
   const isOld = contact.isLost && age > 5_000;
   if (status) {

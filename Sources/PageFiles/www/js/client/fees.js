@@ -1,5 +1,7 @@
 // Transaction fees and storage costs.
 
+import { withoutStreamTransfers } from './streams.js';
+
 /** @typedef {bigint | number | string} Integer */
 /** @typedef {{numerator: Integer, denominator: Integer}} GasPrice */
 /** @typedef {{type: string, from?: string, to?: string, amount?: string}} ChainEvent */
@@ -40,7 +42,7 @@ export function splitStorageCosts(events, { sender, actions }, { depositAccount,
     ['stopChange', 'setAuthority', 'createAccount'].includes(type),
   );
   const costs = { deposit: 0n, fee: 0n, events: /** @type {ChainEvent[]} */ ([]) };
-  for (const event of events) {
+  for (const event of withoutStreamTransfers(events)) {
     const { type, from, to, amount = 0 } = event;
     const isPayment = type === 'transferred' && from === sender;
     if (isPayment && to === depositAccount) costs.deposit += BigInt(amount);

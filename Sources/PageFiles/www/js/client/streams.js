@@ -35,3 +35,18 @@ export function milestonesOf({ managed, claimed, createdMs }) {
     return { label, amount, paid, unpaid: BigInt(amount) - paid, fromMs: createdMs + after };
   });
 }
+
+/**
+ * A payment from a stream emits two events, which would read as two payments.
+ * @type {<T extends Fields>(events: T[]) => T[]}
+ */
+export const withoutStreamTransfers = (events) =>
+  events.filter(({ type, to, amount }, at) => {
+    const next = events[at + 1];
+    return !(
+      type === 'transferred' &&
+      next?.type === 'streamPaid' &&
+      next.recipient === to &&
+      next.amount === amount
+    );
+  });

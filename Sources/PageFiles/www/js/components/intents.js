@@ -42,7 +42,7 @@ const words = {
   executeProposal: 'Retries the execution of {proposal}',
   signPetition: 'Petitions to {kind} {proposal}',
   claimStream: 'Claims the vested amount of {stream}',
-  payFromStream: 'Pays {amount} from {stream} to {to}{paidBefore}',
+  payFromStream: 'Pays {amount} to {to} from {stream}{paidBefore}',
   closeStream: 'Closes {stream} and returns its unspent funds to the treasury',
   delegateFromStream: 'Stakes {amount} from vesting {stream} with {validator}',
   createInvitation: (each) => [['Invites', [

@@ -156,7 +156,7 @@ function standing(proposal) {
 
 export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
   html`<div><h3>${titled(proposal, '')}</h3>
-    ${soft(effects(proposal)[0])}${small(proposal.actions.length > 1
+    ${soft(effects(proposal)[0])}${small(effects(proposal).length > 1
     && `This is the first of ${proposal.actions.length} actions.`)}</div>${standing(proposal)}`);
 
 function amounts(from, to, asset, all) {

@@ -6,6 +6,7 @@ import { addressBytes } from '../client/address.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
 import { chain, short } from '../client/session.js';
+import { withoutStreamTransfers } from '../client/streams.js';
 import { html } from './dom.js';
 import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
   userText, who } from './parts.js';
@@ -267,6 +268,10 @@ const decisions = {
 export function effects({ actions, isReceipt }) {
   if (isReceipt) return ['The chain no longer stores this proposal’s text or actions.'];
   if (!actions.length) return ['This is a poll. It has no on-chain effect.'];
+  // A long payment list is split over several actions, but voters decide on its total.
+  if (actions.every(({ type }) => type === 'spend')) {
+    return [spendText({ payments: actions.flatMap(({ payments }) => payments) })];
+  }
   return actions.map((action) => {
     const words = decisions[action.type]
       ?? 'Unsupported action: {type}. Review it with the CLI.';
@@ -351,7 +356,8 @@ function sentenceFor({ type, from, to }) {
 export const eventText = (event) =>
   (sentences[event.type] ? fill(sentenceFor(event), event) : byField(event));
 
-export function happened({ code, actions, events, sender }) {
+export function happened({ code, actions, events: all, sender }) {
+  const events = withoutStreamTransfers(all ?? []);
   if (code !== 'ok') return html`<p>${who(sender)} sent a transaction that failed
     <span class="small soft">${actions.join(', ')}, ${code}</span></p>`;
   if (!events.length) return soft(actions.join(', '));

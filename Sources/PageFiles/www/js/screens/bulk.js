@@ -185,10 +185,7 @@ function controls(page) {
       ({ stage }, at) => stage === 'unsigned' || (stage === 'signed' && !run.batches[at].isShared),
     )
   ) {
-    return (
-      statuses.some(({ stage }) => stage === 'signed') &&
-      note('care', 'clock', 'Open each transaction below, and share it with the other signers.')
-    );
+    return null;
   }
   const needsLinks = isInviting(run) && !state.isSaved && !run.batches.some(isStarted);
   const label = plans.some(({ isWhole }) => !isWhole) ? 'Sign and share' : 'Sign and send';
@@ -201,8 +198,8 @@ function controls(page) {
   ];
 }
 
-/** @type {(batch: Batch, status: BatchStatus, number: number) => unknown} */
-function batchStatus({ file, isShared, paidBy }, { stage, outcome }, number) {
+/** @type {(batch: Batch, status: BatchStatus) => unknown} */
+function batchStatus({ isShared, paidBy }, { stage, outcome }) {
   if (outcome) return outcomeNotice(outcome);
   if (stage === 'paid')
     return paragraph([
@@ -212,8 +209,22 @@ function batchStatus({ file, isShared, paidBy }, { stage, outcome }, number) {
     ]);
   if (stage === 'unsigned') return soft('Not signed yet.');
   if (!isShared) return soft('Signed, but not confirmed. Sending it again cannot pay twice.');
-  return paragraph(
-    link(`sign?file=${toBase64(utf8(file))}`, `Open transaction ${number}`, 'button plain slim'),
+  return soft('Waiting for the other signers.');
+}
+
+/** @param {Data} data */
+function sharedFiles({ run, statuses }) {
+  const links = run.batches.flatMap(({ file, isShared }, at) =>
+    isShared && statuses[at].stage === 'signed'
+      ? link(`sign?file=${toBase64(utf8(file))}`, `Open transaction ${at + 1}`, 'button plain slim')
+      : [],
+  );
+  return (
+    links.length > 0 &&
+    note('care', 'clock', [
+      paragraph('Open each transaction, and share it with the other signers.'),
+      paragraph(links, 'row'),
+    ])
   );
 }
 
@@ -264,14 +275,15 @@ export function view(page) {
         ['Signing account', inFull(run.sender)],
       ]),
       expires && linkDownload(page),
-      html`<div id="result" class="stack" tabindex="-1">${controls(page)}</div>`,
+      html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
+        ${controls(page)}</div>`,
     ),
     run.batches.map((batch, at) =>
       section(
         `batch${at}`,
         `Transaction ${at + 1} of ${statuses.length}`,
         [listed('voices small', batch.rows, rowView), allFields(wire.actions, actionsOf([batch]))],
-        batchStatus(batch, statuses[at], at + 1),
+        batchStatus(batch, statuses[at]),
       ),
     ),
   ];

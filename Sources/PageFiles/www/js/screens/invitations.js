@@ -163,7 +163,7 @@ function overview({ open, ended }) {
   return [
     table(
       [
-        ['Invitation', ({ id, key }) => [`#${id}\u00a0`, bdi(labels.get(key))]],
+        ['Invitation', ({ id, key }) => html`<span>#${id} ${bdi(labels.get(key))}</span>`],
         ['Amount', (each) => sure(each, chain.exact(each.amount)), 'n'],
         ['Status', status],
         [

@@ -69,7 +69,6 @@ function scheduleText({ schedule: { tranches, startMs, cliffMs, endMs }, asset }
     return tranches.map(({ timeMs, amount }) =>
       paragraph([amountOf(amount, asset), ' on ', time(timeMs)]),
     );
-  if (startMs === endMs) return ['All on ', time(startMs)];
   return [
     'Linear from ',
     time(startMs),

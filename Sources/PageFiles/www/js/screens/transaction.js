@@ -4,6 +4,7 @@ import { date } from '../client/format.js';
 import { get } from '../client/node.js';
 import { outcomeOfHash } from '../client/outcome.js';
 import { chain } from '../client/session.js';
+import { withoutStreamTransfers } from '../client/streams.js';
 import { html } from '../components/dom.js';
 import { outcomeNotice, states } from '../components/outcome.js';
 import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, trouble,
@@ -38,9 +39,10 @@ export function view({ id, data: transaction }) {
     ${error && trouble({ message: error, hint, code })}
     ${terms([
     height && ['Block', link(`blocks/${height}`, height)],
-    events.length && ['Events', paragraphs(events.map(eventText))],
+    events.length && ['Events', paragraphs(withoutStreamTransfers(events).map(eventText))],
     ['Fee', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
-    feePayer && ['Fee payer', who(feePayer)],
+    feePayer && ['Fee payer',
+      actions[0]?.type === 'acceptInvitation' ? 'The invitation' : who(feePayer)],
     expiresAtMs != null && ['Expiry', date(expiresAtMs)],
     rightsVersion != null && ['Rights version', String(rightsVersion)],
     memoText && ['Public note', userText(memoText)],
