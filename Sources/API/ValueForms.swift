@@ -92,6 +92,7 @@ extension Epoch: NumberForm {}
 extension ProposalID: NumberForm {}
 extension AssetID: NumberForm {}
 extension StreamID: NumberForm {}
+extension InvitationID: NumberForm {}
 extension EscrowID: NumberForm {}
 /// In milliseconds since 1970.
 extension Timestamp: NumberForm {}

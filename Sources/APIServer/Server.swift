@@ -195,6 +195,7 @@ struct Handlers: Sendable {
         addGovernanceRoutes(to: &table)
         addDocumentRoutes(to: &table)
         addHoldingRoutes(to: &table)
+        addCommunityRoutes(to: &table)
         addContractRoutes(to: &table)
         addRepresentationRoutes(to: &table)
         addGasRoute(to: &table)

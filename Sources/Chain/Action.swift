@@ -21,6 +21,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
     case token(TokenAction)
     case account(AccountAction)
     indirect case proposeWithDocuments(ProposalDraft, [Document])
+    indirect case community(CommunityAction)
     /// What only a proposal decides: it has a place on the wire, so that a refusal can name it.
     case misplaced(Decision)
 
@@ -56,6 +57,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case 13: self = .account(try reader.read())
         case Action.proposeWithDocumentsTag:
             self = .proposeWithDocuments(try reader.read(), try .read(from: &reader))
+        case 15: self = .community(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -79,6 +81,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .proposeWithDocuments(let draft, let documents):
             writer.write(Tag(Action.proposeWithDocumentsTag), draft)
             writer.writeList(documents)
+        case .community(let action): writer.write(Tag(15), action)
         case .misplaced(let decision): writer.write(decision)
         }
     }
@@ -108,6 +111,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .token(let action): action.name
         case .account(let action): action.name
         case .proposeWithDocuments: "proposeWithDocuments"
+        case .community(let action): action.name
         case .misplaced(let decision): decision.name
         }
     }
@@ -119,6 +123,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
             .claimStream, .representation, .executeProposal, .signPetition:
             .one
         case .contract, .token, .account: .two
+        case .community: .three
         case .submitProposal(let draft): draft.decisions.map(\.revision).max() ?? .one
         case .proposeWithDocuments(let draft, _):
             draft.decisions.map(\.revision).reduce(.two, max)

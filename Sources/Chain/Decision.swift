@@ -24,6 +24,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
     /// For so many milliseconds.
     case pauseContract(Address, duration: UInt64)
     case resumeContract(Address)
+    case community(CommunityDecision)
     /// What only an account asks for: it has a place on the wire, so that a refusal can name it.
     case misplaced(Action)
 
@@ -61,6 +62,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case 45: self = .contract(try reader.read())
         case 46: self = try reader.read(Self.pauseContract)
         case 47: self = .resumeContract(try reader.read())
+        case 48: self = .community(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -82,6 +84,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .contract(let action): writer.write(Tag(45), action)
         case .pauseContract(let contract, let duration): writer.write(Tag(46), contract, duration)
         case .resumeContract(let contract): writer.write(Tag(47), contract)
+        case .community(let decision): writer.write(Tag(48), decision)
         case .misplaced(let action): writer.write(action)
         }
     }
@@ -104,6 +107,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .contract(let action): action.name
         case .pauseContract: "pauseContract"
         case .resumeContract: "resumeContract"
+        case .community(let decision): decision.name
         case .misplaced(let action): action.name
         }
     }
@@ -118,6 +122,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .pause(let pause): pause.module.revision
         case .resume(let module): module.revision
         case .contract, .pauseContract, .resumeContract: .two
+        case .community: .three
         case .misplaced(let action): action.revision
         }
     }

@@ -10,6 +10,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
     case contract(ContractEvent)
     case token(TokenEvent)
     case account(AccountEvent)
+    indirect case community(CommunityEvent)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -23,6 +24,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case 48: self = .contract(try reader.read())
         case 49: self = .token(try reader.read())
         case 50: self = .account(try reader.read())
+        case 51: self = .community(try reader.read())
         case let tag:
             throw .unknownTag(type: "Event", tag: UInt64(tag))
         }
@@ -39,6 +41,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case .contract(let event): writer.write(Tag(48), event)
         case .token(let event): writer.write(Tag(49), event)
         case .account(let event): writer.write(Tag(50), event)
+        case .community(let event): writer.write(Tag(51), event)
         }
     }
 
@@ -52,6 +55,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case .contract(let event): event.accounts
         case .token(let event): event.accounts
         case .account(let event): event.accounts
+        case .community(let event): event.accounts
         }
     }
 }

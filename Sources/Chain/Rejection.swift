@@ -56,6 +56,7 @@ public indirect enum Rejection: Error, Hashable, Sendable {
     case stream(StreamRejection)
     case asset(AssetRejection)
     case upgrade(UpgradeRejection)
+    case community(CommunityRejection)
 
     // Contracts, and the tokens of users.
     case contract(ContractRejection)
@@ -146,6 +147,7 @@ extension Rejection {
         case .stream(let rejection): rejection.reason
         case .asset(let rejection): rejection.reason
         case .upgrade(let rejection): rejection.reason
+        case .community(let rejection): rejection.reason
         case .contract(let rejection): rejection.reason
         }
     }
@@ -171,6 +173,7 @@ extension Rejection {
         case .treasury(let reason): reason.mayBeCuredByWaiting
         case .stream(let reason): reason.mayBeCuredByWaiting
         case .asset(let reason): reason.mayBeCuredByWaiting
+        case .community(let reason): reason.mayBeCuredByWaiting
         case .upgrade(let reason): reason.mayBeCuredByWaiting
         }
     }

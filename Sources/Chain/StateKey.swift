@@ -53,8 +53,8 @@ public enum StateKey: Hashable, Sendable {
     case supply(AssetID)
     /// `Amount` of the native asset: the deposit for a balance of another one.
     case balanceDeposit(Address, AssetID)
-    /// `Amount` of the native asset: the deposit for an account's session keys (0) or
-    /// representatives (1).
+    /// `Amount` of the native asset: the deposit for an account's session keys (0),
+    /// representatives (1) or profile (2).
     case recordDeposit(Address, kind: UInt8)
 
     // Parameters.
@@ -112,6 +112,7 @@ public enum StateKey: Hashable, Sendable {
     case streams(StreamKey)
     case assets(AssetKey)
     case upgrades(UpgradeKey)
+    case community(CommunityKey)
 
     case contracts(ContractKey)
 
@@ -126,7 +127,7 @@ public enum StateKey: Hashable, Sendable {
             .staking
         case .lastProposal, .proposal, .proposalContent, .deposit, .ballot, .closing, .expiry,
             .execution, .waiting, .openCount, .proposalOfStatus, .depositsTotal, .proposals,
-            .representation, .pauses, .treasury, .streams, .assets, .upgrades:
+            .representation, .pauses, .treasury, .streams, .assets, .upgrades, .community:
             .governance
         case .contracts: .contracts
         }
@@ -167,6 +168,7 @@ public enum StateKey: Hashable, Sendable {
         case .streams(let key): key.write(into: &writer)
         case .assets(let key): key.write(into: &writer)
         case .upgrades(let key): key.write(into: &writer)
+        case .community(let key): key.write(into: &writer)
         case .contracts(let key): key.write(into: &writer)
         case .lastProposal: writer.kind(0)
         case .proposal(let id): writer.kind(1, id)

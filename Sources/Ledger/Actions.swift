@@ -24,7 +24,10 @@ enum Actions {
         case .claimDeposit(let proposal):
             try Governance.claim(proposal, context, in: &state)
         case .staking(let action):
+            let before = state.balance(of: context.sender)
             try Staking.perform(action, context, in: &state)
+            Vesting.repay(
+                from: context.sender, above: before, at: context.block.headerTime, in: &state)
         case .claimStream(let stream):
             try Streams.claim(stream, context, in: &state)
         case .representation(let action):
@@ -39,7 +42,27 @@ enum Actions {
             try Tokens.perform(action, context, in: &state)
         case .account(let action):
             try Custodies.perform(action, context, in: &state)
+        case .community(let action): try perform(action, context, in: &state)
         case .misplaced(let decision): throw .notAnAccountAction(decision.name)
+        }
+    }
+
+    private static func perform(
+        _ action: CommunityAction, _ context: ActionContext, in state: inout State
+    ) throws(Rejection) {
+        switch action {
+        case .payFromStream(let id, let recipient, let funds, let paid):
+            try ManagedStreams.pay(
+                funds, from: id, to: recipient, paidBefore: paid, context, in: &state)
+        case .closeStream(let id): try ManagedStreams.close(id, context, in: &state)
+        case .delegateFromStream(let id, let validator, let amount):
+            try Vesting.delegate(amount, from: id, to: validator, context, in: &state)
+        case .createInvitation(let key, let amount, let lifetime):
+            try Invitations.create(
+                key: key, amount: amount, lifetime: lifetime, context, in: &state)
+        case .cancelInvitation(let id): try Invitations.cancel(id, context, in: &state)
+        case .acceptInvitation(let id): try Invitations.accept(id, context, in: &state)
+        case .setProfile(let profile): try Profiles.set(profile, context, in: &state)
         }
     }
 }

@@ -53,6 +53,7 @@ struct Admission {
         let occupiedGas = GasSchedule.occupied(byteCount: byteCount, rules)
         try checkFee(transaction, leastGas: max(intrinsicGas, occupiedGas), rules: rules)
 
+        if let id = transaction.acceptedInvitation { _ = try Invitations.record(id, in: state) }
         let payer = transaction.feePayer ?? transaction.sender
         let balance = state.balance(of: payer)
         guard
@@ -84,7 +85,8 @@ struct Admission {
         let matured = Staking.matured(
             of: transaction.sender, at: time.lowered(by: ChainTime.stood(in: state)),
             unbonding: rules.parameters.unbonding, in: state)
-        return balance.advanced(by: matured.value) >= transaction.maxFee
+        let locked = Vesting.shortfall(of: transaction.sender, at: time, in: state)
+        return balance.advanced(by: matured.lowered(by: locked.value).value) >= transaction.maxFee
     }
 
     /// What needs no state.

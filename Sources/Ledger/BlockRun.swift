@@ -11,6 +11,8 @@ struct ActionContext {
     var place = ActionPlace()
     /// Whether the transaction has a `rightsVersion`.
     var isGuarded = false
+    /// The invitation whose key has signed the transaction.
+    var invitation: InvitationID?
 }
 
 /// Where an action stands among all of its sender's. The address of what it creates follows from
@@ -144,7 +146,11 @@ struct BlockRun {
             try state.debit(admission.payer, transaction.maxFee, having: balance)
         }
         state.checkpoint()
-        let before = state.balance(of: transaction.sender)
+        // An accepted invitation becomes the sender's balance, unused fee included.
+        let isInvited = transaction.acceptedInvitation != nil
+        var payer = isInvited ? transaction.sender : admission.payer
+        let before = state.balance(of: transaction.sender).advanced(
+            by: isInvited ? balance.value : 0)
         var gas = admission.intrinsicGas
         let status: ReceiptStatus
         var session = admission.session
@@ -152,9 +158,9 @@ struct BlockRun {
         do {
             try runActions(of: transaction, gas: &gas)
             gas = max(gas, admission.leastGas)
-            try checkRest(of: transaction, admission, before: before, gas: gas)
+            try checkRest(of: transaction, payer: payer, before: before, gas: gas)
             if let unspent = session {
-                let fee = fee(used: gas, of: transaction, admission, before: before)
+                let fee = fee(used: gas, of: transaction, payer: payer, before: before)
                 session = try Sessions.spending(
                     state.takeOutflow(), beside: fee, of: transaction, by: unspent,
                     at: context.headerTime)
@@ -165,12 +171,12 @@ struct BlockRun {
         } catch {
             state.revert()
             _ = state.takeOutflow()
-            failure = error
+            (failure, payer) = (error, admission.payer)
             gas = min(max(gas, admission.leastGas), transaction.gasLimit)
             status = .failed(StoredReason(error, context.revision))
         }
 
-        let fee = fee(used: gas, of: transaction, admission, before: before)
+        let fee = fee(used: gas, of: transaction, payer: payer, before: before)
         guard let unused = transaction.maxFee.subtracting(fee),
             let collected = collectedFees.adding(fee)
         else {
@@ -181,21 +187,22 @@ struct BlockRun {
         }
         let isRefunded = status != .ok && Mutant.isActive(.refundsFailures)
         let returned = isRefunded ? transaction.maxFee : unused
-        settle { state throws(Rejection) in try state.credit(admission.payer, returned) }
+        settle { state throws(Rejection) in try state.credit(payer, returned) }
         collectedFees = collected
         gasUsed += gas
+        var events = state.takeEvents()
+        if isInvited { events = events.map { Invitations.adding(unusedFee: unused, to: $0) } }
         let receipt = Receipt(
-            transactionID: signed.id, status: status, gasUsed: gas, fee: fee,
-            events: state.takeEvents())
+            transactionID: signed.id, status: status, gasUsed: gas, fee: fee, events: events)
         receipts.append(receipt)
         return receipt
     }
 
     private func checkRest(
-        of transaction: Transaction, _ admission: Admission, before: Amount, gas: UInt64
+        of transaction: Transaction, payer: Address, before: Amount, gas: UInt64
     ) throws(Rejection) {
         let fee = Fees.fee(used: gas, of: transaction)
-        let isPayer = admission.payer == transaction.sender
+        let isPayer = payer == transaction.sender
         let unused = isPayer ? transaction.maxFee.subtracting(fee) ?? .zero : .zero
         try BalanceDeposits.checkRest(
             of: transaction.sender, before: before, unused: unused, rules, in: state)
@@ -203,10 +210,10 @@ struct BlockRun {
 
     /// What the payer is charged; all of the maximum fee if the rest is too little for a balance.
     private func fee(
-        used gas: UInt64, of transaction: Transaction, _ admission: Admission, before: Amount
+        used gas: UInt64, of transaction: Transaction, payer: Address, before: Amount
     ) -> Amount {
         let fee = Fees.fee(used: gas, of: transaction)
-        guard admission.payer == transaction.sender,
+        guard payer == transaction.sender,
             let unused = transaction.maxFee.subtracting(fee),
             BalanceDeposits.keepsRefund(
                 unused, of: transaction.sender, before: before, rules, in: state)
@@ -244,7 +251,7 @@ struct BlockRun {
         var action = ActionContext(
             sender: transaction.sender, block: context, rules: rules,
             place: ActionPlace(lane: transaction.lane, sequence: transaction.sequence),
-            isGuarded: transaction.rightsVersion != nil)
+            isGuarded: transaction.rightsVersion != nil, invitation: transaction.acceptedInvitation)
         for value in transaction.actions {
             let before = state.spentGas
             var failure: Rejection?

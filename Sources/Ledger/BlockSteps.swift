@@ -15,6 +15,9 @@ enum BlockSteps {
         Upgrades.take(context, in: &state)
         Staking.releaseEscrows(context, rules: rules, in: &state)
         Governance.beginBlock(&state, block: context, rules: rules)
+        guard rules.revision.hasCommunityFeatures else { return }
+        ManagedStreams.expire(at: context, in: &state)
+        Invitations.expire(at: context, in: &state)
     }
 
     static func end(

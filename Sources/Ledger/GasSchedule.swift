@@ -77,7 +77,18 @@ public enum GasSchedule {
         // Their record may be written once more when it is due.
         case .account(.setAuthority), .account(.recover), .account(.create): 40_000
         case .account(.stop), .account(.grant), .account(.revoke): 5_000
+        case .community(let action): cost(of: action)
         case .misplaced(let decision): decision.rules.gas
+        }
+    }
+
+    /// From `benchmark --only community`. Creating an invitation also pays for its expiry.
+    private static func cost(of action: CommunityAction) -> UInt64 {
+        switch action {
+        case .payFromStream, .closeStream, .cancelInvitation, .acceptInvitation: 20_000
+        case .createInvitation: 40_000
+        case .delegateFromStream: 60_000
+        case .setProfile: 10_000
         }
     }
 

@@ -57,6 +57,10 @@ private enum GenesisState {
         }
         Epochs.writeGenesis(genesis, validators: validators, into: &state)
         try writeStake(genesis, into: &state)
+        try Vesting.writeGenesis(genesis, into: &state)
+        if !genesis.community.isEmpty {
+            Profiles.store(genesis.community, of: ModuleAccounts.treasury, in: &state)
+        }
         if genesis.revision > .one {
             state.write(.upgrades(.version), ProtocolVersion(at: genesis.revision))
             let block = BlockContext(

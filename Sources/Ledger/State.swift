@@ -304,6 +304,12 @@ public struct State {
         outflow = (account, [])
     }
 
+    mutating func withoutCountingOutflow(_ body: (inout State) -> Void) {
+        let counted = outflow
+        body(&self)
+        outflow = counted
+    }
+
     mutating func takeOutflow() -> [AssetBalance] {
         defer { outflow = nil }
         return outflow?.sums ?? []

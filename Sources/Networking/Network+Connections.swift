@@ -133,7 +133,7 @@ extension Network {
                 complain(Self.explain(fault), about: attempt, level: .warning)
             } else {
                 logger.info(
-                    "Connection refused: \(Self.explain(fault)).",
+                    "Rejected an inbound connection: \(Self.explain(fault)).",
                     metadata: ["remote": "\(Self.describe(remote))"])
             }
         case .frameLength, .frameForged, .fragmentMalformed, .messageOversized, .reassemblyFull,

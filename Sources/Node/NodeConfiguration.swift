@@ -249,9 +249,7 @@ extension NodeConfiguration {
             }
             knownVersions = versions
         case NodeConfiguration.readyKey:
-            guard let isReady = Bool(text) else {
-                return "\(key): expected true or false, not \(text)"
-            }
+            guard let isReady = Bool(text) else { return "\(key): \(text) is not true or false" }
             signalsReadiness = isReady
         case NodeConfiguration.clockKey:
             let range = -NodeConfiguration.clockOffsetMax...NodeConfiguration.clockOffsetMax

@@ -54,7 +54,11 @@ public final class AcceptPause: ChannelInboundHandler {
         if let lastNotice, now - lastNotice < Self.noticeInterval { return }
         lastNotice = now
         logger.warning(
-            "Cannot accept connections: too many open files. Raise `LimitNOFILE` or `ulimit -n`.",
+            [EMFILE, ENFILE].contains(error.errnoCode)
+                ? """
+                Cannot accept connections: too many open files. Raise `LimitNOFILE` or `ulimit -n`.
+                """
+                : "Cannot accept connections: the system is out of memory.",
             metadata: [
                 "port": "\(listener.localAddress?.port ?? 0)", "reason": "\(error)",
             ])

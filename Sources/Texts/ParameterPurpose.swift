@@ -43,14 +43,14 @@ extension GeneralParameter {
         case .blockGasLimit: "The gas limit per block."
         case .priceFloor: "The minimum gas price, in base units."
         case .minSelfBond:
-            "What an operator must stake to make its node a validator; from protocol "
+            "The minimum validator self-bond; from protocol "
                 + "version 3, a vote can raise it to 1 % of the supply at most."
         case .minDelegation:
-            "The least stake that an account can have with a validator; from protocol "
+            "The minimum delegation per validator; from protocol "
                 + "version 3, a vote can raise it to 0.01 % of the supply at most."
         case .minValidators: "With fewer candidates than this, the validator set stays unchanged."
         case .maxValidators:
-            "How many validators there can be at once; from protocol version 3, "
+            "The maximum size of the validator set; from protocol version 3, "
                 + "lowering it takes the constitution track."
         case .unbonding: "The unbonding period, during which stake is locked and slashable."
         case .warmUp: "How long stake must be bonded before a vote opens to count in it."

@@ -35,7 +35,7 @@ extension Sentences {
             Too many transactions are being checked.
             - Send it again in a moment.
         tx.expired
-            The transaction was valid until height {validUntil} and is in no block.
+            The transaction was valid until height {validUntil} and was not included in a block.
             - It was not executed; create a new transaction.
         tx.wrong_signers
             The keys of {changed} changed while the transaction was pending, so it was dropped.

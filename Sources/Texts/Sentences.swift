@@ -15,7 +15,7 @@ public enum Sentences {
 
     /// Each code of `Rejection.reason`, and of the steps of proposals, has an entry. Those for
     /// steps are half sentences, since they follow a status.
-    public static let ofLedger = SentenceTable(ofAccounts + ofTheRest)
+    public static let ofLedger = SentenceTable(ofAccounts + ofCommunity + ofTheRest)
 
     private static let ofTheRest = """
         tx.oversized
@@ -355,7 +355,7 @@ public enum Sentences {
         gov.no_power
             The account {account} has no voting power: it had no stake at height {snapshot}, and
             nobody delegates votes to it.
-            - Stake bonded after the snapshot votes on later proposals.
+            - Stake bonded after the snapshot only counts for later proposals.
         gov.too_many_representatives
             {count} representatives are named; at most 4 are allowed.
             - Name fewer representatives.
@@ -370,7 +370,7 @@ public enum Sentences {
             - Give it at least one basis point, or leave it out.
         gov.representative_weights
             The weights of the representatives sum to {sum}; at most 10000 are allowed.
-            - Lower the weights until they sum to 10000 or less.
+            - Lower the weights until they sum to at most 10000 basis points (100 %).
         gov.escrow_short
             The escrow would hold {balance} for deposits of {needed}.
             - Report this: it should not happen.

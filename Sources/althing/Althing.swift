@@ -20,7 +20,9 @@ import Terminal
                     StakeCommand.self, GovernanceCommand.self, StreamCommand.self,
                     TransactionCommand.self, ContactsCommand.self, ProfileCommand.self,
                 ]),
-            CommandGroup(name: "Founder", subcommands: [GenesisCommands.self, AssetCommand.self]),
+            CommandGroup(
+                name: "Founder",
+                subcommands: [GenesisCommands.self, InviteCommand.self, AssetCommand.self]),
             CommandGroup(
                 name: "Operator",
                 subcommands: [

@@ -6,7 +6,32 @@ enum ActionSamples {
     static let all =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
         + [.submitProposal(draft)] + ofVersionTwo + ofRights.map { .account($0) }
-        + ofVersionThree.map { .misplaced($0) }
+        + ofVersionThree.map { .misplaced($0) } + ofCommunity
+
+    private static let about = PublicProfile(
+        name: "Docs", statement: "Hi", link: "https://b.example")
+    private static let gold = AssetBalance(asset: AssetID(1), amount: Amount(5))
+    private static let ofCommunity: [Action] = [
+        .community(.payFromStream(StreamID(2), to: bob, gold, paidBefore: nil)),
+        .community(.payFromStream(StreamID(2), to: bob, gold, paidBefore: Amount(3))),
+        .community(.closeStream(StreamID(2))),
+        .community(.delegateFromStream(StreamID(2), validator: bob, amount: Amount(5))),
+        .community(.createInvitation(key: FakeChain.bob.key, amount: Amount(5), lifetime: 9)),
+        .community(.cancelInvitation(InvitationID(3))),
+        .community(.acceptInvitation(InvitationID(3))),
+        .community(.setProfile(about)), .community(.setProfile(PublicProfile())),
+        .misplaced(.community(.budget(manager: bob, gold, over: 7, lifetime: 9))),
+        .misplaced(
+            .community(
+                .grant(
+                    recipient: bob, reviewer: FakeChain.alice.address,
+                    [Milestone("design", gold), Milestone("launch", gold, after: 4)],
+                    lifetime: 9))),
+        .misplaced(
+            .community(
+                .vesting(VestingPlan(recipient: bob, amount: Amount(5), cliff: 2, over: 9)))),
+        .misplaced(.community(.describe(about))),
+    ]
 
     private static let ofVersionThree: [Decision] = [
         .stream(

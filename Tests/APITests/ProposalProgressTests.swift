@@ -143,7 +143,7 @@ struct ProposalProgressTests {
 struct KindRoutesTests {
     private static let to = FakeChain.alice.address
 
-    private static let kinds = GovernanceKinds.all + GovernanceKinds.contracts
+    private static let kinds = KindJSON.all
     private static let terms = CallTerms(
         payments: [AssetBalance(amount: Amount(1))], depositMax: .zero)
     private static let samples: [Decision] = [
@@ -173,6 +173,13 @@ struct KindRoutesTests {
         .contract(.call(to, code: nil, method: "go", terms)), .contract(.setKeeper(to, to)),
         .contract(.migrate(to, code: .zero, arguments: [], depositMax: .zero)),
         .pauseContract(to, duration: 1), .resumeContract(to),
+        .community(.budget(manager: to, AssetBalance(amount: Amount(1)), over: 1, lifetime: 2)),
+        .community(
+            .grant(
+                recipient: to, reviewer: to, [Milestone("a", AssetBalance(amount: Amount(1)))],
+                lifetime: 2)),
+        .community(.vesting(VestingPlan(recipient: to, amount: Amount(1), over: 1))),
+        .community(.describe(PublicProfile())),
     ]
 
     @Test func `the kinds have fields, bounds, groups and tracks`() async throws {

@@ -78,6 +78,8 @@ enum GoldenActionVectors {
                 "000000000900000000000000f401000000000000",
             ]
         ),
+        ("action.closeStream", ["0f010700000000000000"]),
+        ("action.describe", ["300301610000"]),
         (
             "action.pauseContract",
             [

@@ -13,10 +13,12 @@ enum GoldenActions {
 
     static let values =
         others + GoldenContractTests.actions + [
+            ("closeStream", Action.community(.closeStream(StreamID(7)))),
+            ("describe", Action.misplaced(.community(.describe(PublicProfile(name: "a"))))),
             (
                 "proposeWithDocuments",
                 .proposeWithDocuments(DocumentTests.draft, [DocumentTests.sample])
-            )
+            ),
         ]
 
     private static let others: [(name: String, action: Action)] = [

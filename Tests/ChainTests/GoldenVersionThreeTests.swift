@@ -47,6 +47,71 @@ import Testing
         try expect(upgrade, endsWith: "02 0900000000000000")
     }
 
+    @Test func `community actions, decisions, events and records`() throws {
+        let (who, key) = (account.bytes.hex, PublicKey(account.bytes))
+        let (one, two, three) = ("0100000000000000", "0200000000000000", "0300000000000000")
+        let funds = AssetBalance(asset: AssetID(2), amount: Amount(3))
+        let (stream, id, sum) = (StreamID(1), InvitationID(1), Amount(3))
+        let plan = VestingPlan(recipient: account, amount: Amount(1), cliff: 2, over: 3)
+        let parts = [Milestone("a", funds, after: 1)]
+        let actions: [(CommunityAction, [String])] = [
+            (
+                .payFromStream(stream, to: account, funds, paidBefore: sum),
+                [one, who, two, three, "01", three]
+            ),
+            (.closeStream(stream), [one]),
+            (.delegateFromStream(stream, validator: account, amount: sum), [one, who, three]),
+            (.createInvitation(key: key, amount: sum, lifetime: 2), [who, three, two]),
+            (.cancelInvitation(id), [one]), (.acceptInvitation(id), [one]),
+            (.setProfile(PublicProfile(name: "a", link: "b")), ["0161 00 0162"]),
+        ]
+        for (tag, (action, fields)) in actions.enumerated() {
+            try expect(Action.community(action), endsWith: "0f 0\(tag)" + fields.joined())
+        }
+        let decisions: [(CommunityDecision, [String])] = [
+            (.budget(manager: account, funds, over: 1, lifetime: 2), [who, two, three, one, two]),
+            (
+                .grant(recipient: account, reviewer: account, parts, lifetime: 2),
+                [who, who, "01 0161", two, three, one, two]
+            ),
+            (.vesting(plan), [who, one, two, three]), (.describe(PublicProfile()), ["000000"]),
+        ]
+        for (tag, (decision, fields)) in decisions.enumerated() {
+            try expect(Decision.community(decision), endsWith: "30 0\(tag)" + fields.joined())
+        }
+        let events: [(CommunityEvent, [String])] = [
+            (
+                .streamPaid(stream, manager: account, recipient: account, funds),
+                [one, who, who, two, three]
+            ),
+            (
+                .streamClosed(stream, manager: account, recipient: account, returned: funds),
+                [one, who, who, two, three]
+            ),
+            (.invitationCreated(id, funder: account, key: key, sum), [one, who, who, three]),
+            (
+                .invitationAccepted(id, funder: account, key: key, member: account, sum),
+                [one, who, who, who, three]
+            ),
+            (.invitationReturned(id, funder: account, key: key, sum), [one, who, who, three]),
+            (.profileChanged(account), [who]),
+        ]
+        for (tag, (event, fields)) in events.enumerated() {
+            try expect(Event.community(event), endsWith: "33 0\(tag)" + fields.joined())
+        }
+        try expect(
+            Invitation(funder: account, key: key, expiry: Timestamp(2)), endsWith: who + who + two)
+        try expect(GenesisVesting(plan, staked: Amount(1)), endsWith: three + one)
+        var record = StreamRecord(
+            plan: plan.stream, proposal: ProposalID(1), createdAt: Timestamp(2), total: sum)
+        let released = record.encoded().hex
+        record.terms = .vesting(advanced: sum)
+        try expect(record, endsWith: released + "01" + three)
+        record.terms = .managed(
+            StreamManagement(manager: account, expiry: Timestamp(2), milestones: []))
+        try expect(record, endsWith: "\(released) 00 \(who) \(two) 00")
+    }
+
     @Test func `the contract clock lists the pauses in force`() throws {
         var clock = ContractClock()
         clock.setPause(of: account, until: Timestamp(3), at: Timestamp(1))

@@ -11,8 +11,9 @@ import threading
 import time
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
-from cli import quiet, run
+from cli import address, quiet, run, value
 
 NODE = os.environ["ALTHING_NODE"]
 PORTS = itertools.count(int(os.environ["FIRST_PORT"]) + 150)
@@ -91,6 +92,46 @@ class ConnectionTests(unittest.TestCase):
         show = ("account", "show", "alice", "--witness")
         self.assertIn("has the same block", run(*show, self.serve(relay)).stderr)
         self.assertIn("proof.witness", run(*show, self.serve(lambda _: None), code=6).stderr)
+
+    def test_killed_bulk_payment_pays_each_row_once(self):
+        rows = [f"{address(number)},1\n" for number in range(200)]
+        Path("pay.csv").write_text("".join(rows))
+        pay = ("send", "--csv", "pay.csv", "--from", "ivan")
+
+        def tokens(account):
+            return round(int(value("account", "show", account)["balances"][0]["amount"]) / 10**6)
+
+        def kill_at_second_submission(is_delivered):
+            count, done = itertools.count(1), threading.Event()
+
+            def respond(request):
+                is_last = request.path.split("?")[0] == "/v1/txs" and next(count) == 2
+                if is_last:
+                    process.kill()
+                with contextlib.suppress(OSError):
+                    if is_delivered or not is_last:
+                        relay(request)
+                if is_last:
+                    done.set()
+
+            command = [os.environ["ALTHING"], *pay, "-q", "--node", self.serve(respond)]
+            with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+                self.assertTrue(done.wait(60))
+
+        before = tokens("ivan")
+        kill_at_second_submission(is_delivered=False)
+        self.assertEqual(before - tokens("ivan"), 64)
+        kill_at_second_submission(is_delivered=True)
+        self.assertEqual(before - tokens("ivan"), 192)
+        Path("pay.csv").write_text("".join(rows[1:]))
+        self.assertIn("a different list", run(*pay, code=6).stderr)
+        Path("pay.csv").write_text("".join(reversed(rows)))
+        self.assertIn("8 rows, total 8 ALT", run(*pay).stderr)
+        self.assertIn("bulk.already_paid", run(*pay, code=6).stderr)
+        Path("pay.csv").write_text("".join(rows) + "bob,1")
+        self.assertIn("a different list", run(*pay, code=6).stderr)
+        self.assertEqual(before - tokens("ivan"), 200)
+        self.assertEqual({tokens(address(number)) for number in range(7, 200, 32)}, {1})
 
     def test_password(self):
         def guard(request):

@@ -75,7 +75,7 @@ class WalletTests(unittest.TestCase):
         scenario = Path("vault/vault.scenario")
         scenario.write_text("alice deploys vault\nalice vault lock native 1h --pay 5alt\n")
         self.assertIn("updated", run("contract", "test", "vault", "--update", "-o", "table").stdout)
-        self.assertIn("alice -5alt", scenario.read_text())
+        self.assertIn("→ 1", scenario.read_text())
         sdk = Path("vault/SDK/SDK.swift")
         sdk.write_text(sdk.read_text().replace("guard condition else", "guard !condition else"))
         code = quiet("contract", "build", "vault")

@@ -42,11 +42,13 @@ struct AuditedChain {
 
     func transaction(_ actions: [Action], from sender: Address, lane: UInt16 = 0) -> Transaction {
         let next = head.height.advanced(by: 1)
+        var payer: Address?
+        if case .community(.acceptInvitation(let id)) = actions.first { payer = id.account }
         return Transaction(
             chainID: genesis.chainID, sender: sender,
             sequence: Queries.nextSequence(of: sender, lane: lane, at: next, over: state),
             lane: lane, validUntil: next.advanced(by: 20), maxFee: Amount(1_000_000),
-            gasLimit: 10_000_000, actions: actions)
+            gasLimit: 10_000_000, feePayer: payer, actions: actions)
     }
 
     /// Signs with the keys that currently control the sender and the fee payer.
@@ -54,6 +56,9 @@ struct AuditedChain {
         var sets = [transaction.sender, transaction.otherPayer].compactMap(\.self).map { account in
             Queries.rights(of: account, over: state)?.custody.signers
                 ?? SignerSet(Community.keys[Community.accounts.firstIndex(of: account) ?? 0])
+        }
+        if let id = transaction.acceptedInvitation, let view = Queries.invitation(id, over: state) {
+            sets[1] = SignerSet(view.invitation.key)
         }
         if let sessionKey { sets[0] = SignerSet(sessionKey) }
         let all = Community.keys.map(AccountKey.ed25519)
@@ -120,6 +125,12 @@ struct AuditedChain {
             // Matured stake is settled before the actions run, whatever their outcome.
             for event in receipt.events where !receipt.status.isOK {
                 if case .staking(.unbonded) = event { continue }
+                if case .transferred(let owner, let stream, _, _) = event,
+                    Queries.streams(of: owner, limit: 100, at: head.timestamp, over: state)
+                        .contains(where: { $0.id.account == stream && $0.record.advanced != nil })
+                {
+                    continue
+                }
                 if case .staking(.merged) = event { continue }
                 try require(false, "a failed transaction emitted \(event)")
             }

@@ -42,6 +42,11 @@ struct EventBooks {
         case .governance(.depositForfeited(_, let amount)):
             move(amount, from: escrow, to: ModuleAccounts.treasury)
         case .governance(.depositDestroyed(_, let amount)): move(amount, from: escrow, to: nil)
+        case .community(.invitationCreated(let id, let funder, _, let amount)):
+            move(amount, from: funder, to: id.account)
+        case .community(.invitationAccepted(let id, _, _, let account, let amount)),
+            .community(.invitationReturned(let id, let account, _, let amount)):
+            move(amount, from: id.account, to: account)
         case .staking(let event): book(event)
         default: break
         }

@@ -50,6 +50,13 @@ extension Generator {
         case .createAccount: (account(), .account(.create(custody())))
         case .grantSession: (account(), .account(.grant(session())))
         case .revokeSession: (account(), .account(.revoke(sessionKey)))
+        case .payFromStream: payFromStream()
+        case .closeStream: closeStream()
+        case .delegateFromStream: delegateFromStream(to: validator())
+        case .createInvitation: (account(), createInvitation())
+        case .cancelInvitation: cancelInvitation()
+        case .acceptInvitation: (account(), .community(.acceptInvitation(invitation().id)))
+        case .setProfile: (account(), .community(.setProfile(publicProfile())))
         case .misplaced: (account(), .misplaced(decision(.spend)))
         }
     }

@@ -44,6 +44,10 @@ extension Generator {
         case .setKeeper: .contract(.setKeeper(governedContract(), admin()))
         case .pauseContract: .pauseContract(contract().address, duration: duration())
         case .resumeContract: .resumeContract(contract { $0.pausedUntil != nil }.address)
+        case .budget: .community(budget())
+        case .grant: .community(grant())
+        case .vesting: .community(vesting())
+        case .describe: .community(.describe(publicProfile()))
         case .misplaced: .misplaced(action(.transfer).action)
         }
     }

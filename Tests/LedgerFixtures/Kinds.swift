@@ -10,6 +10,8 @@ enum ActionKind: CaseIterable {
     case storeCode, createContract, callContract, migrateContract, setKeeper
     case createToken, mintToken, burnToken, setMinter
     case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
+    case payFromStream, closeStream, delegateFromStream, createInvitation, cancelInvitation
+    case acceptInvitation, setProfile
     case misplaced
 
     init(_ action: Action) {
@@ -53,6 +55,13 @@ enum ActionKind: CaseIterable {
             case .account(.create): .createAccount
             case .account(.grant): .grantSession
             case .account(.revoke): .revokeSession
+            case .community(.payFromStream): .payFromStream
+            case .community(.closeStream): .closeStream
+            case .community(.delegateFromStream): .delegateFromStream
+            case .community(.createInvitation): .createInvitation
+            case .community(.cancelInvitation): .cancelInvitation
+            case .community(.acceptInvitation): .acceptInvitation
+            case .community(.setProfile): .setProfile
             case .misplaced: .misplaced
             }
     }
@@ -63,6 +72,7 @@ enum DecisionKind: CaseIterable {
     case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, pause, resume
     case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
     case storeCode, createContract, callContract, migrateContract, setKeeper
+    case budget, grant, vesting, describe
     case misplaced
 
     init(_ decision: Decision) {
@@ -82,6 +92,10 @@ enum DecisionKind: CaseIterable {
             case .cancelUpgrade: .cancelUpgrade
             case .pauseContract: .pauseContract
             case .resumeContract: .resumeContract
+            case .community(.budget): .budget
+            case .community(.grant): .grant
+            case .community(.vesting): .vesting
+            case .community(.describe): .describe
             case .contract(.store): .storeCode
             case .contract(.create): .createContract
             case .contract(.call): .callContract

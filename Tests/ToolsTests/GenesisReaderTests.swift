@@ -52,7 +52,7 @@ struct Mistake: Sendable, CustomTestStringConvertible {
         Mistake("chainId", .string("x"), "chainId: unknown field; did you mean `chainID`?"),
         Mistake(
             "chainID", .string("No"),
-            "chainID: expected use 3 to 32 characters from a-z, 0-9 and -, found `No`"),
+            "chainID: expected 3 to 32 characters from a-z, 0-9 and -, found `No`"),
         Mistake("kind", .string("prod"), "kind: expected main, test or dev, found `prod`"),
         Mistake("timeMs", .number(UInt64(1)), "timeMs: is 1, but `time` says 1795255200000"),
         Mistake(

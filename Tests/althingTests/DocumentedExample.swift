@@ -15,6 +15,7 @@ struct DocumentedExample: Hashable {
 
     private static let guides: [String] = [
         "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
+        "RunADAO",
         "RunANetwork", "Stake", "UseContracts",
     ].map { "Sources/althing/althing.docc/\($0).md" }
 

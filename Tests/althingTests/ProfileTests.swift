@@ -61,11 +61,13 @@ import Testing
         }
         #expect(
             hint("Port 7070 on 127.0.0.1 is in use by another process.")
-                == "choose another port: althing node config set api.listen 127.0.0.1:7074 --home '/a b'"
+                == "choose another port: "
+                + "althing node config set api.listen 127.0.0.1:7074 --home '/a b'"
         )
         #expect(
             hint("The peer port 26656 on 127.0.0.1 is in use by another process.")
-                == "choose another port: althing node config set p2p.listen 127.0.0.1:26664 --home '/a b'"
+                == "choose another port: "
+                + "althing node config set p2p.listen 127.0.0.1:26664 --home '/a b'"
         )
         #expect(hint("The disk is full.") == nil)
     }

@@ -64,9 +64,13 @@ import Testing
         let text = try #require(ScenarioLibrary.text("crashes"))
         let runs = [try await play(text, seed: 7), try await play(text, seed: 7)]
         #expect(runs[0] == runs[1])
-        let other = try await play(text, seed: 10)
+        // The scenario's timeouts make many seeds end at the same time.
+        var other = runs[0]
+        for seed in 8...40 as ClosedRange<UInt64> where other.time == runs[0].time {
+            other = try await play(text, seed: seed)
+            #expect(other.trace != runs[0].trace)
+        }
         #expect(other.time != runs[0].time)
-        #expect(other.trace != runs[0].trace)
     }
 
     @Test(arguments: [

@@ -26,7 +26,7 @@ struct Benchmark: AsyncParsableCommand {
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case core, state, stake, governance, contracts, gas, latency, throughput, restart, join
-        case growth
+        case growth, community
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -110,7 +110,8 @@ struct Benchmark: AsyncParsableCommand {
         if parts.contains(.contracts) {
             ContractFigures.measure(isQuick: quick, into: &report)
         }
-        let own: [Part] = [.core, .state, .stake, .governance, .contracts]
+        if parts.contains(.community) { CommunityFigures.measure(into: &report) }
+        let own: [Part] = [.core, .state, .stake, .governance, .contracts, .community]
         guard parts.contains(where: { !own.contains($0) }) else { return }
         let program = try program()
         let size = ClusterSize(validators: validators, idleAccounts: accounts)

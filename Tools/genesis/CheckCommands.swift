@@ -25,6 +25,9 @@ extension GenesisCommand {
             guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }
             Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
+            if !genesis.community.name.isEmpty {
+                Console.write("community   \(printable(genesis.community.name))")
+            }
             let rehearsal = genesis.parameters.isRehearsal ? ", mainnet rules" : ""
             Console.write("rules       version \(genesis.revision.name)\(rehearsal)")
             Console.write("starts      \(TimeText.print(genesis.time))")
@@ -45,8 +48,15 @@ extension GenesisCommand {
                 Console.write("supply      \(genesis.print(supply))")
                 for part in advice.supplyParts { Console.write("            \(part)") }
             }
+            let electorate = Electorate(genesis)
+            Console.write("voters      \(electorate.summary)")
+            if genesis.revision >= .two {
+                let room = genesis.print(genesis.stakeCapacity)
+                Console.write("capacity    the validators have room for \(room) more stake")
+            }
             for line in Self.firstVotes(of: genesis) { Console.write(line) }
             Console.write("turnout     \(advice.turnout)")
+            for line in electorate.trackTable { Console.write("            \(line)") }
             Console.write("hash        \(genesis.hash)")
             for warning in advice.warnings {
                 Console.note("warning: " + warning)
@@ -87,6 +97,7 @@ extension GenesisCommand {
                 .init("validators", .array(monikers.map { .string($0) })),
                 .init("toleratedFailures", advice.map { .number($0.toleratedFailures) } ?? .null),
                 .init("supply", supply.map { .string("\($0.value)") } ?? .null),
+                .init("electorate", old == nil ? Electorate(genesis).json : .null),
                 .init("hash", .string(genesis.hash.hex)),
                 .init("warnings", .array((advice?.warnings ?? []).map { .string($0) })),
             ])
@@ -150,6 +161,9 @@ extension GenesisCommand {
         @Flag(help: "Replace existing entries from the same operators.")
         var replace = false
 
+        @Option(help: "Give each operator that has no account this balance for fees, like 100alt.")
+        var balance: String?
+
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
@@ -187,7 +201,7 @@ extension GenesisCommand {
                     "genesis.no_entries", "\(folder) contains no .json file",
                     hint: rest, exit: .notFound)
             }
-            let changed = try genesis.adding(entries, replacing: replace)
+            let changed = try funding(genesis.adding(entries, replacing: replace))
             let count = entries.count == 1 ? "1 entry" : "\(entries.count) entries"
             try options.write(changed, "\(count); hash \(changed.hash)")
             // A validator that is missing is seen by its operator alone, so it is said to scripts
@@ -195,6 +209,17 @@ extension GenesisCommand {
             if let rest {
                 Console.note("\(rest) (only .json files are read)")
             }
+        }
+
+        private func funding(_ draft: Genesis) throws -> Genesis {
+            guard let balance else { return draft }
+            var genesis = draft
+            let funded = Set(draft.accounts.map(\.address))
+            genesis.credit(
+                draft.validators.map(\.operatorAddress).filter { !funded.contains($0) },
+                try draft.amount(balance, "--balance"))
+            try genesis.checkSizes()
+            return genesis.sorted
         }
 
         /// The files that are entries by their names, and those that are left out.

@@ -31,8 +31,10 @@ func differences(_ old: JSON?, _ new: JSON?, at path: String = "") -> [String] {
 /// Nil for other lists, and for those with duplicates.
 private func differences(byIdentity old: [JSON], _ new: [JSON], at path: String) -> [String]? {
     func identity(_ item: JSON) -> String {
-        ["address", "operatorKey", "delegator", "validator"].compactMap { item[$0]?.text }
-            .joined(separator: " ")
+        ["address", "operatorKey", "delegator", "validator", "recipient"].compactMap {
+            item[$0]?.text
+        }
+        .joined(separator: " ")
     }
     let (oldIDs, newIDs) = (old.map(identity), new.map(identity))
     let before = Dictionary(zip(oldIDs, old)) { $1 }

@@ -47,6 +47,9 @@ extension GenesisCommand {
             help: "The treasury's balance (default: 1000000 tokens on a dev chain, otherwise 0).")
         var treasury: String?
 
+        @Option(help: "NAME=VALUE, as for `genesis set`. Repeatable.")
+        var set: [String] = []
+
         @Flag(name: .shortAndLong, help: "Print nothing.")
         var quiet = false
 
@@ -102,6 +105,7 @@ extension GenesisCommand {
             if amount != .zero {
                 genesis.treasury = [AssetBalance(amount: amount)]
             }
+            for change in set { try genesis.set(change) }
             try GenesisFile.write(genesis, to: output)
             if !quiet {
                 Console.write(
@@ -208,7 +212,7 @@ extension GenesisCommand {
     struct RemoveAccount: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove-account",
-            abstract: "Remove an account from the draft.",
+            abstract: "Remove an account, its delegations and its vesting from the draft.",
             discussion: "Example:\n  althing genesis remove-account alice")
 
         @Argument(help: "The account's address, public key or name.")
@@ -221,6 +225,14 @@ extension GenesisCommand {
             let lock = EditLock(options.genesis)
             defer { lock?.release() }
             var genesis = try options.read()
+            // Holders of only vesting tokens have no entry among the accounts.
+            let owner = try? keystore.address(of: account, prefix: genesis.prefix).address
+            if let owner, genesis.vesting.contains(where: { $0.plan.recipient == owner }),
+                !genesis.accounts.contains(where: { $0.address == owner })
+            {
+                genesis.remove([owner])
+                return try options.write(genesis, "removed the vesting of \(account)")
+            }
             // A name of the draft may be that of a key on another machine.
             let index =
                 try genesis.accounts.firstIndex { $0.name == account }
@@ -233,7 +245,8 @@ extension GenesisCommand {
                     "genesis.no_account", "\(account) has no balance in \(options.genesis)",
                     exit: .notFound)
             }
-            let removed = genesis.accounts.remove(at: index)
+            let removed = genesis.accounts[index]
+            genesis.remove([removed.address])
             genesis.authorities.removeAll { $0.address == removed.address }
             try options.write(
                 genesis,
@@ -308,6 +321,11 @@ extension GenesisCommand {
                         .joined(separator: ", "), exit: .usage)
             }
             let removed = genesis.validators.remove(at: index)
+            if genesis.delegations.contains(where: { $0.validator == removed.operatorAddress }) {
+                Console.note(
+                    "warning: members have stake with it; repeat `genesis add-accounts` with "
+                        + "--replace to spread their stake again")
+            }
             try options.write(genesis, "removed the validator \(text.title(of: removed))")
         }
     }
@@ -322,7 +340,11 @@ extension GenesisCommand {
                   althing genesis set treasury=5000alt time=2026-12-01T12:00:00Z
                 """)
 
-        @Argument(help: "NAME=VALUE, where NAME is a parameter, time or treasury.")
+        @Argument(
+            help: """
+                NAME=VALUE, where NAME is a parameter, time, treasury, community.name, \
+                community.statement or community.link.
+                """)
         var changes: [String]
 
         @OptionGroup var options: GenesisOptions
@@ -360,9 +382,13 @@ extension Genesis {
         case "treasury":
             let amount = try amount(text, name)
             treasury = amount == .zero ? [] : [AssetBalance(amount: amount)]
+        case "community.name": try describe(\.name, as: text)
+        case "community.statement": try describe(\.statement, as: text)
+        case "community.link": try describe(\.link, as: text)
         default:
             guard let id = ParameterID(name: name) else {
-                let names = ParameterID.allCases.map(\.name) + ["time", "treasury"]
+                let names =
+                    ParameterID.allCases.map(\.name) + ["time", "treasury", "community.name"]
                 let near = nearest(to: name, in: names)
                 throw CommandError(
                     "parameter.unknown", "there is no parameter `\(name)`",
@@ -378,6 +404,14 @@ extension Genesis {
                     hint: ParameterHint.of(text, for: id, symbol: nativeAsset.symbol), exit: .usage)
             }
         }
+    }
+
+    private mutating func describe(_ field: WritableKeyPath<PublicProfile, String>, as text: String)
+        throws
+    {
+        try requireCommunityFeatures()
+        community[keyPath: field] = text
+        try community.check()
     }
 
     /// The draft with entries of operators, in the one order of a genesis; a founder who adds the

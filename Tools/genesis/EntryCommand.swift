@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Cryptography
+import Foundation
 import KeyTool
 import Terminal
 import Texts
@@ -24,6 +25,9 @@ extension GenesisCommand {
 
         @Option(help: "The name of the operator's key.")
         var `operator`: String
+
+        @Flag(help: "Create the operator's key, and print its recovery phrase. Needs --output.")
+        var newKey = false
 
         @Option(
             help: "The keystore directory with the operator key (default: the default profile).")
@@ -57,6 +61,13 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
         @OptionGroup var password: PasswordOptions
 
+        func validate() throws {
+            // The recovery phrase must not end up in a redirected entry.
+            guard !newKey || output != nil else {
+                throw ValidationError("--new-key needs --output")
+            }
+        }
+
         func run() throws {
             let genesis = try options.read()
             let bond = try genesis.amount(selfBond, "--self-bond")
@@ -67,9 +78,18 @@ extension GenesisCommand {
             let consensusKey = try node.readKey(.consensus)
             let networkKey = try node.readKey(.network).publicKey
             let keystore = try Keystore.open(home: keys)
+            if newKey, try keystore.names().contains(`operator`) {
+                throw CommandError(
+                    "keys.exists", "the key \(`operator`) already exists",
+                    hint: "to use it, omit --new-key", exit: .refused)
+            }
+            let operatorKey =
+                try newKey
+                ? keystore.generate(`operator`, password: password)
+                : keystore.signingKey(named: `operator`, password: password)
             let entry = GenesisEntry(
                 chainID: genesis.chainID,
-                operatorKey: try keystore.signingKey(named: `operator`, password: password),
+                operatorKey: operatorKey,
                 consensusKey: consensusKey, networkKey: networkKey, endpoint: endpoint,
                 moniker: moniker, website: website, contact: contact, commission: commission,
                 selfBond: bond)
@@ -81,7 +101,14 @@ extension GenesisCommand {
             }
             let text = entry.json.pretty + "\n"
             if let output {
+                let directory = URL(fileURLWithPath: output).deletingLastPathComponent()
+                try? FileManager.default.createDirectory(
+                    at: directory, withIntermediateDirectories: true)
                 try GenesisFile.write(text, to: output)
+                guard newKey else { return }
+                let address = entry.operatorAddress.text(prefix: genesis.prefix)
+                Console.note("\noperator \(address), with its key in \(keystore.folder)")
+                Console.note("send \(output) to the coordinator; it contains no secrets")
             } else {
                 Console.write(entry.json.pretty)
             }

@@ -37,6 +37,7 @@ struct GenesisAdvice {
         let treasury = sum(genesis.treasury.map(\.amount))
         let parts = [
             (accounts, "in accounts"), (treasury, "in the treasury"),
+            (sum(genesis.vesting.map(\.unstaked)), "in vesting streams and not staked"),
             (Amount(staked), "staked, in addition to account balances"),
         ]
         return parts.filter { $0.0 > .zero }.map { "\(genesis.print($0.0)) \($0.1)" }
@@ -64,7 +65,25 @@ struct GenesisAdvice {
     }
 
     /// One line each.
-    var warnings: [String] { accountWarnings + endpointWarnings + powerWarnings + feeWarnings }
+    var warnings: [String] {
+        accountWarnings + endpointWarnings + powerWarnings + feeWarnings
+            + Electorate(genesis).warnings
+    }
+
+    /// A base deposit that fits the supply, if the present one is too high.
+    func depositHint(for path: String) -> String? {
+        let multiple = Track.allCases.map { genesis.parameters.row($0).deposit }.max() ?? 1
+        guard let supply = genesis.supply, supply > .zero else { return nil }
+        let limit = supply.value / 1_000 / max(multiple, 1)
+        guard genesis.parameters.depositBase.value > limit else { return nil }
+        // A power of ten that leaves a margin, because vetoed deposits shrink the supply.
+        var base: UInt64 = 1
+        while base * 10 < limit { base *= 10 }
+        let change =
+            "gov.depositBase=" + genesis.print(Amount(base)).lowercased().replacing(" ", with: "")
+        return "for a supply of \(genesis.print(supply)), use a smaller deposit: "
+            + Shell.command(["genesis", "set", change, "--genesis", path])
+    }
 
     private var feeWarnings: [String] {
         guard genesis.nativeAsset.decimals < 4, genesis.revision >= .two else { return [] }

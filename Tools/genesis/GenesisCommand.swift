@@ -10,7 +10,8 @@ public struct GenesisCommand: ParsableCommand {
         commandName: "genesis",
         abstract: "Create, validate and compare genesis files.",
         subcommands: [
-            NewGenesis.self, AddAccount.self, RemoveAccount.self, Entry.self, AddValidator.self,
+            NewGenesis.self, AddAccount.self, AddAccounts.self, AddVesting.self, RemoveAccount.self,
+            Entry.self, AddValidator.self,
             RemoveValidator.self, SetValue.self, PublishKeys.self,
             Check.self, Hash.self, Diff.self, Collect.self,
         ])
@@ -75,7 +76,9 @@ public enum GenesisFile {
         let genesis = try read(path)
         let problems = genesis.check()
         guard problems.isEmpty else {
-            throw invalid(path, problems, ProblemText(genesis).line)
+            throw invalid(
+                path, problems, hint: GenesisAdvice(genesis).depositHint(for: path),
+                ProblemText(genesis).line)
         }
         return genesis
     }

@@ -51,10 +51,10 @@ extension StrictReader {
             required: [
                 "chainID", "kind", "time", "timeMs", "prefix", "nativeAsset", "parameters",
                 "accounts", "treasury", "validators", "delegations",
-            ], optional: ["protocolVersion", "rules", "continues"])
+            ], optional: ["protocolVersion", "rules", "continues", "vesting", "community"])
         let chainID = string(
             fields["chainID"], at: "chainID",
-            expected: "use 3 to 32 characters from a-z, 0-9 and -", parse: ChainID.init)
+            expected: "3 to 32 characters from a-z, 0-9 and -", parse: ChainID.init)
         let revision = revision(fields["protocolVersion"])
         let kind = string(
             fields["kind"], at: "kind", expected: "main, test or dev",
@@ -79,6 +79,8 @@ extension StrictReader {
             of: fields["delegations"], at: "delegations", limit: Genesis.delegationsMax
         ).map { delegation($0.value, at: $0.path, prefix: prefix) }
         let continuation = fields["continues"].flatMap { self.continuation($0, prefix: prefix) }
+        let vesting = vesting(fields["vesting"], prefix: prefix)
+        let community = community(fields["community"])
         guard problems.isEmpty, let chainID, let revision, let time, let prefix, let asset,
             let parameters
         else { return nil }
@@ -87,6 +89,7 @@ extension StrictReader {
             parameters: parameters, accounts: accounts.compactMap(\.?.account), treasury: treasury,
             validators: validators.compactMap(\.self), delegations: delegations.compactMap(\.self))
         genesis.continuation = continuation
+        (genesis.vesting, genesis.community) = (vesting, community)
         genesis.authorities = accounts.compactMap(\.?.authority)
         return genesis
     }
@@ -198,7 +201,7 @@ extension StrictReader {
         return parameters
     }
 
-    private mutating func address(_ json: JSON?, at path: String, prefix: String?) -> Address? {
+    mutating func address(_ json: JSON?, at path: String, prefix: String?) -> Address? {
         guard let prefix else { return nil }
         return string(json, at: path, expected: "an address like \(prefix)1…") {
             // Keystores do not know the chain's prefix, and the address is the same.
@@ -206,7 +209,7 @@ extension StrictReader {
         }
     }
 
-    private mutating func amount(_ json: JSON?, at path: String) -> Amount? {
+    mutating func amount(_ json: JSON?, at path: String) -> Amount? {
         string(json, at: path, expected: "base units as a decimal string") { text in
             // One text for each number: no sign, no zeros in front.
             UInt64(text).flatMap { String($0) == text ? Amount($0) : nil }
@@ -314,7 +317,7 @@ extension StrictReader {
     }
 
     /// Empty if there is no such field; nil if a problem was reported.
-    private mutating func optionalText(
+    mutating func optionalText(
         _ json: JSON?, at path: String, bytesMax: Int
     ) -> String? {
         json == nil ? "" : text(json, at: path, bytesMax: bytesMax)

@@ -23,6 +23,8 @@ extension Genesis {
             "treasury": .array(treasury.map(\.json)),
             "validators": .array(validators.map(\.json)),
             "delegations": .array(delegations.map { $0.json(prefix: prefix) }),
+            "vesting": vesting.isEmpty ? nil : .array(vesting.map { $0.json(prefix: prefix) }),
+            "community": community.isEmpty ? nil : community.json,
             "continues": continuation?.json(prefix: prefix),
         ])
     }

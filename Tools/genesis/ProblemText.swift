@@ -23,7 +23,7 @@ struct ProblemText {
     }
 
     private static var place: Regex<(Substring, Substring, Substring)> {
-        /\b(accounts|validators|delegations)\[([0-9]+)\]/
+        /\b(accounts|validators|delegations|vesting)\[([0-9]+)\]/
     }
 
     private func named(_ text: String) -> String {
@@ -44,6 +44,9 @@ struct ProblemText {
             }
             return "delegation of \(delegation.delegator.text(prefix: genesis.prefix)) to "
                 + (validator.map(title) ?? delegation.validator.text(prefix: genesis.prefix))
+        case "vesting" where genesis.vesting.indices.contains(index):
+            return "vesting of "
+                + genesis.vesting[index].plan.recipient.text(prefix: genesis.prefix)
         default: return "\(list)[\(number)]"
         }
     }

@@ -53,7 +53,7 @@ struct NewKey: ParsableCommand {
         do {
             try output.deliver(view, id: view.address, fields: view.fields)
             if !output.quiet, output.format == .table {
-                try show(mnemonic)
+                try mnemonic.show()
             }
         } catch let error as CommandError {
             // Nobody has its words: what is sent to such a key is lost with the disk that has it.
@@ -64,20 +64,6 @@ struct NewKey: ParsableCommand {
                 hint: error.exit == .readerLeft
                     ? "do not close the output before the command finishes" : error.message,
                 exit: .storage)
-        }
-    }
-
-    private func show(_ mnemonic: Mnemonic) throws {
-        try Console.deliver("\nWrite down this recovery phrase and keep it secret:\n")
-        for row in 0..<6 {
-            let words = mnemonic.words[(4 * row)..<(4 * row + 4)].enumerated()
-            let cells = words.map { index, word in
-                let number = String(4 * row + index + 1)
-                let gap = String(repeating: " ", count: 2 - number.count)
-                return "\(gap)\(number) \(word)"
-                    .padding(toLength: 14, withPad: " ", startingAt: 0)
-            }
-            try Console.deliver(cells.joined())
         }
     }
 }

@@ -9,6 +9,7 @@ public indirect enum ActionJSON: Codable, Sendable {
     case stake(StakeActionJSON)
     case token(TokenActionJSON)
     case contract(ContractActionJSON)
+    case community(CommunityActionJSON)
     case decision(DecisionJSON)
     case unknown([String: AnyJSON])
 
@@ -16,6 +17,7 @@ public indirect enum ActionJSON: Codable, Sendable {
         AccountActionJSON.CodingKeys.names, StakeActionJSON.CodingKeys.names,
         TokenActionJSON.CodingKeys.names, ContractActionJSON.CodingKeys.names,
         DecisionJSON.CodingKeys.names, RightsActionJSON.CodingKeys.names,
+        CommunityActionJSON.CodingKeys.names,
     ]
 
     public init(from decoder: any Decoder) throws {
@@ -29,6 +31,7 @@ public indirect enum ActionJSON: Codable, Sendable {
             case 3: .contract(try ContractActionJSON(from: form))
             case 4: .decision(try DecisionJSON(from: form))
             case 5: .rights(try RightsActionJSON(from: form))
+            case 6: .community(try CommunityActionJSON(from: form))
             default: .unknown(try [String: AnyJSON](from: decoder))
             }
     }
@@ -41,6 +44,7 @@ public indirect enum ActionJSON: Codable, Sendable {
         case .stake(let action): try action.encode(to: form)
         case .token(let action): try action.encode(to: form)
         case .contract(let action): try action.encode(to: form)
+        case .community(let action): try action.encode(to: form)
         case .decision(let decision): try decision.encode(to: form)
         case .unknown(let fields): try fields.encode(to: encoder)
         }
@@ -83,6 +87,7 @@ public indirect enum ActionJSON: Codable, Sendable {
         case .staking(let action): self = .stake(StakeActionJSON(action, chain))
         case .contract(let action): self = .contract(ContractActionJSON(action, chain))
         case .token(let action): self = .token(TokenActionJSON(action, chain))
+        case .community(let action): self = .community(CommunityActionJSON(action, chain))
         case .misplaced(let decision): self.init(decision, chain)
         }
     }
@@ -97,6 +102,7 @@ extension Action {
         case .stake(let action): self = .staking(try action.value(chain))
         case .token(let action): self = .token(try action.value(chain))
         case .contract(let action): self = .contract(try action.value(chain))
+        case .community(let action): self = .community(try action.value(chain))
         case .decision(let decision): self = .misplaced(try decision.value(chain))
         case .unknown(let fields):
             throw IntentProblem("type", "unknown action `\(fields["type"]?.plain ?? "")`")
@@ -116,7 +122,8 @@ extension Decision {
         case .contract(let action): self = .contract(try action.value(chain))
         case .account(.submitProposal), .account(.proposeWithDocuments):
             throw IntentProblem("type", "a proposal cannot submit another proposal")
-        case .account, .rights, .stake, .token, .unknown: self = .misplaced(try Action(json, chain))
+        case .account, .rights, .stake, .token, .community, .unknown:
+            self = .misplaced(try Action(json, chain))
         }
     }
 }

@@ -53,6 +53,7 @@ public struct ActionSentences {
         case .stake(let action): sentence(action)
         case .token(let action): sentence(action)
         case .contract(let action): sentence(action)
+        case .community(let action): sentence(action)
         case .decision(let decision): sentence(decision)
         case .unknown: "Perform an action that this node does not recognize."
         }

@@ -26,10 +26,17 @@ public enum DecisionJSON: Codable, Sendable {
     case cancelQueued(proposal: ProposalID)
     case pauseContract(contract: AddressJSON, duration: Number)
     case resumeContract(contract: AddressJSON)
+    /// Here and in the next two cases, durations are milliseconds from execution.
+    case budget(manager: AddressJSON, asset: AssetID, amount: Amount, over: Number, expires: Number)
+    case grant(
+        recipient: AddressJSON, reviewer: AddressJSON, milestones: [MilestoneJSON], expires: Number)
+    case vesting(recipient: AddressJSON, amount: Amount, cliff: Number, over: Number)
+    case describe(name: String, statement: String, link: String)
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, upgrade
         case cancelUpgrade, pause, resume, cancelQueued, pauseContract, resumeContract
+        case budget, grant, vesting, describe
     }
 
     func value(_ chain: ChainDescription) throws(IntentProblem) -> Decision {
@@ -75,16 +82,35 @@ public enum DecisionJSON: Codable, Sendable {
             return .pauseContract(try chain.address(contract, "contract"), duration: duration.value)
         case .resumeContract(let contract):
             return .resumeContract(try chain.address(contract, "contract"))
+        case .budget(let manager, let asset, let amount, let over, let expires):
+            return .community(
+                .budget(
+                    manager: try chain.address(manager, "manager"),
+                    AssetBalance(asset: asset, amount: amount), over: over.value,
+                    lifetime: expires.value))
+        case .grant(let recipient, let reviewer, let milestones, let expires):
+            return .community(
+                .grant(
+                    recipient: try chain.address(recipient, "recipient"),
+                    reviewer: try chain.address(reviewer, "reviewer"), milestones.map(\.value),
+                    lifetime: expires.value))
+        case .vesting(let recipient, let amount, let cliff, let over):
+            let plan = VestingPlan(
+                recipient: try chain.address(recipient, "recipient"), amount: amount,
+                cliff: cliff.value, over: over.value)
+            return .community(.vesting(plan))
+        case .describe(let name, let text, let link):
+            return .community(.describe(PublicProfile(name: name, statement: text, link: link)))
         }
     }
 
     /// Whether the stake that votes on it must have been there for a while.
     public var concernsTreasury: Bool {
         switch self {
-        case .spend, .stream, .mint: true
+        case .spend, .stream, .mint, .budget, .grant, .vesting: true
         case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
         case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
-            .cancelQueued, .pauseContract, .resumeContract:
+            .cancelQueued, .pauseContract, .resumeContract, .describe:
             false
         }
     }
@@ -135,6 +161,7 @@ extension ActionJSON {
         case .pauseContract(let contract, let duration):
             json = .pauseContract(contract: chain.text(contract), duration: Number(duration))
         case .resumeContract(let contract): json = .resumeContract(contract: chain.text(contract))
+        case .community(let decision): json = DecisionJSON(decision, chain)
         case .contract(let action):
             self = .contract(ContractActionJSON(action, chain))
             return
@@ -157,7 +184,7 @@ extension ActionSentences {
             "Stream \(plan.total.map { amount($0, asset) } ?? "an invalid total") to "
                 + "\(account(recipient)), \(schedule(plan, of: asset))."
         case .recallStream(let stream):
-            "Recall stream \(stream): pay the vested amount and return the rest to the treasury."
+            "Recall stream \(stream): pay what is claimable and return the rest to the treasury."
         case .createAsset(let name, let symbol, let decimals, let authority, let supply):
             "Create the asset \(line(symbol)) (\(line(name)), \(decimals) decimals): "
                 + first(supply, symbol, decimals)
@@ -179,6 +206,20 @@ extension ActionSentences {
         case .pauseContract(let contract, let duration):
             "Pause the contract \(account(contract)) for \(DurationText.print(duration.value))."
         case .resumeContract(let contract): "Unpause the contract \(account(contract))."
+        case .budget(let manager, let asset, let sum, let over, let expires):
+            "Let \(account(manager)) spend a budget of \(amount(sum, asset)), available "
+                + (over.value == 0 ? "at once" : "gradually over \(period(over))")
+                + ". \(expiry(after: expires))"
+        case .grant(let recipient, let reviewer, let milestones, let expires):
+            "Grant \(account(recipient)) \(list(milestones)), as approved by "
+                + "\(account(reviewer)). \(expiry(after: expires))"
+        case .vesting(let recipient, let sum, let cliff, let over):
+            "Give \(account(recipient)) \(native(sum)), vesting over "
+                + period(over)
+                + (cliff.value == 0 ? "" : " with a cliff of \(period(cliff))")
+                + ". It cannot be recalled, and all of it can be staked and vote."
+        case .describe(let name, let statement, let link):
+            profile("the community's profile", name, statement, link)
         }
     }
 
@@ -284,7 +325,7 @@ extension ScheduleJSON {
 }
 
 extension StreamSchedule {
-    fileprivate init(_ json: ScheduleJSON) throws(IntentProblem) {
+    public init(_ json: ScheduleJSON) throws(IntentProblem) {
         switch json {
         case .linear(let amount, _, let start, _, let cliff, _, let end):
             self = .linear(amount: amount, start: start, cliff: cliff, end: end)

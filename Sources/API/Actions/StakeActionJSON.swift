@@ -130,7 +130,7 @@ extension ActionSentences {
             mode == StakeMode.paying
                 ? "Pay out rewards from \(account(validator))."
                 : "Restake rewards from \(account(validator)) automatically."
-        case .claimStake: "Claim all rewards."
+        case .claimStake: "Claim all rewards and unbonded stake."
         case .claimReturn(let escrow): "Claim refunded stake from escrow \(escrow)."
         }
     }

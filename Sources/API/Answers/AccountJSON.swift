@@ -89,6 +89,7 @@ public enum AuthorityJSON: Codable, Sendable {
         case .slashEscrow: "slashEscrow"
         case .feeCollector: "feeCollector"
         case nil where id == ContractRecord.moduleID: "contract"
+        case nil where id == InvitationID.moduleID: "invitation"
         case nil: id == StreamID.moduleID ? "stream" : String(id)
         }
     }

@@ -17,6 +17,7 @@ extension EventJSON {
         case .staking(let event): self = event.json(chain, dates)
         case .governance(let event): self = event.json(chain, dates)
         case .contract(let event): self = event.json(chain, dates)
+        case .community(let event): self = event.json(chain)
         case .token(let event): self = event.json(chain)
         case .account(let event): self = event.json(chain, dates)
         }
@@ -261,6 +262,31 @@ extension TokenEvent {
         case .minterChanged(let id, let minter):
             .minterChanged(asset: id, minter: Nullable(minter.map(text)))
         case .closed(let id): .tokenClosed(asset: id)
+        }
+    }
+}
+
+extension CommunityEvent {
+    fileprivate func json(_ chain: ChainDescription) -> EventJSON {
+        let text = chain.text(_:)
+        return switch self {
+        case .streamPaid(let id, let manager, let recipient, let funds):
+            .streamPaid(
+                stream: id, manager: text(manager), recipient: text(recipient), asset: funds.asset,
+                amount: funds.amount)
+        case .streamClosed(let id, let manager, let recipient, let funds):
+            .streamClosed(
+                stream: id, manager: text(manager), recipient: text(recipient), asset: funds.asset,
+                returned: funds.amount)
+        case .invitationCreated(let id, let funder, let key, let amount):
+            .invitationCreated(invitation: id, funder: text(funder), key: key, amount: amount)
+        case .invitationAccepted(let id, let funder, let key, let member, let amount):
+            .invitationAccepted(
+                invitation: id, funder: text(funder), key: key, member: text(member), amount: amount
+            )
+        case .invitationReturned(let id, let funder, let key, let amount):
+            .invitationReturned(invitation: id, funder: text(funder), key: key, amount: amount)
+        case .profileChanged(let account): .profileChanged(account: text(account))
         }
     }
 }

@@ -154,6 +154,21 @@ public indirect enum EventJSON: Codable, Sendable {
     case minterChanged(asset: AssetID, minter: Nullable<AddressJSON>)
     case tokenClosed(asset: AssetID)
 
+    case streamPaid(
+        stream: StreamID, manager: AddressJSON, recipient: AddressJSON, asset: AssetID,
+        amount: Amount)
+    case streamClosed(
+        stream: StreamID, manager: AddressJSON, recipient: AddressJSON, asset: AssetID,
+        returned: Amount)
+    case invitationCreated(
+        invitation: InvitationID, funder: AddressJSON, key: PublicKey, amount: Amount)
+    case invitationAccepted(
+        invitation: InvitationID, funder: AddressJSON, key: PublicKey, member: AddressJSON,
+        amount: Amount)
+    case invitationReturned(
+        invitation: InvitationID, funder: AddressJSON, key: PublicKey, amount: Amount)
+    case profileChanged(account: AddressJSON)
+
     case unknown([String: AnyJSON])
 
     enum CodingKeys: String, CodingKey, CaseIterable {
@@ -172,7 +187,8 @@ public indirect enum EventJSON: Codable, Sendable {
         case contractEmitted, contractMigrated, keeperChanged, contractPaused, contractResumed
         case tokenCreated, tokenMinted, tokenBurned, minterChanged, tokenClosed, authorityChanged
         case accountCreated, authorityPlanned, changeStopped, recoveryVoted, recoveryAgreed
-        case sessionGranted, sessionRevoked
+        case sessionGranted, sessionRevoked, streamPaid, streamClosed, invitationCreated
+        case invitationAccepted, invitationReturned, profileChanged
         case unknown = "*"
     }
 }

@@ -22,7 +22,8 @@ public struct KindJSON: Codable, Sendable {
     public let fields: [FieldJSON]
 
     /// Of the newest rules.
-    public static let all = GovernanceKinds.all + GovernanceKinds.contracts
+    public static let all =
+        GovernanceKinds.all + GovernanceKinds.contracts + GovernanceKinds.community
 
     init(
         _ kind: String, _ action: String, _ summary: String, _ group: TopicGroup, _ track: Track?,
@@ -137,7 +138,9 @@ public struct KindsJSON: Codable, Sendable {
     public let tracks: [Rules]
 
     public init(_ parameters: Parameters) {
-        items = GovernanceKinds.all + (parameters.revision >= .two ? GovernanceKinds.contracts : [])
+        items =
+            GovernanceKinds.all + (parameters.revision >= .two ? GovernanceKinds.contracts : [])
+            + (parameters.revision.hasCommunityFeatures ? GovernanceKinds.community : [])
         conditions = GovernanceKinds.conditions
         draft = Draft(
             titleCharactersMax: 140, bodyBytesMax: Number(ProposalDraft.bodyBytesMax),
@@ -155,7 +158,7 @@ public struct KindsJSON: Codable, Sendable {
 
 /// The table of kinds.
 enum GovernanceKinds {
-    private static let spendRule =
+    static let spendRule =
         "depends on the proposal's total spends, streams and mints per asset, as a share of the "
         + "treasury: spend-S up to 0.1 %, spend-M up to 1 %, spend-L up to 10 %, "
         + "constitution above"
@@ -377,6 +380,7 @@ enum GovernanceKinds {
         case .contract(.setKeeper): "set-keeper"
         case .pauseContract: "pause-contract"
         case .resumeContract: "resume-contract"
+        case .community(let decision): decision.name
         case .misplaced, .contract(.store): nil
         }
     }

@@ -83,6 +83,19 @@ public struct StreamJSON: Codable, Sendable {
     public let created: TimeJSON
     public let createdMs: Timestamp
     public let account: AddressJSON
+    /// Present for a budget or grant, whose `claimed` is what it has paid.
+    public private(set) var managed: ManagedStreamJSON?
+    public private(set) var vesting: VestingJSON?
+
+    public init(
+        _ view: StreamView, symbol: String, _ chain: ChainDescription, _ dates: DeadlineDates
+    ) {
+        self.init(view, symbol: symbol, chain)
+        managed = view.record.management.map {
+            ManagedStreamJSON($0, available: view.available, chain, dates)
+        }
+        vesting = view.record.advanced.map { VestingJSON(staked: $0, stakeable: view.available) }
+    }
 
     public init(_ view: StreamView, symbol: String, _ chain: ChainDescription) {
         let record = view.record

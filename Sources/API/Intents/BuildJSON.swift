@@ -28,7 +28,9 @@ public struct BuildJSON: Codable, Sendable {
     ) {
         unsigned = transaction.encoded().hex
         signBytes = Digest(transaction.signBytes(genesisHash: chain.genesisHash))
-        let payer = transaction.feePayer.map { ", paid by \(sentences.account(chain.text($0)))" }
+        let payer =
+            transaction.acceptedInvitation.map { ", paid by invitation \($0)" }
+            ?? transaction.feePayer.map { ", paid by \(sentences.account(chain.text($0)))" }
         let memo = String(decoding: transaction.memo, as: UTF8.self)
         text =
             transaction.actions.flatMap { sentences.lines(ActionJSON($0, chain)) }

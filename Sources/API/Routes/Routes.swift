@@ -138,10 +138,28 @@ public enum Routes {
         problems: [.assetNotFound])
     public static let streams = Route<Page<StreamJSON>>.ofState(
         "/v1/streams", "Treasury payment streams.",
-        [.text("recipient", "Filter by recipient.", format: "address")] + Parameter.page())
+        [.text("recipient", "Filter by recipient or manager.", format: "address")]
+            + Parameter.page())
     public static let paymentStream = Route<StreamJSON>.ofState(
         "/v1/streams/:id", "One payment stream.", [.number("id", "The numeric ID.")],
         problems: [.streamNotFound])
+
+    // MARK: Community
+
+    public static let community = Route<PublicProfileJSON>.ofState(
+        "/v1/community", "The community's name, statement and link.")
+    public static let profile = Route<PublicProfileJSON>.ofState(
+        "/v1/accounts/:address/profile", "An account's self-declared profile.", [.account])
+    public static let delegates = Route<Page<DelegateJSON>>.ofState(
+        "/v1/delegates", "Accounts with a profile or delegated votes; at most 20 per page.",
+        Parameter.page("address"))
+    public static let invitations = Route<Page<InvitationJSON>>.ofState(
+        "/v1/accounts/:address/invitations", "The open invitations that an account has funded.",
+        [.account] + Parameter.page("hash"))
+    public static let invitation = Route<InvitationJSON>.ofState(
+        "/v1/accounts/:address/invitations/:key", "One open invitation.",
+        [.account, .text("key", "The invitation's public key.", format: "hash")],
+        problems: [.invitationNotFound])
 
     // MARK: Contracts
 

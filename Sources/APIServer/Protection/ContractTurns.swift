@@ -53,7 +53,7 @@ extension Action {
         switch self {
         case .contract, .submitProposal, .proposeWithDocuments, .executeProposal: true
         case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
-            .claimStream, .representation, .signPetition, .token, .account, .misplaced:
+            .claimStream, .representation, .signPetition, .token, .account, .community, .misplaced:
             false
         }
     }

@@ -16,9 +16,9 @@ extension Handlers {
             guard let view = Queries.stream(id, at: now, over: state) else {
                 throw Problem(
                     .streamNotFound, "There is no stream \(id).",
-                    hint: "Fully paid and recalled streams only appear in events.")
+                    hint: "Streams that have ended only appear in events.")
             }
-            return json(view, over: state)
+            return json(view, await dates(), over: state)
         }
         table.answer(Routes.assets) { request, _ in try await assets(request) }
         table.answer(Routes.asset) { _, context in
@@ -56,13 +56,16 @@ extension Handlers {
             Queries.streams(
                 of: recipient, after: $0 ?? StreamID(0), limit: $1, at: now, over: state)
         }
-        return Page(items: found.map { json($0, over: state) }, next: next?.description)
+        let dates = await dates()
+        return Page(items: found.map { json($0, dates, over: state) }, next: next?.description)
     }
 
-    private func json(_ view: StreamView, over reader: some StateReader) -> StreamJSON {
+    private func json(_ view: StreamView, _ dates: DeadlineDates, over reader: some StateReader)
+        -> StreamJSON
+    {
         StreamJSON(
             view, symbol: Queries.asset(view.record.plan.asset, over: reader)?.symbol ?? "",
-            node.chain)
+            node.chain, dates)
     }
 
     private func assets(_ request: Request) async throws -> Page<AssetViewJSON> {

@@ -14,6 +14,7 @@ extension Handlers {
         let all =
             changes(passedOverBy: transaction, await dates(), over: state)
             + contracts(paidBy: transaction, over: state)
+            + accountsWithoutFees(in: transaction, over: state)
         return all.isEmpty ? nil : all
     }
 
@@ -34,6 +35,25 @@ extension Handlers {
         }
     }
 
+    /// Funds in a stream cannot pay the fee of the transaction that uses them.
+    private func accountsWithoutFees(in transaction: Transaction, over state: some StateReader)
+        -> [String]
+    {
+        var users: Set<Address> = []
+        let decisions = transaction.actions.compactMap(\.proposalDraft).flatMap(\.decisions)
+        for case .community(let decision) in decisions {
+            switch decision {
+            case .budget(let manager, _, _, _), .grant(_, let manager, _, _): users.insert(manager)
+            case .vesting(let plan): users.insert(plan.recipient)
+            case .describe: break
+            }
+        }
+        return users.sorted().filter { Queries.balance(of: $0, over: state) == .zero }.map {
+            "\($0.text(prefix: node.chain.addressPrefix)) has no tokens for fees. It will need "
+                + "a small balance or a fee payer to use the stream."
+        }
+    }
+
     /// Names each contract that a transaction, or what it proposes, would pay without a call.
     private func contracts(
         paidBy transaction: Transaction, over state: some StateReader
@@ -41,6 +61,9 @@ extension Handlers {
         var paid: Set<Address> = []
         for case .transfer(let recipient, _, _) in transaction.actions { paid.insert(recipient) }
         for case .token(.mint(_, _, let recipient)) in transaction.actions {
+            paid.insert(recipient)
+        }
+        for case .community(.payFromStream(_, let recipient, _, _)) in transaction.actions {
             paid.insert(recipient)
         }
         for draft in transaction.actions.compactMap(\.proposalDraft) {

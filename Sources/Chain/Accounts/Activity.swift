@@ -27,7 +27,8 @@ extension Event {
         case .staking(.rewardsClaimed), .staking(.rewarded): .rewards
         case .staking: .stake
         case .governance(.stream), .governance(.asset): .transfers
-        case .governance: .votes
+        case .governance, .community(.profileChanged): .votes
+        case .community: .transfers
         }
     }
 }
@@ -38,6 +39,7 @@ extension Action {
         switch self {
         case .transfer, .claimStream, .contract, .token: .transfers
         case .account: [.transfers, .keys]
+        case .community(let action): action.activity
         case .staking(.claim): .rewards
         case .staking: .stake
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,

@@ -148,7 +148,7 @@ extension Action {
         case .transfer: .pay
         case .staking(.delegate): .stake
         case .staking, .submitProposal, .proposeWithDocuments, .addDeposit, .cancelProposal,
-            .representation, .executeProposal, .contract, .token, .account, .misplaced:
+            .representation, .executeProposal, .contract, .token, .account, .community, .misplaced:
             nil
         }
     }

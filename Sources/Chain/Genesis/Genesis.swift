@@ -132,6 +132,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public var delegations: [GenesisDelegation]
     /// In the order of the accounts.
     public var authorities: [GenesisAuthority] = []
+    public var vesting: [GenesisVesting] = []
+    public var community = PublicProfile()
     /// Nil for a chain that begins with nothing but this file.
     public var continuation: Continuation?
 
@@ -177,7 +179,10 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
             return
         }
         authorities = try reader.readList(limit: accounts.count, minimumElementSize: 38)
-        guard !authorities.isEmpty else { throw .invalidValue(type: "Genesis.authorities") }
+        guard authorities.isEmpty || reader.remaining > 0 else { return }
+        vesting = try reader.readList(limit: GenesisVesting.countMax, minimumElementSize: 64)
+        community = try reader.read()
+        guard hasCommunitySection else { throw .invalidValue(type: "Genesis.community") }
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -188,10 +193,14 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         writer.writeList(treasury)
         writer.writeList(validators)
         writer.writeList(delegations)
-        if revision > .one || continuation != nil || !authorities.isEmpty {
+        if revision > .one || continuation != nil || !authorities.isEmpty || hasCommunitySection {
             writer.writeString(revision.name)
         }
-        if !authorities.isEmpty { writer.writeList(authorities) }
+        if !authorities.isEmpty || hasCommunitySection { writer.writeList(authorities) }
+        if hasCommunitySection {
+            writer.writeList(vesting)
+            writer.write(community)
+        }
         continuation?.encode(into: &writer)
     }
 
@@ -228,6 +237,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         amounts += treasury.map(\.amount)
         amounts += validators.map(\.selfBond)
         amounts += delegations.map(\.amount)
+        amounts += vesting.map(\.unstaked)
         guard let sum = amounts.sum, sum.value <= Limits.supplyMax else { return nil }
         return sum
     }
@@ -265,6 +275,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         var result = self
         result.accounts.sort { $0.address < $1.address }
         result.authorities.sort { $0.address < $1.address }
+        result.vesting.sort { $0.encoded().lexicographicallyPrecedes($1.encoded()) }
         result.validators.sort { $0.operatorAddress < $1.operatorAddress }
         result.delegations.sort {
             $0.delegator != $1.delegator

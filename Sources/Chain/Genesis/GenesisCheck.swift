@@ -19,6 +19,7 @@ extension Genesis {
         for (id, _) in parameters.all where id.revision > revision {
             problems.add("parameters.\(id.name)", "needs version \(id.revision.name)")
         }
+        problems += communityProblems()
         if let continuation { return problems + self.problems(of: continuation) }
         for problem in parameters.validate(supply: supply, revision, decimals: nativeAsset.decimals)
         {

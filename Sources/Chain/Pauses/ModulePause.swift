@@ -150,6 +150,7 @@ extension Action {
         case .claimStream: .streams
         case .contract: .contracts
         case .token: .assets
+        case .community(let action): action.pausableModule
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
             .executeProposal, .signPetition, .representation, .account, .proposeWithDocuments,
             .misplaced:

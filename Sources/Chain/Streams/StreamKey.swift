@@ -6,7 +6,7 @@ public enum StreamKey: Hashable, Sendable {
     case lastStream
     /// `StreamRecord`, until all of it is paid or it is recalled.
     case stream(StreamID)
-    /// `StreamID`: those that an account may claim from.
+    /// `StreamID`: those that an account receives or manages.
     case streamOfRecipient(Address, StreamID)
 
     func write(into writer: inout StateKeyWriter) {

@@ -196,11 +196,13 @@ public struct StreamPlan: CanonicalCodable, Hashable, Sendable {
 /// What the state keeps of a stream until all of it is paid or it is recalled.
 public struct StreamRecord: CanonicalCodable, Hashable, Sendable {
     public let plan: StreamPlan
-    /// The decision that made it.
+    /// The proposal that created it; 0 for the genesis.
     public let proposal: ProposalID
     public let createdAt: Timestamp
     public let total: Amount
     public var claimed: Amount
+    /// Nil for an ordinary stream, whose encoding ends before it.
+    public var terms: StreamTerms?
 
     public init(
         plan: StreamPlan, proposal: ProposalID, createdAt: Timestamp, total: Amount,
@@ -215,13 +217,15 @@ public struct StreamRecord: CanonicalCodable, Hashable, Sendable {
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (plan, proposal, createdAt, total, claimed) = try reader.read()
+        terms = reader.remaining > 0 ? try StreamTerms(from: &reader) : nil
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(plan, proposal, createdAt, total, claimed)
+        terms?.encode(into: &writer)
     }
 
-    /// What the recipient could claim at a time.
+    /// What is due at a time and has not been paid.
     public func claimable(at time: Timestamp) -> Amount {
         plan.schedule.due(at: time).subtracting(claimed) ?? .zero
     }

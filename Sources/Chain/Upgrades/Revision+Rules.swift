@@ -65,4 +65,7 @@ extension Revision {
 
     /// The `now` of contracts stops while any contract is paused.
     public var stopsContractClock: Bool { self >= .three }
+
+    /// Budgets, grants, vesting streams, invitations and profiles exist.
+    public var hasCommunityFeatures: Bool { self >= .three }
 }

@@ -6,7 +6,7 @@ import Cryptography
 /// Stake locks far more than these records cost, so it covers an account's own. A member who has
 /// staked everything, and whose fees a sponsor pays, can still delegate votes and add keys.
 enum RecordDeposits: UInt8 {
-    case sessions, representatives
+    case sessions, representatives, profile
 
     private static let perRecord: UInt64 = 2
     private static let perCustody: UInt64 = 8
@@ -23,6 +23,18 @@ enum RecordDeposits: UInt8 {
             price, of: .native, from: owner, to: BalanceDeposits.account, in: &state)
         let key = StateKey.recordDeposit(owner, kind: rawValue)
         state.write(key, price.advanced(by: state.read(key, as: Amount.self)?.value ?? 0))
+    }
+
+    /// Takes or refunds the difference, for a record that is priced by its size.
+    func set(to price: Amount, for owner: Address, in state: inout State) throws(Rejection) {
+        let key = StateKey.recordDeposit(owner, kind: rawValue)
+        let held: Amount = state.read(key) ?? .zero
+        guard price != held else { return }
+        let (from, to) =
+            price > held ? (owner, BalanceDeposits.account) : (BalanceDeposits.account, owner)
+        let difference = max(price, held).lowered(by: min(price, held).value)
+        try Transfers.transfer(difference, of: .native, from: from, to: to, in: &state)
+        state.write(key, price, removingIf: price == .zero)
     }
 
     /// Refunds the removed records' share of what was deposited, whatever the price is now.

@@ -78,6 +78,11 @@ enum Signers {
     ) -> [Party] {
         let first = (transaction.sender, sender?.authority)
         guard let payer = transaction.otherPayer else { return [first] }
+        if let id = transaction.acceptedInvitation,
+            let invitation = try? Invitations.record(id, in: state)
+        {
+            return [first, (payer, .key(invitation.key))]
+        }
         return [first, (payer, state.read(.account(payer), as: Account.self)?.authority)]
     }
 

@@ -107,6 +107,7 @@ extension Decision {
         case .pauseContract(let contract, let duration):
             ContractPause(contract: contract, duration: duration)
         case .resumeContract(let contract): ContractResumption(contract: contract)
+        case .community(let decision): decision.rules
         case .misplaced(let action): MisplacedAction(name: action.name)
         }
     }

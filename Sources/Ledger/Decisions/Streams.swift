@@ -6,15 +6,17 @@ import StateTree
 ///
 /// All of a stream's tokens move to an account of its own when it is created, so that nothing which
 /// happens to the treasury later touches them, and it counts in full for the row of spends. The
-/// recipient claims what is due; nothing is ever pushed, so that no block has work for streams. A
-/// stream that is empty has no record. Only `claim` and `recall` move what such an account has.
+/// recipient claims what is due, and a fully paid stream has no record. `ManagedStreams` and
+/// `Vesting` add the rules for streams with `StreamTerms`.
 public enum Streams {
     private static let account = Account(sequence: 0, authority: .module(StreamID.moduleID))
 
     // MARK: Checks
 
     /// The form of a stream, whatever the time.
-    static func checkForm(_ plan: StreamPlan, in state: State) throws(Rejection) {
+    static func checkForm(_ plan: StreamPlan, isManaged: Bool = false, in state: State)
+        throws(Rejection)
+    {
         try checkRecipient(plan.recipient, in: state)
         guard plan.asset == .native || state.contains(.asset(plan.asset)) else {
             throw .unknownAsset(plan.asset)
@@ -29,7 +31,7 @@ public enum Streams {
             guard (1...StreamSchedule.tranchesMax).contains(tranches.count) else {
                 throw .stream(.trancheCount(UInt64(tranches.count)))
             }
-            for (a, b) in zip(tranches, tranches.dropFirst()) where a.time >= b.time {
+            for (a, b) in zip(tranches, tranches.dropFirst()) where a.time >= b.time && !isManaged {
                 throw .stream(.trancheOrder)
             }
         }
@@ -70,29 +72,47 @@ public enum Streams {
 
     /// Takes all of a stream from the treasury.
     static func create(
-        _ plan: StreamPlan, of proposal: ProposalID, at block: BlockContext, in state: inout State
+        _ plan: StreamPlan, terms: StreamTerms? = nil, of proposal: ProposalID,
+        at block: BlockContext,
+        in state: inout State
     ) throws(Rejection) {
-        try checkForm(plan, in: state)
         guard let total = plan.schedule.total else {
             throw .stream(.streamOverflow)
         }
-        let last: StreamID = state.read(.streams(.lastStream)) ?? StreamID(0)
-        let id = last.advanced(by: 1)
+        let now = block.headerTime
+        var record = StreamRecord(
+            plan: plan.executed(at: now), proposal: proposal, createdAt: now, total: total)
+        record.terms = terms
         try Transfers.transfer(
-            total, of: plan.asset, from: ModuleAccounts.treasury, to: id.account, in: &state)
-        state.write(.streams(.lastStream), id)
-        state.write(.account(id.account), account)
-        state.write(
-            .streams(.stream(id)),
-            StreamRecord(
-                plan: plan, proposal: proposal, createdAt: block.headerTime, total: total))
-        state.write(.streams(.streamOfRecipient(plan.recipient, id)), id)
+            total, of: plan.asset, from: ModuleAccounts.treasury, to: nextID(in: state).account,
+            in: &state)
+        let id = insert(record, in: &state)
         state.emit(
             .governance(
                 .stream(
                     proposal,
                     .streamCreated(
                         id, recipient: plan.recipient, asset: plan.asset, amount: total))))
+    }
+
+    static func insert(_ record: StreamRecord, in state: inout State) -> StreamID {
+        let id = nextID(in: state)
+        state.write(.streams(.lastStream), id)
+        state.write(.account(id.account), account)
+        state.write(.streams(.stream(id)), record)
+        for key in indexKeys(id, record) { state.write(key, id) }
+        return id
+    }
+
+    private static func nextID(in state: State) -> StreamID {
+        (state.read(.streams(.lastStream)) ?? StreamID(0)).advanced(by: 1)
+    }
+
+    private static func indexKeys(_ id: StreamID, _ record: StreamRecord) -> [StateKey] {
+        let own = StateKey.streams(.streamOfRecipient(record.plan.recipient, id))
+        guard let terms = record.management else { return [own] }
+        return [own, .community(.streamExpiry(terms.expiry, id))]
+            + (terms.isGrant ? [.streams(.streamOfRecipient(terms.manager, id))] : [])
     }
 
     /// Pays the recipient what is due and was not paid; the last claim takes what there is.
@@ -103,20 +123,20 @@ public enum Streams {
         guard record.plan.recipient == context.sender else {
             throw .stream(.notStreamRecipient(id))
         }
+        guard record.management == nil else { throw .community(.notClaimable(id)) }
         let now = context.block.headerTime
-        let due = record.plan.schedule.due(at: now)
-        let isLast = due == record.total
-        // What somebody sent to the account by mistake goes with the last claim.
-        let amount =
-            isLast
-            ? state.balance(of: id.account, asset: record.plan.asset)
-            : record.claimable(at: now)
-        guard amount > .zero else {
+        let isLast = record.plan.schedule.due(at: now) == record.total
+        let balance = state.balance(of: id.account, asset: record.plan.asset)
+        // What somebody sent to the account by mistake goes with the last claim. The balance of a
+        // vesting stream lacks what is staked.
+        let amount = isLast ? balance : min(balance, record.claimable(at: now))
+        guard amount > .zero || isLast else {
+            if balance == .zero { throw .community(.allStaked(id)) }
             let next = record.plan.schedule.nextDue(after: now)
             throw .stream(.nothingDue(id, next: next))
         }
         try pay(amount, of: id, record.plan.asset, to: record.plan.recipient, in: &state)
-        record.claimed = due
+        record.claimed = record.claimed.advanced(by: amount.value)
         if isLast {
             remove(id, record, context.block.revision, in: &state)
         } else {
@@ -138,6 +158,8 @@ public enum Streams {
         // The recipient's last claim must not make the rest of an approved proposal fail.
         if block.revision.remembersEndedStreams, !state.contains(.streams(.stream(id))) { return }
         let record = try record(id, in: state)
+        guard record.advanced == nil else { throw .community(.irrevocable(id)) }
+        guard record.management == nil else { return ManagedStreams.end(id, at: block, in: &state) }
         let asset = record.plan.asset
         let due = record.claimable(at: block.headerTime)
         try pay(due, of: id, asset, to: record.plan.recipient, in: &state)
@@ -152,7 +174,7 @@ public enum Streams {
                         id, recipient: record.plan.recipient, paid: due, returned: rest))))
     }
 
-    private static func pay(
+    static func pay(
         _ amount: Amount, of id: StreamID, _ asset: AssetID, to account: Address,
         in state: inout State
     ) throws(Rejection) {
@@ -160,11 +182,13 @@ public enum Streams {
         try Transfers.transfer(amount, of: asset, from: id.account, to: account, in: &state)
     }
 
-    private static func remove(
+    static func remove(
         _ id: StreamID, _ record: StreamRecord, _ revision: Revision, in state: inout State
     ) {
         state.remove(.streams(.stream(id)))
-        state.remove(.streams(.streamOfRecipient(record.plan.recipient, id)))
+        for key in indexKeys(id, record) { state.remove(key) }
+        let advance = StateKey.community(.advance(record.plan.recipient))
+        if state.read(advance, as: StreamID.self) == id { state.remove(advance) }
         // The account record is what makes later transfers fail instead of losing their tokens.
         if !revision.remembersEndedStreams { state.remove(.account(id.account)) }
     }
@@ -201,8 +225,8 @@ extension StreamPlan: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        let plan = executed(at: context.block.headerTime)
-        try Streams.create(plan, of: context.proposal, at: context.block, in: &state)
+        try Streams.checkForm(self, in: state)
+        try Streams.create(self, of: context.proposal, at: context.block, in: &state)
     }
 }
 

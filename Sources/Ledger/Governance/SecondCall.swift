@@ -40,7 +40,7 @@ enum SecondCall {
         case .setParameter(let change):
             change.integer(of: .minSelfBond) ?? 0 > parameters.minSelfBond.value
         case .spend, .stream, .recallStream, .createAsset, .mint, .pause, .resume, .cancelQueued,
-            .upgrade, .cancelUpgrade, .pauseContract, .resumeContract, .misplaced:
+            .upgrade, .cancelUpgrade, .pauseContract, .resumeContract, .community, .misplaced:
             false
         }
     }

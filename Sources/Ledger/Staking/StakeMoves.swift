@@ -195,8 +195,10 @@ extension Staking {
     static func settle(_ account: Address, _ clock: StakeClock, in state: inout State) -> Bool {
         let summary = state.read(.staking(.account(account)), as: StakeAccount.self)
         guard let next = summary?.nextExit, clock.isFree(next, in: state) else { return false }
+        let before = state.balance(of: account)
         var left = settledPerTransactionMax
-        for range in [StateKeyRange.bucketPositions(of: account), .lotPositions(of: account)] {
+        let buckets = StateKeyRange.bucketPositions(of: account)
+        for range in [buckets, .lotPositions(of: account)] {
             for entry in state.entries(in: range, limit: left) {
                 guard let holding = StakeHolding(positionKey: entry.key),
                     let exit = holding.exit, clock.isFree(exit, in: state)
@@ -208,11 +210,14 @@ extension Staking {
                 case .place(.pool): preconditionFailure("a pool has no exit")
                 }
             }
+            // Before lots merge, so that the repayment is exactly what admission expected.
+            guard range == buckets else { break }
+            Vesting.repay(from: account, above: before, at: clock.block.headerTime, in: &state)
         }
         return true
     }
 
-    /// What `settle` would pay to an account at a time.
+    /// What `settle` would pay to an account at a time, before any repayment of vesting tokens.
     static func matured(of account: Address, at now: Timestamp, unbonding: UInt64, in state: State)
         -> Amount
     {

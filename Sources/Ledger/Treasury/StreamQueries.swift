@@ -8,6 +8,8 @@ public struct StreamView: Hashable, Sendable {
     public let record: StreamRecord
     /// What its recipient could claim now.
     public let claimable: Amount
+    /// What its manager could pay now, or what its recipient could stake from it.
+    public let available: Amount
 }
 
 extension Streams {
@@ -18,7 +20,9 @@ extension Streams {
             let record: StreamRecord = State.decode(entry.value)
             let balance = state.balance(of: id.account, asset: record.plan.asset)
             let owed = record.total.subtracting(record.claimed) ?? .zero
-            guard balance < owed || owed == .zero else { return nil }
+            guard balance.advanced(by: record.advanced?.value ?? 0) < owed || owed == .zero else {
+                return nil
+            }
             return .stream(id, balance: balance.value, owed: owed.value)
         }
     }
@@ -33,7 +37,16 @@ extension Queries {
     ) -> StreamView? {
         let state = State(over: reader)
         guard let record: StreamRecord = state.read(.streams(.stream(id))) else { return nil }
-        return StreamView(id: id, record: record, claimable: record.claimable(at: now))
+        let due = record.claimable(at: now)
+        switch record.terms {
+        case nil: return StreamView(id: id, record: record, claimable: due, available: .zero)
+        case .managed: return StreamView(id: id, record: record, claimable: .zero, available: due)
+        case .vesting:
+            let balance = state.balance(of: id.account)
+            return StreamView(
+                id: id, record: record, claimable: min(due, balance),
+                available: now < record.plan.schedule.end ? balance : .zero)
+        }
     }
 
     /// The streams that are not empty, by their numbers.

@@ -105,7 +105,8 @@ extension AccessParts {
                 "Validators with double-signing evidence in the latest block.",
                 .init(offenders.count)),
             .gauge(
-                "consensus_byzantine_validators_power", "Voting power that missed a recent block.",
+                "consensus_byzantine_validators_power",
+                "Voting power with double-signing evidence in the latest block.",
                 .init(validators.power(of: offenders))),
         ]
     }
@@ -162,7 +163,7 @@ extension AccessParts {
                 "consensus_view_voters", "Validators seen voting in the current view.",
                 .init(values.voters.count)),
             .gauge(
-                "consensus_view_voters_power", "Voting power that missed a recent block.",
+                "consensus_view_voters_power", "Voting power seen voting in the current view.",
                 .init(view.current.instance.validators.power(of: values.voters))),
             .gauge(
                 "consensus_rounds", "Skipped views before the latest block.",

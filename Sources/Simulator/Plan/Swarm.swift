@@ -61,6 +61,7 @@ public enum Swarm {
             accounts: random.within(2...16))
         plan.load.poolPermille = 300
         plan.load.rightsPermille = 200
+        plan.load.communityPermille = 200
     }
 
     private static func drawEpochs(of plan: inout WorldPlan, _ random: inout SeededRandom) {

@@ -40,6 +40,8 @@ public struct WorldPlan: Sendable {
         public var poolPermille: UInt64 = 0
         /// How many of them change keys or use session keys, where the rules have those.
         public var rightsPermille: UInt64 = 0
+        /// How many transactions concern invitations and profiles.
+        public var communityPermille: UInt64 = 0
 
         public init(
             perSecondThousandths: UInt64, invalidPermille: UInt64 = 0, accounts: Int = 12

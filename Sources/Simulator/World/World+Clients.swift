@@ -62,6 +62,10 @@ extension World {
                 (isAboutRights ? useRights(by: &content, at: node) : nil)
                 ?? signers(of: content, first: client.key, at: node)
         }
+        let share = plan.revision.hasCommunityFeatures ? plan.load.communityPermille : 0
+        if case .transfer = content.actions.first, share > 0, chances.clients.chance(share) {
+            keys += useCommunity(by: &content, at: node)
+        }
         guard isInvalid else { return cast.sign(content, with: keys) }
         switch chances.clients.below(7) {
         case 0: content.sequence = next + chances.clients.within(1...80)

@@ -12,7 +12,8 @@ struct AccountCommand: ParsableCommand {
         commandName: "account",
         abstract: "Inspect accounts; manage multisig, key rotation, guardians and session keys.",
         subcommands: [
-            Show.self, List.self, SetAuthority.self, SetGuardians.self, Create.self, Recover.self,
+            Show.self, List.self, Describe.self, SetAuthority.self, SetGuardians.self, Create.self,
+            Recover.self,
             Stop.self, Grant.self, Revoke.self,
         ])
 
@@ -43,6 +44,9 @@ struct AccountCommand: ParsableCommand {
                     "bonded    \(chain.text(account.bonded))",
                 ]
                 lines += chain.texts(account.balances).map { "balance   \($0)" }
+                if chain.revision.hasCommunityFeatures {
+                    lines += try await client.get(Routes.profile, address).value.value.lines
+                }
                 lines += text.rights(of: account.value)
             }
             options.output.show(account, id: address) { lines }

@@ -6,7 +6,7 @@ import Terminal
 struct SendCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "send",
-        abstract: "Send tokens to an account.",
+        abstract: "Send tokens to an account, or to a CSV list of accounts.",
         discussion: """
             Examples:
               althing send bob 12.5alt --from alice
@@ -15,18 +15,31 @@ struct SendCommand: AsyncParsableCommand {
             """)
 
     @Argument(help: "An address, or the name of a key.")
-    var to: String
+    var to = ""
 
     @Argument(
         help: """
             An amount with its asset, like 12.5alt, or all for your whole native balance minus the \
             fee.
             """)
-    var amount: String
+    var amount = ""
 
+    @OptionGroup var payments: PaymentListOptions
     @OptionGroup var options: WriteOptions
 
+    func validate() throws {
+        guard payments.csv == nil ? !amount.isEmpty : to.isEmpty else {
+            throw ValidationError("pass a recipient and an amount, or --csv FILE")
+        }
+    }
+
     func run() async throws {
+        if let file = payments.csv {
+            let builder = try await TransactionBuilder(options)
+            return try await PaymentList(file: file, payments.list, builder).send(
+                { .transfer(to: $0, asset: $1.asset, amount: $1.amount) },
+                available: builder.balance)
+        }
         guard amount.trimmingInvisible.lowercased() != "all" else {
             try await sendAll(TransactionBuilder(options))
             return

@@ -100,6 +100,7 @@ extension Devnet {
         rmdir(path + "/restored")
         // It knows a transaction that the chain has forgotten.
         unlink(path + "/last-transaction.json")
+        try? FileManager.default.removeItem(atPath: path + "/payments")
         try start()
         try noteChange()
     }

@@ -24,7 +24,7 @@ struct ActionText {
 
     func action(_ action: ActionJSON) -> String {
         switch action {
-        case .decision, .contract, .token, .rights: sentence(action)
+        case .decision, .contract, .token, .rights, .community: sentence(action)
         case .account, .stake, .unknown: fields(of: action)
         }
     }

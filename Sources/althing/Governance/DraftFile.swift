@@ -188,9 +188,11 @@ struct DraftReader {
             return account(fields, name, path).map { .text(desk.chain.text($0)) }
         case .integer: return number(fields, name, path).map { .number(Decimal($0)) }
         case .duration:
+            if !field.required, fields[name] == nil { return 0 }
             return value(fields, name, path) { text in
-                let time = try MomentText.duration(text, "the duration")
-                guard (1...most).contains(time) else {
+                let parse = most == StreamSchedule.spanMax ? PeriodText.parse : MomentText.duration
+                let time = try parse(text, "the duration")
+                guard ((field.required ? 1 : 0)...most).contains(time) else {
                     let days = most / Milliseconds.day
                     throw CommandError("duration", "`\(text)` is not within \(days) days")
                 }
@@ -254,7 +256,7 @@ struct DraftReader {
         (name: "recipient", text: "account: the recipient"),
         ("amount", "amount with unit: the total, which vests linearly"),
         ("over", "duration: from the start until fully vested"),
-        ("start", "time, may be left out: from when, like +1d; else from execution"),
+        ("start", "time, optional: the start, such as +1d; defaults to the execution time"),
         ("cliff", "duration, optional: the cliff, before which nothing can be claimed"),
         ("tranches", "list, instead of the four fields above: tranches that vest on fixed dates"),
         ("  time", "time: the vesting date"), ("  amount", "amount with unit"),

@@ -14,6 +14,7 @@ struct GovernanceCommand: ParsableCommand {
             ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
             Simulate.self, Kinds.self,
             QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
+            Delegates.self,
             Petition.self, Execute.self, Attach.self, Fetch.self,
         ])
 

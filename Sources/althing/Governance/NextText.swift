@@ -51,7 +51,7 @@ struct NextText {
         if let call = proposal.tally.secondCall, call.decisive {
             let delay = proposal.rules.delay.value
             return [
-                "as it stands it passes by the reduced test, and is executed "
+                "currently passing the reduced test; it would execute "
                     + "\(DurationText.print(delay.advanced(clampingBy: delay))) after the vote",
                 howToVote(proposal),
             ] + moved(proposal)
@@ -78,8 +78,8 @@ struct NextText {
 
     private func howToVote(_ proposal: ProposalJSON) -> String {
         voters == []
-            ? "a holder who had stake when it opened can vote; none of the keys here had"
-            : "to vote yes, or else no, abstain or veto: "
+            ? "none of your keys had voting power at this proposal's snapshot"
+            : "to vote (yes, no, abstain or veto): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }
 

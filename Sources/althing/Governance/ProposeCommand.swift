@@ -11,8 +11,10 @@ struct ProposeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "propose", abstract: "Submit a proposal after a dry run.",
         subcommands: [
-            Parameter.self, Spend.self, Stream.self, RecallStream.self, CreateAsset.self,
-            Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Pause.self,
+            Parameter.self, Spend.self, Budget.self, Grant.self, Vesting.self, Stream.self,
+            RecallStream.self, CreateAsset.self,
+            Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Describe.self,
+            Pause.self,
             Resume.self, CancelQueued.self, Deploy.self, Call.self, Migrate.self, SetKeeper.self,
             PauseContract.self, ResumeContract.self, Custom.self,
         ])
@@ -103,21 +105,49 @@ struct ProposeCommand: ParsableCommand {
                 """)
 
         @Argument(help: "One or more TO AMOUNT pairs.")
-        var payments: [String]
+        var payments: [String] = []
 
+        @OptionGroup var file: PaymentListOptions
         @OptionGroup var options: Options
 
         func validate() throws {
             guard payments.count % 2 == 0 else {
                 throw ValidationError("specify each payment as an account followed by an amount")
             }
-            guard payments.count / 2 <= TreasurySpend.paymentsMax else {
-                throw ValidationError("at most \(TreasurySpend.paymentsMax) payments")
+            guard payments.isEmpty == (file.csv != nil) else {
+                throw ValidationError("pass TO AMOUNT pairs, or --csv FILE")
             }
+        }
+
+        private func decisions(_ payments: [TreasuryPayment]) throws -> [Decision] {
+            let limit = TreasurySpend.paymentsMax * ProposalDraft.decisionsMax
+            guard payments.count <= limit else {
+                throw CommandError(
+                    "list.too_long", "a proposal holds at most \(limit) payments",
+                    hint: "propose a budget, and pay the list with `stream pay --csv`", exit: .usage
+                )
+            }
+            return payments.batches(of: TreasurySpend.paymentsMax)
+                .map { .spend(TreasurySpend(payments: $0)) }
+        }
+
+        private func propose(_ list: PaymentList, _ proposer: Proposer) async throws {
+            let spends = try decisions(
+                list.entries.map {
+                    TreasuryPayment(
+                        recipient: $0.account, asset: $0.funds.asset, amount: $0.funds.amount)
+                })
+            options.write.note(
+                list.book.listing(Array(zip(list.labels, list.entries.map(\.funds)))))
+            try await proposer.submit(spends, title: "Make \(list.entries.count) payments")
         }
 
         func run() async throws {
             let proposer = try await Proposer(options)
+            if let csv = file.csv {
+                return try await propose(
+                    PaymentList(file: csv, file.list, proposer.builder), proposer)
+            }
             let book = try await proposer.builder.assets(
                 in: stride(from: 1, to: payments.count, by: 2).map { payments[$0] })
             var list: [TreasuryPayment] = []
@@ -130,7 +160,7 @@ struct ProposeCommand: ParsableCommand {
                 facts.append("\(payments[index]) \(book.text(part.amount, of: part.asset))")
             }
             try await proposer.submit(
-                [.spend(TreasurySpend(payments: list))], title: TitleText.make("Pay", facts))
+                decisions(list), title: TitleText.make("Pay", facts))
         }
     }
 

@@ -170,7 +170,7 @@ enum PrintedDraft {
         else {
             throw CommandError(
                 "proposal.file",
-                "\(name) is a dry run that was edited, and edits to it cannot count",
+                "\(name) is edited dry-run output, which cannot be submitted",
                 hint: "repeat the dry run with the new values, or write a proposal file: "
                     + "`althing gov kinds` shows its fields", exit: .usage)
         }

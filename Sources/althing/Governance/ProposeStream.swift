@@ -8,7 +8,7 @@ extension ProposeCommand {
     struct Stream: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "stream",
-            abstract: "Pay from the treasury over time, as a vesting stream.",
+            abstract: "Pay from the treasury over time, until recalled.",
             discussion: """
                 The full amount is set aside at execution. The recipient claims it as it vests, \
                 and a later proposal can recall the unvested part. `now` and `+30d` count from the \
@@ -63,8 +63,8 @@ extension ProposeCommand {
             var lines = ["the treasury puts \(total) aside for \(to)"]
             if !clock.isRelative {
                 lines += [
-                    "the first can be claimed from \(WhenText.time(schedule.firstDue)), all of it "
-                        + "from \(WhenText.time(schedule.end))",
+                    "claims start at \(WhenText.time(schedule.firstDue)); fully vested "
+                        + "at \(WhenText.time(schedule.end))",
                     "these dates are fixed: whatever vests during the vote is claimable at once",
                 ]
             }
@@ -122,11 +122,14 @@ extension ProposeCommand {
             let stream = try await proposer.builder.client.get(Routes.paymentStream, id)
             let book = try await AssetBook(proposer.builder.chain)
                 .adding([stream.asset], proposer.builder.client)
+            guard stream.vesting == nil else {
+                throw CommandError("stream.irrevocable", "a vesting stream cannot be recalled")
+            }
             let rest = stream.unclaimed.lowered(by: stream.claimable.value)
             try await proposer.submit(
                 [.recallStream(StreamID(id))], title: "Recall stream \(id)",
                 effects: [
-                    "\(printable(stream.recipient)) receives the vested amount, currently "
+                    "\(printable(stream.recipient)) receives the claimable amount, currently "
                         + book.text(stream.claimable, of: stream.asset),
                     "the rest returns to the treasury, currently "
                         + book.text(rest, of: stream.asset),

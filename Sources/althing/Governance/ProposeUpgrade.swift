@@ -57,9 +57,9 @@ extension ProposeCommand {
                 [.upgrade(plan)],
                 title: "Upgrade to \(name)",
                 effects: [
-                    "the rules change at the first start of an epoch \(window) "
-                        + "at which 4/5 of the power are ready",
-                    "if it comes to none, the window is repeated twice, and then the upgrade is "
+                    "the upgrade activates at the first epoch start \(window) "
+                        + "at which 80 % of the voting power is ready",
+                    "otherwise the window repeats up to twice, and then the upgrade is "
                         + "dropped",
                     known
                         ? "this binary supports the version"
@@ -130,7 +130,7 @@ extension ProposeCommand {
             try await proposer.submit(
                 [.cancelUpgrade(scheduled.version)],
                 title: "Cancel the upgrade to \(scheduled.name)",
-                effects: ["the rules stay what they are, unless the upgrade is active by then"])
+                effects: ["the upgrade is cancelled, unless it has already activated"])
         }
     }
 }
@@ -144,7 +144,7 @@ extension UpgradeJSON {
         guard text == scheduled.name || text == scheduled.version.hex else {
             throw CommandError(
                 "upgrade.unknown", "no upgrade `\(text)` is scheduled",
-                hint: "the one that is scheduled is called `\(scheduled.name)`", exit: .notFound)
+                hint: "the scheduled upgrade is `\(scheduled.name)`", exit: .notFound)
         }
         return scheduled
     }

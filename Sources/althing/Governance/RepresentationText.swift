@@ -56,7 +56,7 @@ struct RepresentationText {
     }
 
     /// `yes`, or `yes 60 %, no 40 %`.
-    private static func answer(_ weights: WeightsJSON) -> String {
+    static func answer(_ weights: WeightsJSON) -> String {
         let parts = [
             ("yes", weights.yes), ("no", weights.no), ("abstain", weights.abstain),
             ("veto", weights.veto),

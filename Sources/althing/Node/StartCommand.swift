@@ -40,8 +40,11 @@ extension NodeCommand {
                 """)
         var lostState = false
 
+        @OptionGroup var launch: LaunchOptions
+
         func run() async throws {
             let home = NodeHome(Home.nodePath(home))
+            try launch.installGenesis(in: home)
             try await NodeRun(home: home, configuration: settings(of: home), lostState: lostState)
                 .run()
         }

@@ -35,6 +35,9 @@ struct StakeCommand: ParsableCommand {
         @Flag(help: "Also delegate all of your governance voting power to it, on every topic.")
         var withVote = false
 
+        @Option(help: "Stake from this vesting stream instead of your balance.")
+        var stream: UInt64?
+
         @OptionGroup var options: WriteOptions
 
         private func effectsOfVote(_ desk: StakeDesk) -> [String] {
@@ -56,15 +59,23 @@ struct StakeCommand: ParsableCommand {
             let target = try desk.book.find(validator).value
             let address = try desk.chain.address(target.operator)
             let votes = withVote ? TopicGroup.allCases : []
+            let delegation: Action =
+                stream.map {
+                    .community(
+                        .delegateFromStream(StreamID($0), validator: address, amount: amount))
+                }
+                ?? .staking(.delegate(validator: address, amount: amount))
             try await desk.send(
-                .delegate(validator: address, amount: amount),
-                and: votes.map {
-                    .representation(
-                        RepresentationAction(
-                            group: $0,
-                            representatives: [Representative(account: address, weight: 10_000)]))
-                },
+                [delegation]
+                    + votes.map {
+                        .representation(
+                            RepresentationAction(
+                                group: $0,
+                                representatives: [Representative(account: address, weight: 10_000)])
+                        )
+                    },
                 summary: "delegate \(desk.chain.text(amount)) to \(desk.book.title(target))"
+                    + (stream.map { " from vesting stream \($0)" } ?? "")
                     + (withVote ? ", and make it your representative" : ""),
                 effects: desk.effects(ofStakeTo: target)
                     + (withVote ? effectsOfVote(desk) : []))

@@ -220,7 +220,7 @@ extension StakeDesk {
             "commission   " + commission(target),
             "active       with \(printable(target.moniker)) from the election for epoch "
                 + "\(election.epoch), \(WhenText.print(election.expected))",
-            "slashable    until \(release) for offences by \(printable(source.moniker)) up to the "
+            "slashable    until \(release), for offences by \(printable(source.moniker)) up to the "
                 + "end of epoch \(exit.epoch.advanced(by: 1))",
             "until then   you can only redelegate it back to \(printable(source.moniker)) or "
                 + "undelegate it",
@@ -234,7 +234,7 @@ extension StakeDesk {
         for name in builder.senders {
             let address = try builder.address(of: name)
             let sums = try await builder.client.get(Routes.accountStake, address)
-            lines.append("rewards      \(chain.text(sums.claimable)) from \(name)")
+            lines.append("rewards      \(chain.text(sums.claimable)) for \(name)")
             for item in try await builder.client.list(
                 Routes.accountStake, address, limit: 10_000)
             where item.free?.wrappedValue?.isFree == true {
@@ -359,7 +359,9 @@ struct StakeReport {
             .voteExtended, .depositClaimed, .depositForfeited, .depositDestroyed, .powerTakenBack,
             .representativesSet, .dryRunChanged, .executionFailed, .petitionSigned, .voteReopened,
             .parameterChanged, .stakeReturned, .modulePaused, .moduleResumed, .pauseEnded,
-            .streamCreated, .streamClaimed, .streamRecalled, .assetCreated, .minted,
+            .streamCreated, .streamClaimed, .streamRecalled, .streamPaid, .streamClosed,
+            .invitationCreated, .invitationAccepted, .invitationReturned, .profileChanged,
+            .assetCreated, .minted,
             .upgradeScheduled, .upgradeActivated, .upgradePostponed, .upgradeDropped,
             .upgradeCancelled, .authorityChanged, .accountCreated, .authorityPlanned,
             .changeStopped, .recoveryVoted, .recoveryAgreed, .sessionGranted, .sessionRevoked,

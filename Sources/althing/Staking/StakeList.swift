@@ -34,12 +34,12 @@ extension StakeCommand {
                     "\(name): bonded \(chain.text(sums.bonded)), unbonding "
                         + "\(chain.text(sums.unbonding)), rewards "
                         + "\(chain.text(sums.claimable)), votes "
-                        + "\(chain.text(sums.votingPower)) (height \(sums.snapshot))")
+                        + "\(chain.text(sums.votingPower)) (as of height \(sums.snapshot))")
             }
             let names = try self.names(chain)
             options.output.show(
                 list: rows, id: { printable($0.answer.validator) },
-                header: ["account", "validator", "what", "value", "claimable", "until"]
+                header: ["account", "validator", "type", "value", "claimable", "until"]
             ) { row in
                 let holding = row.answer.value
                 return [
@@ -75,7 +75,7 @@ private enum StakeRow {
         let source = holding.origin?.wrappedValue?.validator
         let rest =
             (source.map { " from \(book.name($0))" } ?? "")
-            + ", exit \(holding.exitEpoch ?? .zero)"
+            + ", exit epoch \(holding.exitEpoch ?? .zero)"
         return switch holding.type {
         case "pool": holding.mode.map { printable($0) } ?? "-"
         case "bucket": "unbonding" + rest

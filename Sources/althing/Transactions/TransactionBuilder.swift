@@ -20,6 +20,12 @@ final class TransactionBuilder {
     /// The keys that sign, by name.
     let senders: [String]
     var planner: TransactionPlanner
+    /// Keys that are already decrypted, so that several transactions ask for a password once.
+    var openKeys: [AccountKey: OpenKeys.Key] = [:]
+    /// Whether the user has already seen the warnings and confirmed, as for a whole list.
+    var isReviewed = false
+    /// Called with each signed transaction before it leaves this process.
+    var willRelease: (Transaction) throws -> Void = { _ in }
     /// The node's answer about its chain, and when it was asked.
     private let answer: (chain: ChainJSON, time: Timestamp)
 
@@ -130,11 +136,7 @@ final class TransactionBuilder {
             }
         }
         guard !plans.isEmpty else { throw failures.error }
-        let known = try planner.last?.recipients?.map(chain.address)
-        var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
-        for warning in await lookAlikes.warnings(about: plans[0].transaction) {
-            Console.note("warning: " + warning)
-        }
+        let recipients = isReviewed ? nil : try await warn(about: plans)
         try await show(plans, summary: summary, effects: effects, details: details)
         options.note(failures.lines.map { "  skipped      \($0)" })
         guard !options.dryRun else {
@@ -150,7 +152,7 @@ final class TransactionBuilder {
             try failures.check()
             return []
         }
-        try confirm()
+        if !isReviewed { try confirm() }
         var sent: [Sent] = []
         for (index, plan) in plans.enumerated() {
             try await failures.collect(of: plan.sender, isUnderway: true) {
@@ -160,21 +162,31 @@ final class TransactionBuilder {
             }
         }
         let results = try await settle(
-            sent, &failures, excuse, paid: senders.count == 1 ? lookAlikes.recipients : nil)
+            sent, &failures, excuse, paid: senders.count == 1 ? recipients : nil)
         try failures.check()
         return results
     }
 
     // MARK: Show
 
-    private func show(
-        _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
-    ) async throws {
-        let warnings = plans.flatMap { $0.simulation.warnings ?? [] }.map(printable)
+    /// - Returns: the sender's earlier recipients, if they were looked up.
+    @discardableResult
+    func warn(about plans: [TransactionPlan]) async throws -> [Address]? {
+        let known = try planner.last?.recipients?.map(chain.address)
+        var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
+        let warnings =
+            await lookAlikes.warnings(about: plans[0].transaction)
+            + plans.flatMap { $0.simulation.warnings ?? [] }.map(printable)
         var told: Set<String> = []
         for warning in warnings where told.insert(warning).inserted {
             Console.note("warning: " + warning)
         }
+        return lookAlikes.recipients
+    }
+
+    private func show(
+        _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
+    ) async throws {
         options.note([summary] + effects.map { "  " + $0 })
         for plan in plans {
             let transaction = plan.transaction
@@ -184,7 +196,8 @@ final class TransactionBuilder {
                     + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
                     + "  sequence \(transaction.sequence)",
                 "  maximum fee  \(chain.text(transaction.maxFee))"
-                    + (transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
+                    + (transaction.acceptedInvitation.map { ", paid by invitation \($0)" }
+                        ?? transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
                         ?? ""),
             ])
             if plan.simulation.congestion != nil {
@@ -263,6 +276,7 @@ final class TransactionBuilder {
             try checkLimit(of: transaction)
             let shared = keys.sign(transaction)
             guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
+            try willRelease(transaction)
             announce(signed.id)
             let start = ContinuousClock.now
             do {
@@ -281,7 +295,7 @@ final class TransactionBuilder {
             {
                 try await Task.sleep(for: .milliseconds(Int64.random(in: 5...50)))
                 try await planner.moveOn(&plan)
-                Console.note("sequence \(transaction.sequence) is taken; once more with the next")
+                Console.note("sequence \(transaction.sequence) is taken; retrying with the next")
                 guard plan.transaction.maxFee > transaction.maxFee else { continue }
                 Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
                 try confirm()
@@ -332,6 +346,7 @@ final class TransactionBuilder {
         for plan in plans {
             try checkLimit(of: plan.transaction)
             let shared = try OpenKeys(for: plan, self).sign(plan.transaction)
+            try willRelease(plan.transaction)
             guard options.save == nil, let signed = shared.signed(plan.parties) else {
                 return try share(shared, of: plan, in: file)
             }

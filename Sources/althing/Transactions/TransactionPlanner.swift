@@ -64,6 +64,8 @@ struct TransactionPlanner {
     var rightsVersion: UInt64?
     /// A saved transaction whose sequence is to be used up.
     var cancelled: Transaction?
+    /// The invitation that pays the fee.
+    var invitation: InvitationJSON?
 
     /// What an account's next transaction has to follow.
     private struct Standing {
@@ -253,7 +255,11 @@ struct TransactionPlanner {
         standing.parties.sender = account.authority.signers
         standing.keys = try keys(for: account, at: sender, named: name)
         let payer = try options.feePayer.map { try chain.address($0, home: options.client.home) }
-        if let payer, payer != sender {
+        if let invitation {
+            (standing.payer, standing.parties.payer) = (
+                invitation.id.account, SignerSet(invitation.key)
+            )
+        } else if let payer, payer != sender {
             standing.payer = payer
             standing.parties.payer = try await client.trusting
                 .get(Routes.account, chain.text(payer)).authority.signers
@@ -392,7 +398,7 @@ struct TransactionPlanner {
     func moveOn(_ plan: inout TransactionPlan) async throws {
         guard cancelled == nil else {
             throw CommandError(
-                "tx.sequence_taken", "the file was submitted before it could be cancelled",
+                "tx.sequence_taken", "it was submitted before it could be cancelled or replaced",
                 hint: "if it is still pending, a higher --fee may replace it")
         }
         let old = plan.transaction

@@ -105,7 +105,7 @@ struct TransactionWaiter {
         guard (try? await client.status(of: sent).status) ?? .expired == .expired else { return }
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
-            "tx.expired", "\(sent.id) was valid until \(end) and is in no block",
+            "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",
             hint: "it was not executed; send it again")
     }
 }

@@ -6,15 +6,15 @@ import Terminal
 /// `althing stream`: what the treasury pays over time.
 struct StreamCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "stream", abstract: "Show and claim vesting streams from the treasury.",
-        subcommands: [List.self, Show.self, Claim.self])
+        commandName: "stream", abstract: "Use budgets, grants, vesting and payment streams.",
+        subcommands: [List.self, Show.self, Claim.self, Pay.self, Approve.self, Close.self])
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list", abstract: "List the streams that still hold funds.",
             discussion: "Example:\n  althing stream list --recipient bob")
 
-        @Option(help: "Filter by recipient.")
+        @Option(help: "Filter by recipient, manager or reviewer.")
         var recipient: String?
 
         @Option(help: "The maximum number of results.")
@@ -32,13 +32,14 @@ struct StreamCommand: ParsableCommand {
             let names = NameBook(chain, home: options.home)
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "recipient", "total", "claimed", "claimable", "until"]
+                header: ["id", "type", "recipient", "total", "paid", "available", "until"]
             ) { stream in
                 [
-                    "\(stream.id)", names.short(stream.recipient.text),
+                    "\(stream.id)", stream.kind, names.short(stream.recipient.text),
                     book.text(stream.total, of: stream.asset),
                     book.text(stream.claimed, of: stream.asset),
-                    book.text(stream.claimable, of: stream.asset), stream.end,
+                    book.text(stream.managed?.available ?? stream.claimable, of: stream.asset),
+                    stream.managed.map { WhenText.print(at: $0.expiresMs) } ?? stream.end,
                 ]
             }
         }
@@ -60,16 +61,7 @@ struct StreamCommand: ParsableCommand {
             let book = try await AssetBook(chain).adding([stream.asset], client)
             let names = NameBook(chain, home: options.home)
             options.output.show(stream, id: String(id)) {
-                [
-                    "stream     \(id), from proposal \(stream.proposal)",
-                    "recipient  \(names.long(stream.recipient.text))",
-                    "total      \(book.text(stream.total, of: stream.asset))",
-                    "claimed    \(book.text(stream.claimed, of: stream.asset))",
-                    "claimable  \(book.text(stream.claimable, of: stream.asset))",
-                    "when       "
-                        + ActionText(chain: chain, book: book)
-                        .schedule(stream.schedule, of: stream.asset),
-                ]
+                StreamText(stream: stream.value, book: book, names: names).lines
             }
         }
     }

@@ -120,7 +120,7 @@ extension ValidatorCommand {
             case .missing(let monikers):
                 throw CommandError(
                     "validator.others_missing", Self.standstill(without: monikers),
-                    hint: "start those validators first: only one of them may have seen this "
+                    hint: "start those validators first: they may have the only copy of this "
                         + "key's last vote", exit: .refused)
             case .inUse: throw Self.keyInUse
             case .moving, .standing, .waiting:

@@ -40,7 +40,8 @@ struct ValidatorCommand: ParsableCommand {
             options.output.show(
                 list: list, id: { printable($0.operator) },
                 header: [
-                    "moniker", "power", "share", "next", "then", "bonded", "commission", "uptime",
+                    "moniker", "power", "share", "next", "projected", "bonded", "commission",
+                    "uptime",
                     "status",
                 ] + (upgrade == nil ? [] : ["upgrade"]) + ["operator"]
             ) { validator in

@@ -26,6 +26,7 @@ enum StoredRejections {
         let first =
             list(from: Rejection.oversized(bytes: 2, limit: 1), next) + contracts
             + list(from: AccountRejection.signers, next).map(Rejection.account)
+            + list(from: CommunityRejection.milestones, next).map(Rejection.community)
         return first
             + staking.map { Rejection.staking($0) } + governance.map { Rejection.governance($0) }
             + enacted
@@ -73,8 +74,34 @@ enum StoredRejections {
         case .needsRevision: .expiredAt(Timestamp(5))
         case .expiredAt, .account, .staking, .governance, .decision, .petition, .pause,
             .treasury,
-            .stream, .asset, .upgrade, .contract:
+            .stream, .asset, .upgrade, .contract, .community:
             nil
+        }
+    }
+
+    private static func next(_ reason: CommunityRejection) -> CommunityRejection? {
+        let (stream, id, funds) = (StreamID(1), InvitationID(2), AssetBalance(amount: Amount(3)))
+        return switch reason {
+        case .milestones: .ownReviewer
+        case .ownReviewer: .streamLifetime
+        case .streamLifetime: .notManager(stream)
+        case .notManager: .notClaimable(stream)
+        case .notClaimable: .fixedRecipient(stream, account)
+        case .fixedRecipient: .streamExpired(stream)
+        case .streamExpired: .aboveAllowance(stream, available: funds)
+        case .aboveAllowance: .paidDiffers(stream, paid: funds)
+        case .paidDiffers: .notVesting(stream)
+        case .notVesting: .allStaked(stream)
+        case .allStaked: .irrevocable(stream)
+        case .irrevocable: .otherAdvance(stream)
+        case .otherAdvance: .invitationTooSmall(minimum: Amount(2))
+        case .invitationTooSmall: .invitationLifetime
+        case .invitationLifetime: .invitationExists(id)
+        case .invitationExists: .invitationEnded(id)
+        case .invitationEnded: .notFunder(id)
+        case .notFunder: .invitationNotPayer
+        case .invitationNotPayer: .profile(field: "link")
+        case .profile: nil
         }
     }
 

@@ -8,7 +8,7 @@ enum LogScenarios {
         Scenario(
             "flipped-log-bit", "a bit of the log is flipped: a clear refusal (S12)",
             body: flippedBit),
-        Scenario("lost-log", "the log is gone, signing record is there (S14)", body: lostLog),
+        Scenario("lost-log", "the log is gone, the signing record stays (S14)", body: lostLog),
     ]
 
     private static func tornTail(_ trial: Trial) async throws -> String {

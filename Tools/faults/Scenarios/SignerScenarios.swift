@@ -5,7 +5,7 @@ import Harness
 enum SignerScenarios {
     static let all = [
         Scenario(
-            "lost-signer-record", "signing record is gone: no vote (S41)", body: lostRecord),
+            "lost-signer-record", "the signing record is gone: no vote (S41)", body: lostRecord),
         Scenario(
             "lost-everything", "--i-lost-state: no vote before the next epoch (S14)",
             body: lostEverything),

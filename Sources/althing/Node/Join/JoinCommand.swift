@@ -128,7 +128,7 @@ extension NodeCommand {
             guard status.oldestHeight != nil else {
                 throw CommandError(
                     "node.outdated",
-                    "the node at \(client.displayedBase) is too old to be joined by",
+                    "the node at \(client.displayedBase) runs a release too old for `node join`",
                     hint: "use another node, or initialize the home from a genesis file",
                     exit: .refused)
             }

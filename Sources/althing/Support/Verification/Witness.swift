@@ -31,7 +31,7 @@ struct Witness {
     }
 
     private func proof(at height: Height) async throws -> BlockProof {
-        let query = [("proof", "1"), ("height", "\(height)")]
+        let query = [("proof", "1"), ("at", "\(height)")]
         // An honest witness may finalize the block slightly later.
         var retries = 20
         while true {

@@ -25,7 +25,18 @@ struct LookAlikes {
     mutating func warnings(about transaction: Transaction) async -> [String] {
         var paid: [Address] = []
         for case .transfer(let recipient, _, _) in transaction.actions { paid.append(recipient) }
+        for case .community(.payFromStream(_, let recipient, _, _)) in transaction.actions {
+            paid.append(recipient)
+        }
         for draft in transaction.actions.compactMap(\.proposalDraft) {
+            for case .community(let decision) in draft.decisions {
+                switch decision {
+                case .budget(let manager, _, _, _): paid.append(manager)
+                case .grant(let recipient, let reviewer, _, _): paid += [recipient, reviewer]
+                case .vesting(let plan): paid.append(plan.recipient)
+                case .describe: break
+                }
+            }
             for case .spend(let spend) in draft.decisions {
                 paid += spend.payments.map(\.recipient)
             }
@@ -54,6 +65,9 @@ struct LookAlikes {
             limit: Self.recipientsMax)
         var recipients: [Address] = []
         for entry in history ?? [] where entry.sender?.text == own {
+            for case .streamPaid(_, _, let recipient, _, _) in entry.events {
+                if let address = try? chain.address(recipient) { recipients.append(address) }
+            }
             guard entry.actions.allSatisfy({ $0 == "transfer" }) else { continue }
             for case .transferred(_, let recipient, _, _) in entry.events {
                 if let address = try? chain.address(recipient) { recipients.append(address) }

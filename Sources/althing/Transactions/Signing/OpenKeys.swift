@@ -4,7 +4,7 @@ import KeyTool
 
 /// The keys of a home that a transaction needs, each opened once.
 struct OpenKeys {
-    private final class Key {
+    final class Key {
         let secret: SigningKey
 
         init(_ secret: consuming SigningKey) {
@@ -18,16 +18,18 @@ struct OpenKeys {
     /// Where the home has too few, all of its keys that count.
     init(for plan: TransactionPlan, _ builder: TransactionBuilder) throws {
         genesisHash = builder.chain.genesisHash
-        let own = plan.keys.map(\.accountKey)
+        let own = plan.keys.map(\.accountKey) + builder.openKeys.keys
         let needed =
             plan.parties.choose(from: own, for: plan.transaction)
             ?? plan.parties.counting(own, for: plan.transaction)
         keys = try Set(needed).sorted().compactMap { key in
+            if let open = builder.openKeys[key] { return open }
             guard let name = plan.keys.first(where: { $0.accountKey == key })?.name else {
                 return nil
             }
-            return Key(
+            builder.openKeys[key] = Key(
                 try builder.keystore.signingKey(named: name, password: builder.options.password))
+            return builder.openKeys[key]
         }
     }
 

@@ -161,7 +161,11 @@ struct SignerView {
             ("chain", "\(transaction.chainID.text), genesis \(shared.genesisHash.hex.prefix(16))…"),
             ("lane", "\(transaction.lane), sequence \(transaction.sequence)"),
             ("cancels", isCancellation ? "any other file with this lane and sequence" : nil),
-            ("fee payer", transaction.otherPayer.map { names.long(chain.text($0)) }),
+            (
+                "fee payer",
+                transaction.acceptedInvitation.map { "invitation \($0)" }
+                    ?? transaction.otherPayer.map { names.long(chain.text($0)) }
+            ),
             ("maximum fee", chain.text(transaction.maxFee)), ("valid until", end),
             ("rights", transaction.rightsVersion.map { "version \($0); a key change voids it" }),
             ("memo", memo.isEmpty ? nil : memo),

@@ -1,0 +1,71 @@
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+// The `vesting` and `community` fields of a genesis file.
+extension StrictReader {
+    mutating func vesting(_ json: JSON?, prefix: String?) -> [GenesisVesting] {
+        items(of: json, at: "vesting", limit: GenesisVesting.countMax).compactMap { item in
+            let fields = fields(
+                of: item.value, at: item.path, required: ["recipient", "amount", "over"],
+                optional: ["cliff", "staked"])
+            let recipient = address(
+                fields["recipient"], at: item.path + ".recipient", prefix: prefix)
+            let amounts = ["amount", "staked"].map { amount(fields[$0], at: "\(item.path).\($0)") }
+            let spans = ["over", "cliff"].map { name in
+                string(fields[name], at: "\(item.path).\(name)", expected: "a duration like 365d") {
+                    try? DurationText.parse($0)
+                }
+            }
+            guard let recipient, let total = amounts[0], let over = spans[0] else { return nil }
+            return GenesisVesting(
+                VestingPlan(recipient: recipient, amount: total, cliff: spans[1] ?? 0, over: over),
+                staked: amounts[1] ?? .zero)
+        }
+    }
+
+    mutating func community(_ json: JSON?) -> PublicProfile {
+        guard let json else { return PublicProfile() }
+        let names = ["name", "statement", "link"]
+        let fields = fields(of: json, at: "community", required: [], optional: names)
+        let texts = names.map {
+            optionalText(
+                fields[$0], at: "community.\($0)", bytesMax: PublicProfile.statementBytesMax)
+                ?? ""
+        }
+        return PublicProfile(name: texts[0], statement: texts[1], link: texts[2])
+    }
+}
+
+extension GenesisVesting {
+    func json(prefix: String) -> JSON {
+        .object([
+            "recipient": .string(plan.recipient.text(prefix: prefix)),
+            "amount": .string("\(plan.amount.value)"), "staked": .string("\(staked.value)"),
+            "cliff": .string(DurationText.print(plan.cliff)),
+            "over": .string(DurationText.print(plan.over)),
+        ])
+    }
+}
+
+extension PublicProfile {
+    var json: JSON {
+        .object(["name": .string(name), "statement": .string(statement), "link": .string(link)])
+    }
+
+    public func check() throws(CommandError) {
+        guard let (field, rule) = problem else { return }
+        throw CommandError("account.profile", "the \(field) \(rule)", exit: .usage)
+    }
+}
+
+extension Genesis {
+    func requireCommunityFeatures() throws(CommandError) {
+        guard !revision.hasCommunityFeatures else { return }
+        throw CommandError(
+            "tx.needs_version",
+            "vesting and profiles need protocol version \(Revision.three.name); this draft has "
+                + revision.name, exit: .refused)
+    }
+}

@@ -1,0 +1,255 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import KeyTool
+import Ledger
+import Terminal
+import Texts
+
+extension GenesisCommand {
+    struct AddAccounts: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "add-accounts",
+            abstract: "Import members from a spreadsheet export (CSV), with stake and vesting.",
+            discussion: """
+                The file needs the columns address and amount. Optional columns: stake, validator, \
+                vesting (a period), cliff and vesting amount. The amount includes stake and \
+                vesting tokens. To stake, add the validators first.
+
+                Example:
+                  althing genesis add-accounts members.csv
+                """)
+
+        @Argument(help: "The CSV file; - is standard input.")
+        var file: String
+
+        @Option(help: "Stake this share of each amount, like 90%, spread over the validators.")
+        var stake: String?
+
+        @Option(
+            help: "Give the amounts of rows without an address to this account, to invite them.")
+        var inviter: String?
+
+        @Flag(help: "Leave out rows without an address.")
+        var skipMissing = false
+
+        @Flag(help: "Replace the balance, stake and vesting of accounts already in the draft.")
+        var replace = false
+
+        @OptionGroup var listOptions: ListOptions
+        @OptionGroup var options: GenesisOptions
+        @OptionGroup var keystore: KeystoreOptions
+
+        func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
+            var genesis = try options.read()
+            let list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
+            let members = try members(in: list, genesis)
+            let reserve = try reserve(for: list, genesis)
+            let listed = Set(members.map(\.address))
+            let replaced = genesis.accounts.count { listed.contains($0.address) }
+            if replace { genesis.remove(listed) }
+            genesis.accounts.removeAll { listed.contains($0.address) }
+            try genesis.add(members, from: list)
+            var lines = Self.summary(of: members, genesis)
+            if replaced > 0 { lines.append("replaced  the earlier balance of \(replaced) of them") }
+            if let inviter, reserve > .zero {
+                let address = try keystore.address(of: inviter, prefix: genesis.prefix).address
+                // Otherwise each repeated import would add the reserve again.
+                guard listed.contains(address) else {
+                    throw CommandError(
+                        "genesis.no_account", "--inviter \(inviter) is not in the list",
+                        hint: "add a row for it, which also funds its fees", exit: .notFound)
+                }
+                genesis.credit([address], reserve)
+                lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
+            }
+            try genesis.checkSizes()
+            try options.write(genesis.sorted, lines.joined(separator: "\n"))
+            for note in list.notes { Console.note(note) }
+        }
+
+        private func members(in list: AccountList, _ genesis: Genesis) throws -> [MemberAllocation]
+        {
+            let share = try stake.map { try PercentText.basisPoints($0, "--stake") } ?? 0
+            let keys = try keystore.keystore()
+            // An operator's row replaces the balance that `collect --balance` gave it for fees.
+            let funded = Set(genesis.accounts.map(\.address)).subtracting(
+                genesis.validators.map(\.operatorAddress))
+            let existing = replace ? [] : funded.union(genesis.delegations.map(\.delegator))
+            let modules = ModuleID.allCases.map(\.address)
+            let entries = try list.entries(
+                of: list.rows.filter { !list.cell(.address, of: $0).isEmpty }
+            ) { text in
+                let address = try keys.account(text, prefix: genesis.prefix).address
+                if modules.contains(address) { throw ListProblem("this is a module account") }
+                guard !existing.contains(address) else {
+                    throw ListProblem("the account is already in the draft; pass --replace")
+                }
+                return address
+            } asset: { _ in
+                (.native, genesis.nativeAsset)
+            }
+            return try list.map(entries, row: \.row) {
+                try MemberAllocation($0, in: list, share: share, genesis)
+            }
+        }
+
+        /// The total of the rows without an address.
+        private func reserve(for list: AccountList, _ genesis: Genesis) throws -> Amount {
+            let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
+            if skipMissing, inviter == nil {
+                Console.note("skipped rows without an address: \(rows.count)")
+                return .zero
+            }
+            return try list.map(rows, row: \.self) { row in
+                guard inviter != nil else {
+                    throw ListProblem("no address; pass --inviter ACCOUNT or --skip-missing")
+                }
+                guard ["", "0"].contains(list.cell(.vesting, of: row)) else {
+                    throw ListProblem("vesting needs an address, because invitations do not vest")
+                }
+                let amount = try list.amount(.amount, of: row, in: genesis.nativeAsset)
+                let minimum = genesis.parameters.minInvitation
+                guard amount >= minimum else {
+                    throw ListProblem("an invitation needs at least \(genesis.print(minimum))")
+                }
+                return amount
+            }.clampedSum
+        }
+
+        private static func summary(of members: [MemberAllocation], _ genesis: Genesis) -> [String]
+        {
+            let parts = [
+                ("imported", members.map(\.total)),
+                ("staked  ", members.map(\.stake).filter { $0 > .zero }),
+                ("vesting ", members.compactMap(\.vesting?.plan.amount)),
+            ]
+            return parts.map {
+                "\($0)  \(genesis.print($1.clampedSum)) for \($1.count) "
+                    + ($1.count == 1 ? "account" : "accounts")
+            }
+        }
+    }
+
+    struct AddVesting: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "add-vesting",
+            abstract: "Add tokens that vest from the genesis time and can be staked meanwhile.",
+            discussion:
+                "Example:\n  althing genesis add-vesting bob 1000alt --over 730d --cliff 90d"
+        )
+
+        @Argument(help: "An address, a public key, or the name of a key in the keystore.")
+        var account: String
+
+        @Argument(help: "An amount like 1000alt.")
+        var amount: String
+
+        @Option(help: "The vesting period, like 1460d.")
+        var over: String
+
+        @Option(help: "The time until the first claim, like 365d.")
+        var cliff: String?
+
+        @Option(help: "How much of the account's genesis stake is part of this amount.")
+        var staked: String?
+
+        @Flag(help: "Replace the account's existing vesting streams.")
+        var replace = false
+
+        @OptionGroup var options: GenesisOptions
+        @OptionGroup var keystore: KeystoreOptions
+
+        func run() throws {
+            let lock = EditLock(options.genesis)
+            defer { lock?.release() }
+            var genesis = try options.read()
+            try genesis.requireCommunityFeatures()
+            let plan = VestingPlan(
+                recipient: try keystore.address(of: account, prefix: genesis.prefix).address,
+                amount: try genesis.amount(amount, "the amount"),
+                cliff: try cliff.map { try PeriodText.parse($0, "--cliff") } ?? 0,
+                over: try PeriodText.parse(over, "--over"))
+            if replace { genesis.vesting.removeAll { $0.plan.recipient == plan.recipient } }
+            guard !genesis.vesting.contains(where: { $0.plan == plan }) else {
+                throw CommandError(
+                    "genesis.vesting_exists", "\(account) already has this vesting stream",
+                    hint: "to change it, pass --replace", exit: .refused)
+            }
+            let staked = try staked.map { try genesis.amount($0, "--staked") } ?? .zero
+            genesis.vesting.append(GenesisVesting(plan, staked: staked))
+            if let problem = genesis.vestingProblems().last {
+                throw CommandError(
+                    "genesis.vesting", ProblemText(genesis).line(problem),
+                    hint: "nothing was changed", exit: .usage)
+            }
+            try genesis.checkSizes()
+            try options.write(
+                genesis.sorted,
+                "\(genesis.print(plan.amount)) vest to "
+                    + plan.recipient.text(prefix: genesis.prefix)
+                    + " over \(DurationText.print(plan.over))")
+        }
+    }
+}
+
+extension Genesis {
+    fileprivate mutating func add(_ members: [MemberAllocation], from list: AccountList) throws {
+        accounts += members.map {
+            let balances = $0.liquid > .zero ? [AssetBalance(amount: $0.liquid)] : []
+            return GenesisAccount(address: $0.address, balances: balances)
+        }
+        vesting += members.compactMap(\.vesting)
+        var spreader = try StakeSpreader(self, total: members.map(\.stake).clampedSum)
+        // Chosen validators first, then large stakes. The order of the rows does not matter.
+        let ordered = members.filter { $0.stake > .zero }.sorted {
+            ($0.validator ?? -1, $0.stake, $0.address) > ($1.validator ?? -1, $1.stake, $1.address)
+        }
+        delegations += try list.map(ordered, row: \.row) {
+            try spreader.place($0.stake, of: $0.address, with: $0.validator)
+        }.joined()
+    }
+
+    /// Removes balances, delegations and vesting streams.
+    mutating func remove(_ owners: Set<Address>) {
+        accounts.removeAll { owners.contains($0.address) }
+        delegations.removeAll { owners.contains($0.delegator) }
+        vesting.removeAll { owners.contains($0.plan.recipient) }
+    }
+
+    mutating func credit(_ owners: [Address], _ amount: Amount) {
+        for owner in owners where amount > .zero {
+            let old = accounts.firstIndex { $0.address == owner }.map { accounts.remove(at: $0) }
+            let sum = amount.advanced(by: old?.balances.first?.amount.value ?? 0)
+            accounts.append(
+                GenesisAccount(
+                    address: owner, balances: [AssetBalance(amount: sum)], name: old?.name))
+        }
+    }
+
+    /// A draft beyond these limits could not be read again.
+    func checkSizes() throws {
+        let limits = [
+            ("accounts", accounts.count, Self.accountsMax),
+            ("delegations", delegations.count, Self.delegationsMax),
+            ("vesting streams", vesting.count, GenesisVesting.countMax),
+        ]
+        for (name, count, limit) in limits where count > limit {
+            throw CommandError(
+                "genesis.too_many_accounts",
+                "a genesis holds at most \(limit) \(name), and this one would have \(count)",
+                hint: "fund the others after launch; nothing was changed", exit: .refused)
+        }
+        guard supply != nil else {
+            throw CommandError(
+                "genesis.supply", "the supply would exceed \(print(Amount(Limits.supplyMax)))",
+                hint: "amounts are whole tokens, not base units; nothing was changed", exit: .usage)
+        }
+    }
+}
+
+extension [Amount] {
+    public var clampedSum: Amount { reduce(.zero) { $0.advanced(by: $1.value) } }
+}
