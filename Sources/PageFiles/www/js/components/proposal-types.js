@@ -86,7 +86,7 @@ const FIELDS = {
   keeper: ['Contract admin', 'Can replace the code. Leave empty to make the contract immutable.'],
   label: ['Milestone name'],
   lastEpoch: ['Last epoch', 'The window can span up to 1,000 epochs.'],
-  link: ['Link', 'Optional. Starts with https://.'],
+  link: ['Link', 'Optional. Starts with https.'],
   manager: ['Manager', 'Usually a multisig. It needs its own tokens for fees.'],
   method: ['Method'],
   milestones: ['Milestones, in order'],

@@ -154,8 +154,8 @@ const INLINE_PAYMENTS_MAX = 3;
 const total = (payments) => payments.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
 
 /** @param {Payment[]} payments */
-export const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))].map((asset) =>
-  amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
+export const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))]
+  .map((asset) => amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
 
 /** @param {{payments: Payment[]}} spend */
 function spendText({ payments }) {

@@ -148,7 +148,7 @@ function linkDownload({ id, set, data: { run } }) {
   return caution(
     'care',
     'Save the links before you fund them.',
-    'They are lost when this tab closes. Anyone with a link can take its tokens, so send it privately.',
+    'They are lost when this tab closes. Anyone with a link can use it, so send it privately.',
     paragraph(
       [
         button('Download links', download),

@@ -118,7 +118,8 @@ function creation(page) {
       label: 'Amount per invitation',
       mode: 'decimal',
       unit: chain.symbol,
-      hint: `More than the minimum stake of ${chain.exact(chain.parameter('staking.minDelegation'))}.`,
+      hint: `More than the minimum stake of
+        ${chain.exact(chain.parameter('staking.minDelegation'))}.`,
     }),
     field({ name: 'count', label: 'Number of invitations', mode: 'numeric', value: '1' }),
     select(

@@ -86,7 +86,7 @@ export async function load(page) {
     return {
       problem: {
         message: 'Invitations need HTTPS.',
-        hint: 'Ask the sender for a link that starts with https://.',
+        hint: 'Ask the sender for a link that starts with https.',
       },
     };
   if (!(await canKeepKeys()))
@@ -369,7 +369,7 @@ const done = ({ data: { account, outcome } }) => [
     'row',
   ),
   small(
-    'Keep your recovery phrase safe. Browsers can delete a wallet that you have not opened for 7 days.',
+    'Keep your recovery phrase safe. Browsers can delete a wallet after 7 days without a visit.',
   ),
 ];
 

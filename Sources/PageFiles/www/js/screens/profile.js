@@ -16,7 +16,7 @@ const FIELDS = [
     hint: 'Always shown with your address.',
   },
   { name: 'statement', bytesMax: 1_024, hint: 'How you intend to vote, in up to 1,024 bytes.' },
-  { name: 'link', bytesMax: 128, hint: 'Optional. Starts with https://.' },
+  { name: 'link', bytesMax: 128, hint: 'Optional. Starts with https.' },
 ].map((each) => ({ ...each, type: 'text', fallback: '' }));
 
 /** @param {Fields} page */

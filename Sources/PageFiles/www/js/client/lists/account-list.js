@@ -128,7 +128,9 @@ export class AccountList {
     if (!this.cell('address', row) && row.cells.some(resemblesAddress))
       throw new ListError('the address must be in a column named “address”');
     if (row === this.unlabelledTotal)
-      throw new ListError('this row has no address and equals the total of the others; remove it');
+      throw new ListError(
+        'this row looks like a total; remove it, or move it up if it is a member',
+      );
     const suspect = titles.find((_, index) => columns[index] === 'suspect' && row.cells[index]);
     if (suspect)
       throw new ListError(
