@@ -167,7 +167,7 @@ import Testing
 
         file.write(Divergence(epoch: .zero, view: View(1), block: Self.block))
         let (later, now, _) = try await run(network) { $0.height > 4 }
-        #expect(!later.contains("disagreed"))
+        #expect(!later.contains("The previous run stopped"))
         #expect(now.halt == nil)
         #expect(file.read() == nil)
     }
