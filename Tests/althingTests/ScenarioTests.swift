@@ -75,7 +75,7 @@ import Testing
 
     @Test(arguments: [
         ("expect no block for 5s", 1, "was finalized after"),
-        ("kill 1\nexpect 90 blocks within 2s", 2, "on all: 2 has"),
+        ("kill 1\nexpect 90 blocks within 2s", 2, "block 90: 2 has"),
         ("partition 1,2\nexpect 1 block within 5s", 2, "no block can be finalized"),
     ])
     func `what does not come as expected is told with its line`(
