@@ -1,5 +1,6 @@
 import csv
 import json
+import os
 import unittest
 from pathlib import Path
 
@@ -73,6 +74,12 @@ class InvitationTests(unittest.TestCase):
         self.assertEqual(first["member"], account["address"])
         self.assertEqual((second["name"], second["status"]), ("Yan", "refunded"))
 
+    def test_summing_duplicates_is_refused(self):
+        Path("twice.csv").write_text("name,address,amount\nYan,,7\nYan,,5\n")
+        create = ("invite", "create", "--csv", "twice.csv", "--to", "sums.csv", "--from", "judy")
+        self.assertIn("merge the rows", run(*create, "--sum-duplicates", code=64).stderr)
+        self.assertFalse(Path("sums.csv").exists())
+
 
 class PayrollTests(unittest.TestCase):
     def test_saving_a_list_again_pays_nobody_twice(self):
@@ -87,3 +94,29 @@ class PayrollTests(unittest.TestCase):
         for number in (1000, 1069):
             (balance,) = value("account", "show", address(number))["balances"]
             self.assertEqual(balance["amount"], "1000000")
+
+    def test_list_whose_fees_exceed_the_balance_sends_nothing(self):
+        quiet("send", quiet("keys", "new", "payer", "--unencrypted"), "70alt", "--from", "judy")
+        Path("tight.csv").write_text("".join(f"{address(n)},1\n" for n in range(2000, 2070)))
+        pay = ("send", "--csv", "tight.csv", "--from", "payer")
+        self.assertIn("with fees", run(*pay, code=1).stderr)
+        self.assertEqual(value("account", "show", "payer")["pendingSequence"], "0")
+        quiet("send", "payer", "1alt", "--from", "judy")
+        self.assertIn("70 rows", run(*pay).stderr)
+
+    def test_damaged_journal_is_refused(self):
+        Path("once.csv").write_text(f"{address(3000)},1\n")
+        pay = ("send", "--csv", "once.csv", "--memo", "Once", "--from", "judy")
+        directory = Path(os.environ["ALTHING_HOME"], "payments")
+        others = set(directory.glob("*.json"))
+        quiet(*pay)
+        (journal,) = set(directory.glob("*.json")) - others
+        intact = journal.read_text()
+        # With another amount the transaction still decodes, and the row would look unpaid.
+        amount = (10**6).to_bytes(8, "little").hex()
+        journal.write_text(intact.replace(amount, "5" + amount[1:], 1))
+        self.assertIn("bulk.journal", run(*pay, code=74).stderr)
+        journal.write_text(intact)
+        self.assertIn("bulk.already_paid", run(*pay, code=6).stderr)
+        (balance,) = value("account", "show", address(3000))["balances"]
+        self.assertEqual(balance["amount"], "1000000")
