@@ -1,0 +1,49 @@
+"""Invitations, profiles and vote delegation."""
+
+import csv
+
+import web
+from devnet import ALT, ARCHIVE, NODES, PRUNED, Devnet, Json, Member, equal, in_parallel
+from founding import FOUNDERS, MEMBERS
+
+STATEMENT = "I vote for open accounts."
+
+
+def invite_members(net: Devnet) -> None:
+    net.run(f"invite create --csv members.csv --page {net.apis[PRUNED]} --to links.csv --from judy")
+    net.run(f"account describe --name Grace --statement '{STATEMENT}' --from grace")
+    grace = net.address("grace")
+    with open(net.directory / "links.csv", encoding="utf-8-sig") as file:
+        *rows, in_browser, _ = csv.DictReader(file)  # The last invitation expires.
+
+    def accept(number: int, row: Json) -> Member:
+        member = net.new_member(row["Name"])
+        link = net.directory / "members" / member.name / "link.txt"
+        link.write_text(row["link"])
+        net.run(
+            f"invite accept --link-file {link} --from {member.sender} "
+            f"--validator validator{number % len(NODES) + 1} --representative {grace}"
+        )
+        return member
+
+    net.web_member = web.accept_invitation(net, in_browser["link"])
+    assert int(net.get(f"accounts/{net.web_member}")["bonded"]) > 490 * ALT
+    net.members += in_parallel(accept, range(len(rows)), rows)
+    equal(len(set(net.member_addresses())), MEMBERS)
+    equal(net.run("gov delegates")["profile"]["name"], "Grace")
+    equal(net.run(f"invite list --from judy --node {net.apis[ARCHIVE]}")["status"], "open")
+
+
+def delegate_the_founders_votes(net: Devnet) -> None:
+    command = f"gov represent add {net.address('grace')}=100% --topic treasury"
+    in_parallel(net.run, (f"{command} --from {member.sender}" for member in net.members[:FOUNDERS]))
+
+
+def use_the_delegate_directory(net: Devnet) -> None:
+    def representatives() -> set[str]:
+        topics = net.get(f"accounts/{net.web_member}/representatives")["topics"]
+        return {each["account"] for topic in topics for each in topic["representatives"]}
+
+    equal(representatives(), set())
+    web.delegate_votes(net, "Grace", STATEMENT, voted_on=net.proposal("bids")["title"])
+    equal(representatives(), {net.address("grace")})

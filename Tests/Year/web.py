@@ -1,0 +1,110 @@
+"""A member's actions in the pruning node's web app, by keyboard on a phone-sized screen."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from browser import Browser
+from devnet import PRUNED, Devnet
+from founding import COMMUNITY
+
+COMMENTS_PER_PAGE = 25
+
+
+@contextmanager
+def visit(net: Devnet, route: str, node: int = PRUNED) -> Iterator[Browser]:
+    """Leaves the app afterwards, so that it does not follow every block of a warp."""
+    browser = net.browser
+    browser.allowed = {net.hosts[node]}
+    browser.look(360, "light")
+    browser.open(route if "://" in route else f"{net.apis[node]}/#/{route}")
+    browser.wait(COMMUNITY, "header")
+    yield browser
+    browser.check()
+    browser.leave()
+
+
+def see(browser: Browser, *texts: str) -> None:
+    for text in texts:
+        browser.wait(text)
+    browser.check_width()
+    body = browser.text("body")
+    assert not re.search(r"undefined|NaN|\[object|Could not verify|false data", body), body
+
+
+def sign(browser: Browser, review: str, result: str) -> None:
+    see(browser, "Signing account", review)
+    browser.press("Sign and send")
+    see(browser, result)
+
+
+def accept_invitation(net: Devnet, link: str) -> str:
+    """Returns the new member's address."""
+    with visit(net, link) as browser:
+        see(browser, f"Join {COMMUNITY}")
+        browser.press("Create my account")
+        see(browser, "Write down")
+        words = browser.text(".words").split()
+        browser.press("I wrote it down")
+        see(browser, "Enter these three words")
+        for number in re.findall(r"Word (\d+)", browser.text()):
+            browser.fill(f"Word {number}", words[int(number) - 1])
+        browser.press("Confirm")
+        see(browser, "Sign and join")
+        browser.press("Sign and join")
+        see(browser, "You have staked")
+        return browser.text(".terms .code")
+
+
+def read(net: Devnet, proposal: int, *texts: str, node: int = PRUNED) -> None:
+    with visit(net, f"proposals/{proposal}", node) as browser:
+        see(browser, *texts)
+
+
+def read_thread(net: Devnet, proposal: int, texts: list[str]) -> None:
+    with visit(net, f"proposals/{proposal}") as browser:
+        for shown in range(COMMENTS_PER_PAGE, len(texts), COMMENTS_PER_PAGE):
+            see(browser, f"{shown} of {len(texts)} comments shown, verified")
+            # Tabbing through every comment is slow.
+            button = browser.driver.find_element("xpath", "//button[contains(., 'Older comments')]")
+            button.send_keys(" ")
+        see(browser, f"{len(texts)} comments, verified and complete", *texts)
+
+
+def read_diff(net: Devnet, proposal: int) -> list[str]:
+    """Returns the removed text and the added text."""
+    script = "return [...document.querySelectorAll(arguments[0])].map((e) => e.innerText).join(' ')"
+    with visit(net, f"proposals/{proposal}") as browser:
+        see(browser, "revisions, verified and complete")
+        return [browser.run(script, tag) for tag in ("del", "ins")]
+
+
+def comment(net: Devnet, proposal: int, text: str) -> None:
+    with visit(net, f"proposals/{proposal}") as browser:
+        browser.fill("Your comment", text)
+        browser.press("Review comment")
+        sign(browser, text, "Comment posted")
+
+
+def rank(net: Devnet, proposal: int, ranking: str) -> None:
+    with visit(net, f"proposals/{proposal}") as browser:
+        see(browser, "Rank the options")
+        for place, label in enumerate(ranking.split(","), 1):
+            browser.fill("None" if label == "none" else f"“{label}”", str(place))
+        browser.press("Review vote")
+        sign(browser, "You accept", "Vote recorded")
+
+
+def vote_yes(net: Devnet, proposal: int) -> None:
+    with visit(net, f"proposals/{proposal}") as browser:
+        browser.fill("Yes", " ")
+        browser.press("Review vote")
+        sign(browser, "Yes", "Vote recorded")
+
+
+def delegate_votes(net: Devnet, name: str, statement: str, voted_on: str) -> None:
+    with visit(net, "delegates") as browser:
+        see(browser, name, statement, voted_on)
+        assert re.search(r"Voting power\s+[1-9]", browser.text()), browser.text()
+        browser.press("Delegate votes")
+        sign(browser, "Delegate your votes", "Representatives updated")
