@@ -95,6 +95,9 @@ extension InviteCommand {
             guard let csv else {
                 return ([], Array(repeating: ([], standard ?? .zero), count: count ?? 1))
             }
+            guard !listOptions.sumDuplicates else {
+                throw ValidationError("invitations cannot use --sum-duplicates; merge the rows")
+            }
             let list = try AccountList(file: csv, listOptions)
             let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
             guard !rows.isEmpty else {

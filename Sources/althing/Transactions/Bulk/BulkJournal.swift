@@ -41,6 +41,21 @@ struct BulkJournal {
         let attempts: [HexJSON]
     }
 
+    /// Damage that still parses would make a paid row look unpaid.
+    private struct File: Codable {
+        let batches: [Batch]
+        let checksum: Digest
+
+        init(_ batches: [Batch]) {
+            var writer = ByteWriter()
+            for batch in batches {
+                writer.writeString(batch.stage.rawValue)
+                writer.writeList(batch.attempts)
+            }
+            (self.batches, checksum) = (batches, Digest(.message, writer.bytes))
+        }
+    }
+
     let path: String
     var batches: [Batch] = []
 
@@ -56,13 +71,15 @@ struct BulkJournal {
     mutating func load() throws {
         guard FileManager.default.fileExists(atPath: path) else { return }
         let bytes = try GivenText.bytes(file: path, atMost: GivenText.largeBytesMax)
-        guard let stored = try? JSONDecoder().decode([Batch].self, from: Data(bytes)) else {
+        guard let stored = try? JSONDecoder().decode(File.self, from: Data(bytes)),
+            stored.checksum == File(stored.batches).checksum
+        else {
             throw CommandError(
                 "bulk.journal", "\(path) is corrupt",
                 hint: "check the account's history, remove the paid rows from the list, and "
                     + "delete this file", exit: .storage)
         }
-        batches = stored
+        batches = stored.batches
     }
 
     /// Changes the batch with these actions, adding it if necessary, and syncs the journal to disk.
@@ -75,7 +92,7 @@ struct BulkJournal {
 
     func save() throws {
         do {
-            try PrivateFile.replace(path, bytes: json(batches))
+            try PrivateFile.replace(path, bytes: json(File(batches)))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }

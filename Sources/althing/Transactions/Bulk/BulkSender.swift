@@ -100,9 +100,25 @@ struct BulkSender {
             fees = fees.advanced(by: plan.transaction.maxFee.value)
             if options.sends { try await builder.warn(about: [plan]) }
         }
+        if batches.count > 1, options.feePayer == nil { try await checkBalance(for: rows, fees) }
         options.note(["maximum fees: \(builder.chain.text(fees)) at the current gas price"])
         if options.sends, !options.yes { try builder.chain.confirm("Pay this list?") }
         builder.isReviewed = options.sends
+    }
+
+    /// Each dry run sees the full balance, so none notices that the last batch cannot pay its fee.
+    private func checkBalance(for rows: [Row], _ fees: Amount) async throws {
+        var needed = fees
+        for row in rows where row.funds.asset == .native {
+            if case .community(.payFromStream) = row.action { continue }
+            needed = Amount(needed.value.advanced(clampingBy: row.funds.amount.value))
+        }
+        let balance = try await builder.balance(of: .native)
+        guard needed > balance else { return }
+        throw CommandError(
+            "bank.insufficient_funds",
+            "with fees, the sender needs \(builder.chain.text(needed)), but has only "
+                + builder.chain.text(balance), hint: "nothing was sent")
     }
 
     /// The batches of this list that were paid or may still execute.
