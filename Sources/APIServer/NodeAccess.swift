@@ -48,6 +48,7 @@ public struct NodeAccess: Sendable {
     public var objection: @Sendable (SignedTransaction) async -> Refusal? = { _ in nil }
     /// The documents of proposals.
     public var documents = DocumentAccess()
+    public var archive = ArchiveAccess()
     /// Which versions of the rules the node can follow.
     public var software = SoftwareVersions()
     /// What the seats of an epoch weigh, by index, as far as the node has kept it: the state

@@ -27,6 +27,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
 
     static let submitProposalTag: UInt32 = 1
     static let proposeWithDocumentsTag: UInt32 = 14
+    static let communityTag: UInt32 = 15
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         let tag = try reader.readULEB128()
@@ -57,7 +58,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case 13: self = .account(try reader.read())
         case Action.proposeWithDocumentsTag:
             self = .proposeWithDocuments(try reader.read(), try .read(from: &reader))
-        case 15: self = .community(try reader.read())
+        case Action.communityTag: self = .community(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -81,7 +82,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .proposeWithDocuments(let draft, let documents):
             writer.write(Tag(Action.proposeWithDocumentsTag), draft)
             writer.writeList(documents)
-        case .community(let action): writer.write(Tag(15), action)
+        case .community(let action): writer.write(Tag(Action.communityTag), action)
         case .misplaced(let decision): writer.write(decision)
         }
     }
@@ -90,6 +91,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
     public var proposalDraft: ProposalDraft? {
         if case .submitProposal(let draft) = self { return draft }
         if case .proposeWithDocuments(let draft, _) = self { return draft }
+        if case .community(let action) = self { return action.submission?.draft }
         return nil
     }
 

@@ -38,6 +38,10 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         guard tag != Action.submitProposalTag, tag != Action.proposeWithDocumentsTag else {
             throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
+        guard tag != Action.communityTag else {
+            self = .misplaced(.community(try CommunityAction(from: &reader, mayPropose: false)))
+            return
+        }
         self =
             Decision.tags.contains(tag)
             ? try Decision(tag: tag, from: &reader)

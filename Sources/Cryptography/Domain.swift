@@ -55,6 +55,9 @@ public enum Domain: String, CaseIterable, Sendable {
     case documentLeaf = "alt.docleaf.v1"
     case documentNode = "alt.docroot.v1"
     case documentSet = "alt.docset.v1"
+    case comment = "alt.comment.v1"
+    case commentText = "alt.text.v1"
+    case proposalRevision = "alt.revision.v1"
 
     // Contracts.
     case code = "alt.code.v1"

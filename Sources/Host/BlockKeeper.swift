@@ -175,7 +175,10 @@ public struct BlockKeeper<Disk: Tables> {
         _ final: [FinalBlock], through header: Header, into outputs: inout [Output]
     ) {
         var writes: [RowWrite] = []
-        for block in final { put(block, in: &writes) }
+        for block in final {
+            put(block, in: &writes)
+            GovernanceArchive(blocks).add(block.execution.receipts, in: &writes)
+        }
         var index = AccountIndex(blocks).list(final, in: &writes)
         blocks.list(
             final.map { ($0.block.header.height, $0.block.body.transactions.map(\.id)) },

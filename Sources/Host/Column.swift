@@ -17,7 +17,7 @@ public enum Column: Int, CaseIterable, Sendable {
     /// A block's receipts by height.
     case receipts
     /// Block hash by height, transaction place by id, undecided blocks by height, and what only an
-    /// API reads: places by account, participation by validator and epoch.
+    /// API reads: places by account, participation by validator and epoch, the governance archive.
     case index
     /// What the database says about itself (`MetaKey`).
     case meta

@@ -11,10 +11,11 @@ enum Actions {
         case .transfer(let recipient, let asset, let amount):
             try Transfers.send(amount, of: asset, to: recipient, context, in: &state)
         case .submitProposal(let draft):
-            try Governance.submit(draft, context, in: &state)
+            try Governance.submit(ProposalSubmission(draft), context, in: &state)
         case .proposeWithDocuments(let draft, let documents):
-            let priced = try Documents.priced(documents, context.rules.parameters, in: state)
-            try Governance.submit(draft, with: priced, context, in: &state)
+            guard !documents.isEmpty else { throw .governance(.documentCount(0)) }
+            try Governance.submit(
+                ProposalSubmission(draft, documents: documents), context, in: &state)
         case .addDeposit(let proposal, let amount):
             try Governance.addDeposit(amount, to: proposal, context, in: &state)
         case .castBallot(let ballot):
@@ -63,6 +64,12 @@ enum Actions {
         case .cancelInvitation(let id): try Invitations.cancel(id, context, in: &state)
         case .acceptInvitation(let id): try Invitations.accept(id, context, in: &state)
         case .setProfile(let profile): try Profiles.set(profile, context, in: &state)
+        case .propose(let submission, let discussion):
+            try Governance.submit(submission, discussion: discussion, context, in: &state)
+        case .revise(let id, let submission):
+            try Debate.revise(id, to: submission, context, in: &state)
+        case .comment(let post): try Debate.comment(post, context, in: &state)
+        case .castRanking(let cast): try Governance.cast(cast, context, in: &state)
         }
     }
 }

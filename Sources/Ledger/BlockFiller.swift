@@ -122,6 +122,9 @@ struct BlockFiller {
         if case .castBallot(let ballot) = action {
             return hasStake && !run.state.contains(.ballot(ballot.proposal, sender))
         }
+        if case .community(.castRanking(let ballot)) = action {
+            return hasStake && !run.state.contains(.ballot(ballot.proposal, sender))
+        }
         if case .account(.stop) = action, let rights: Rights = run.state.read(.rights(sender)) {
             return rights.planned != nil || rights.agreed?.isStopped == false
         }

@@ -120,6 +120,9 @@ struct BlockRun {
         try Pauses.check(signed.transaction, rules: rules)
         let receipt = perform(signed, admission)
         let proposals = receipt.events.compactMap { event -> ProposalView? in
+            if case .community(.revised(let revision)) = event, revision.number > 1 {
+                return GovernanceQueries.view(of: revision.content.id, in: state)
+            }
             guard case .governance(.submitted(let id, _)) = event else { return nil }
             return GovernanceQueries.view(of: id, in: state)
         }

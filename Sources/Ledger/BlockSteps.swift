@@ -16,6 +16,7 @@ enum BlockSteps {
         Staking.releaseEscrows(context, rules: rules, in: &state)
         Governance.beginBlock(&state, block: context, rules: rules)
         guard rules.revision.hasCommunityFeatures else { return }
+        Debate.endDiscussions(at: context, rules: rules, in: &state)
         ManagedStreams.expire(at: context, in: &state)
         Invitations.expire(at: context, in: &state)
     }

@@ -88,7 +88,10 @@ public enum GasSchedule {
         case .payFromStream, .closeStream, .cancelInvitation, .acceptInvitation: 20_000
         case .createInvitation: 40_000
         case .delegateFromStream: 60_000
-        case .setProfile: 10_000
+        case .setProfile, .comment: 10_000
+        case .castRanking: 30_000
+        case .propose(let submission, _), .revise(_, let submission):
+            cost(of: .submitProposal(submission.draft)) + 20_000 * UInt64(submission.options.count)
         }
     }
 

@@ -54,6 +54,11 @@ public enum Queries {
             bonded: Staking.bonded(of: address, in: state))
     }
 
+    /// The value of an account's stake with all validators.
+    public static func bonded(of address: Address, over reader: some StateReader) -> Amount {
+        Staking.bonded(of: address, in: State(over: reader))
+    }
+
     /// Visits every account that has changed its keys.
     public static func forEachRights(
         over reader: some StateReader, _ body: (Address, Rights) -> Void

@@ -1,5 +1,5 @@
 extension Sentences {
-    /// The part of `ofLedger` about managed streams, vesting, invitations and profiles.
+    /// The part of `ofLedger` about the community features.
     static let ofCommunity = """
         stream.milestones
             A grant needs 1 to 16 milestones with distinct labels, in one asset and in date order.
@@ -61,6 +61,45 @@ extension Sentences {
         account.profile
             The profile's {field} is invalid.
             - The name must be a single line, and the link an https URL in ASCII.
+        gov.discussion_length
+            A discussion must last between 1 hour and 14 days.
+            - Use a duration such as 5d.
+        gov.urgent_action
+            Fast-track actions and slashing refunds cannot be drafts or ranked options.
+            - Submit them as an ordinary proposal.
+        gov.is_draft
+            Proposal {proposal} is a draft, so its content can still change.
+            - Wait until its discussion ends before you sponsor it or name it in a condition.
+        gov.not_revisable
+            Proposal {proposal} is not a draft, or is in the last fifth of its discussion.
+            - To change it, withdraw it and submit a new proposal.
+        gov.too_many_revisions
+            Proposal {proposal} has already been revised 8 times.
+            - To change it, withdraw it and submit a new proposal.
+        gov.comment_empty
+            The comment is empty.
+            - Write 1 to 4,096 bytes of text.
+        gov.comments_closed
+            Proposal {proposal} has been pruned and accepts no more comments.
+            - Submit a new proposal to continue the debate.
+        gov.unknown_comment
+            There is no comment {number} to reply to.
+            - `gov comments` shows the comment numbers.
+        gov.options
+            A ranked proposal needs 2 to 8 options, and each action must belong to one.
+            - Check the options and their action counts.
+        gov.option_label
+            The label of option {number} is invalid or a duplicate.
+            - Use up to 64 bytes without `,`, `=` or outer spaces. `none` and `rest` are reserved.
+        gov.not_ranked
+            Proposal {proposal} has no options to rank.
+            - Vote yes, no, abstain or veto.
+        gov.ranking_required
+            Proposal {proposal} has several options, so it accepts no Yes, No or split votes.
+            - Rank the options, abstain or veto. To reject all options, rank `none` first.
+        gov.ranking_incomplete
+            The ranking is incomplete.
+            - Rank every option and `none` from 1, without gaps. Nothing may tie with `none`.
 
         """
 }

@@ -338,14 +338,14 @@ public enum Sentences {
             Nobody can vote on proposal {proposal} now: {status}.
             - See the proposal's history.
         gov.not_proposer
-            Only the proposer can cancel proposal {proposal}.
-            - Vote no.
+            Only the proposer can cancel or revise proposal {proposal}.
+            - Ask the proposer, or vote against it.
         gov.too_late_to_cancel
             Proposal {proposal} can no longer be cancelled: {status}.
             - See the proposal's history.
         gov.content_differs
-            The ballot's content hash does not match proposal {proposal}.
-            - Read the proposal again and vote on its content hash.
+            The signed content hash does not match proposal {proposal}.
+            - It may have been revised. Read it, then sign again.
         gov.weights_incomplete
             The weights sum to {sum} instead of 10000.
             - Give weights in basis points that sum to 10000.

@@ -6,7 +6,25 @@ enum ActionSamples {
     static let all =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
         + [.submitProposal(draft)] + ofVersionTwo + ofRights.map { .account($0) }
-        + ofVersionThree.map { .misplaced($0) } + ofCommunity
+        + ofVersionThree.map { .misplaced($0) } + ofCommunity + ofDebate.map { .community($0) }
+
+    private static let choice = ProposalSubmission(
+        ProposalDraft(
+            title: "Which?", body: "", decisions: [.recallStream(StreamID(2))], deposit: Amount(5)),
+        options: [ProposalOption("keep"), ProposalOption("recall", actionCount: 1)])
+    private static let ofDebate: [CommunityAction] = [
+        .propose(choice, discussion: 0), .revise(ProposalID(7), choice),
+        .propose(
+            ProposalSubmission(
+                choice.draft, documents: [Document(name: "a.pdf", length: 3, root: .zero)]),
+            discussion: Milliseconds.day),
+        .comment(CommentPost(proposal: ProposalID(7), contentHash: .zero, text: "Why?")),
+        .comment(CommentPost(proposal: ProposalID(7), contentHash: .zero, replyTo: 1, text: "No.")),
+        .castRanking(
+            RankingCast(
+                proposal: ProposalID(7), contentHash: .zero, ranking: Ranking([3, 1, 1, 2]),
+                reason: "Cheaper")),
+    ]
 
     private static let about = PublicProfile(
         name: "Docs", statement: "Hi", link: "https://b.example")

@@ -112,6 +112,66 @@ import Testing
         try expect(record, endsWith: "\(released) 00 \(who) \(two) 00")
     }
 
+    @Test func `debate and ranked votes`() throws {
+        let (who, zero) = (account.bytes.hex, Digest.zero.hex)
+        let (one, two, id) = ("0100000000000000", "0200000000000000", ProposalID(1))
+        let options = [ProposalOption("a", actionCount: 2)]
+        let submission = ProposalSubmission(
+            ProposalDraft(title: "t", body: "", decisions: [], deposit: Amount(1)), options: options
+        )
+        let submitted = "0174 00 00 00 \(one) 00 01 0161 02"
+        let post = CommentPost(proposal: id, contentHash: .zero, replyTo: 2, text: "a")
+        let cast = RankingCast(proposal: id, contentHash: .zero, ranking: Ranking([2, 1, 3]))
+        try expect(
+            Action.community(.propose(submission, discussion: 2)),
+            endsWith: "0f07" + submitted + two)
+        try expect(Action.community(.revise(id, submission)), endsWith: "0f08" + one + submitted)
+        try expect(Action.community(.comment(post)), endsWith: "0f09 \(one + zero) 01 \(two) 0161")
+        try expect(Action.community(.castRanking(cast)), endsWith: "0f0a \(one + zero) 03020103 00")
+
+        let comment = ProposalComment(
+            post, by: account, after: .empty, height: Height(1), time: Timestamp(2))
+        let header = [
+            one, one, zero, who, one, two, zero, "01", two, Digest(.commentText, [0x61]).hex,
+        ]
+        try expect(Event.community(.commented(comment)), endsWith: "3306 \(header.joined()) 0161")
+        let content = ProposalContent(id: id, proposer: account, title: "", body: "", decisions: [])
+        let revision = ProposalRevision(
+            number: 1, previous: .zero, height: Height(1), time: Timestamp(2),
+            content: content.with(options), documents: [])
+        try expect(
+            Event.community(.revised(revision)),
+            endsWith: ["3307", one, zero, one, two, "30", one, who, "00000000 01016102 00"].joined()
+        )
+        try expect(Event.community(.optionWon(id, option: 3)), endsWith: "3308 \(one) 03")
+
+        var proposal = Proposal(
+            id: id, proposer: account, contentHash: .zero, group: .general, track: .text,
+            deposit: ProposalDeposit(required: .zero, sum: .zero, escrowed: .zero, depositors: 0),
+            phase: .draft(revisableUntil: Timestamp(1), until: Timestamp(2)))
+        proposal.comments = HashChain(count: 1, hash: .zero)
+        (proposal.revisions, proposal.winner) = (HashChain(count: 2, hash: .zero), 3)
+        try expect(
+            proposal,
+            endsWith: ["05", one, two, "0000000000", one, zero, two, zero, "0103"].joined())
+        var tally = RankedTally(spendTracks: [nil, .spendSmall])
+        tally.matrix.add(1, along: cast.ranking)
+        let cells = "001101000".map { "0\($0)00000000000000" }.joined()
+        try expect(tally, endsWith: "02 00 0102 \(cells) 00 00")
+    }
+
+    @Test func `proposals cannot nest through the community actions`() {
+        let empty = ProposalSubmission(
+            ProposalDraft(title: "", body: "", decisions: [], deposit: .zero))
+        for action in [
+            CommunityAction.propose(empty, discussion: 0), .revise(ProposalID(1), empty),
+        ] {
+            #expect(throws: DecodeError.self) {
+                try Decision(decoding: Action.community(action).encoded())
+            }
+        }
+    }
+
     @Test func `the contract clock lists the pauses in force`() throws {
         var clock = ContractClock()
         clock.setPause(of: account, until: Timestamp(3), at: Timestamp(1))

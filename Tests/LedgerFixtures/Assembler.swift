@@ -30,7 +30,7 @@ struct Assembler {
         case pay, call, result, createAsset, mint, burn, emit, seal, unknown
     }
 
-    enum Step {
+    enum Step: Sendable {
         case host(Name, [Operand])
         case word(UInt32)
         case repeating(UInt64, [Step])

@@ -57,6 +57,10 @@ extension Generator {
         case .cancelInvitation: cancelInvitation()
         case .acceptInvitation: (account(), .community(.acceptInvitation(invitation().id)))
         case .setProfile: (account(), .community(.setProfile(publicProfile())))
+        case .propose: (account(), proposeDraftOrChoice())
+        case .revise: onProposal({ $0.status == .draft }, { .community(.revise($0, submission())) })
+        case .comment: (account(), comment())
+        case .castRanking: (account(), castRanking())
         case .misplaced: (account(), .misplaced(decision(.spend)))
         }
     }
@@ -75,7 +79,7 @@ extension Generator {
         return (dice.oneIn(4) ? account() : found.proposer, action(found.id))
     }
 
-    private func documents() -> [Document] {
+    func documents() -> [Document] {
         dice.list(upTo: 2) {
             Document(
                 name: text(), length: UInt32(truncatingIfNeeded: dice.number(1, 300_000)),

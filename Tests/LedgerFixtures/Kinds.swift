@@ -11,7 +11,7 @@ enum ActionKind: CaseIterable {
     case createToken, mintToken, burnToken, setMinter
     case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
     case payFromStream, closeStream, delegateFromStream, createInvitation, cancelInvitation
-    case acceptInvitation, setProfile
+    case acceptInvitation, setProfile, propose, revise, comment, castRanking
     case misplaced
 
     init(_ action: Action) {
@@ -62,6 +62,10 @@ enum ActionKind: CaseIterable {
             case .community(.cancelInvitation): .cancelInvitation
             case .community(.acceptInvitation): .acceptInvitation
             case .community(.setProfile): .setProfile
+            case .community(.propose): .propose
+            case .community(.revise): .revise
+            case .community(.comment): .comment
+            case .community(.castRanking): .castRanking
             case .misplaced: .misplaced
             }
     }

@@ -76,7 +76,8 @@ struct RandomHistory {
     private func ballots(_ dice: Dice) -> [SignedTransaction] {
         let open = GovernanceQueries.proposals(status: .voting, limit: 8, over: chain.state)
         let actions = open.map(\.proposal).filter { $0.vote?.ballots ?? 0 < 4 }.map {
-            let weights = dice.oneIn(10) ? BallotWeights(veto: 10_000) : BallotWeights(yes: 10_000)
+            guard dice.oneIn(10) else { return $0.approval }
+            let weights = BallotWeights(veto: 10_000)
             return Action.castBallot(
                 BallotCast(proposal: $0.id, contentHash: $0.contentHash, weights: weights))
         }
@@ -101,8 +102,11 @@ struct RandomHistory {
             }
         }
         for case .governance(.statusChanged(let id, .executed)) in executed.events {
-            let decisions = GovernanceQueries.proposal(id, over: chain.state)?.content?.decisions
-            executedDecisions.formUnion((decisions ?? []).map(DecisionKind.init))
+            guard let view = GovernanceQueries.proposal(id, over: chain.state),
+                let content = view.content
+            else { continue }
+            let decisions = content.options.split(content.decisions)[Int(view.proposal.winner ?? 0)]
+            executedDecisions.formUnion(decisions.map(DecisionKind.init))
         }
     }
 }

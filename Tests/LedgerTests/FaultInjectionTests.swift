@@ -296,7 +296,7 @@ import Testing
         case .queued: proposal.failure != nil
         // What the treasury has decides about the row.
         case .deposit: expected.status == .voting
-        case .voting, .executed, .expired, .rejected, .vetoed, .cancelled: false
+        case .draft, .voting, .executed, .expired, .rejected, .vetoed, .cancelled: false
         }
     }
 

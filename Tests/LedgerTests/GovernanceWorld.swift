@@ -151,7 +151,8 @@ struct GovernanceWorld {
             deposit: try deposit ?? required(actions))
         try act { world throws(Rejection) in
             try Governance.submit(
-                draft, world.context(proposer ?? world.voters[0]), in: &world.state)
+                ProposalSubmission(draft), world.context(proposer ?? world.voters[0]),
+                in: &world.state)
         }
         return GovernanceQueries.lastProposal(in: state)
     }

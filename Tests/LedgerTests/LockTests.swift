@@ -86,6 +86,7 @@ import Testing
                 world.advance(by: Milliseconds.hour, hasNewEpoch: world.now % 7 == 0)
                 let proposal = world.proposal(id)
                 switch proposal.phase {
+                case .draft: return "it is a draft"
                 case .collecting: return "the deposit rose to \(proposal.deposit.required)"
                 case .waiting(let until):
                     let end = world.proposal(ProposalID(1)).vote?.end ?? until
@@ -105,7 +106,7 @@ import Testing
             case .executed: return nil
             // Another one had the place all the time: the next to come has it.
             case .expired: try world.claim(id, by: world.voters[0])
-            case .deposit, .voting, .queued, .rejected, .vetoed, .failed, .cancelled:
+            case .draft, .deposit, .voting, .queued, .rejected, .vetoed, .failed, .cancelled:
                 return "\(world.status(id)): \(world.reason(id))"
             }
         }

@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import Ledger
 
-/// What the actions on streams, invitations and profiles cost, which sets their gas.
+/// What the community actions cost, which sets their gas.
 enum CommunityFigures {
     private static let count = 200
     private static let amount = Amount(2_000_000)
@@ -30,17 +30,49 @@ enum CommunityFigures {
         ]
         var reported: Set<String> = []
         for step in steps {
-            let block = (0..<count).map {
-                transaction(step($0), from: $0, invitationKey: key, chain)
-            }
-            let runs = (0..<9).map { _ in chain.execute(block) }.sorted { $0.time < $1.time }
-            chain.append(block)
-            guard reported.insert(step(0).name).inserted else { continue }
-            report.add(
-                step(0).name, thousandths: runs[4].time / Int64(count), digits: 1, "µs",
-                "per transaction, with fee and tree, without signatures; "
-                    + "\(runs[4].execution.receipts[0].gasUsed) gas")
+            let cost = run(step, on: &chain)
+            if reported.insert(step(0).name).inserted { add(step(0).name, cost, to: &report) }
         }
+        measureDebate(on: &chain, into: &report)
+    }
+
+    /// Proposal 1 is a vote on 8 options, and each account then revises a draft of its own.
+    private static func measureDebate(on chain: inout LedgerChain, into report: inout Report) {
+        let draft = ProposalDraft(title: "t", body: "", decisions: [], deposit: Amount(10_000_000))
+        let choice = ProposalSubmission(draft, options: (1...8).map { ProposalOption("\($0)") })
+        chain.append([chain.transaction([.community(.propose(choice, discussion: 0))], from: 0)])
+        chain.append()
+        let (id, hash) = (ProposalID(1), chain.proposal(ProposalID(1)).contentHash)
+        let cast = RankingCast(proposal: id, contentHash: hash, ranking: Ranking(Array(1...9)))
+        let post = CommentPost(
+            proposal: id, contentHash: hash, text: String(repeating: "x", count: 200))
+        let steps: [(String, (Int) -> CommunityAction)] = [
+            ("castRanking, 8 options", { _ in .castRanking(cast) }),
+            ("comment, 200 bytes", { _ in .comment(post) }),
+            (
+                "propose a draft",
+                { _ in .propose(ProposalSubmission(draft), discussion: Milliseconds.day) }
+            ),
+            ("reviseProposal", { .revise(ProposalID(UInt64($0 + 2)), ProposalSubmission(draft)) }),
+            ("propose 8 options", { _ in .propose(choice, discussion: 0) }),
+        ]
+        for (name, step) in steps { add(name, run(step, on: &chain), to: &report) }
+    }
+
+    private typealias Cost = (nanoseconds: Int64, gas: UInt64)
+
+    private static func run(_ step: (Int) -> CommunityAction, on chain: inout LedgerChain) -> Cost {
+        let key = chain.genesis.validators[0].networkKey
+        let block = (0..<count).map { transaction(step($0), from: $0, invitationKey: key, chain) }
+        let median = (0..<9).map { _ in chain.execute(block) }.sorted { $0.time < $1.time }[4]
+        chain.append(block)
+        return (median.time / Int64(count), median.execution.receipts[0].gasUsed)
+    }
+
+    private static func add(_ name: String, _ cost: Cost, to report: inout Report) {
+        report.add(
+            name, thousandths: cost.nanoseconds, digits: 1, "µs",
+            "per transaction, with fee and tree, without signatures; \(cost.gas) gas")
     }
 
     private static func stream(_ index: Int) -> StreamID { StreamID(UInt64(index + 1)) }

@@ -7,13 +7,16 @@ import StateTree
 /// ballots, never one.
 enum ClosingFigures {
     /// The medians of the blocks that end the votes, in nanoseconds.
-    static func measure(_ ballots: [Int]) -> [Int64] {
+    static func measure(_ ballots: [Int], optionCount: Int = 0) -> [Int64] {
         // A deposit is at most a thousandth of the supply.
         var chain = LedgerChain(accounts: 64)
         let draft = ProposalDraft(
             title: "A vote", body: "", decisions: [], deposit: Amount(10_000_000))
+        let options = (0..<optionCount).map { ProposalOption("option \($0)") }
+        let action = CommunityAction.propose(
+            ProposalSubmission(draft, options: options), discussion: 0)
         for count in ballots {
-            chain.append([chain.transaction([.submitProposal(draft)], from: 0)])
+            chain.append([chain.transaction([.community(action)], from: 0)])
             chain.append()
             var proposal = chain.proposal(GovernanceQueries.lastProposal(over: chain.state))
             guard var vote = proposal.vote else { preconditionFailure("the vote is open") }
@@ -48,15 +51,18 @@ extension ProposalVote {
     /// votes would have written them, and adds them to the tally.
     fileprivate mutating func cast(_ count: Int, on id: ProposalID, in state: inout State) {
         let power = totalPower / 10 * 9 / UInt64(count)
+        let ranking = ranked.map { Ranking(Array(1...UInt8($0.optionCount + 1))) }
+        ranked?.leader = 0
         for index in 0..<count {
-            let weights = BallotWeights(yes: 7_000, no: 2_000, abstain: 1_000)
+            let weights = ranking?.summary ?? BallotWeights(yes: 7_000, no: 2_000, abstain: 1_000)
             let amounts = Tally.split(power, by: weights)
             let voter = Address(Digest(.message, Accounts.seed(index)).bytes)
-            state.write(
-                .ballot(id, voter),
-                Ballot(
-                    weights: weights, own: power, amounts: amounts, height: openedHeight,
-                    reason: "for these good reasons"))
+            var ballot = Ballot(
+                weights: weights, own: power, amounts: amounts, height: openedHeight,
+                reason: "for these good reasons")
+            ballot.ranking = ranking
+            state.write(.ballot(id, voter), ballot)
+            if let ranking { ranked?.matrix.add(power, along: ranking) }
             tally.yes += amounts.yes
             tally.no += amounts.no
             tally.abstain += amounts.abstain

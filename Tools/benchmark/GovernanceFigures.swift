@@ -26,6 +26,11 @@ enum GovernanceFigures {
                 "a block with nothing else, tree included; both on one chain, the ballots written "
                     + "directly into the state with their sum in the proposal")
         }
+        for (count, time) in zip(ballots, ClosingFigures.measure(ballots, optionCount: 8)) {
+            report.add(
+                "end of a ranked vote, \(count) ballots", thousandths: time, digits: 1, "µs",
+                "the same, with 8 options")
+        }
         // So many that the dry runs of an epoch's start go on up to its end.
         let count = 1_000
         var hooks = HookFigures(count: count)

@@ -88,9 +88,7 @@ extension ActionSentences {
         case .addDeposit(let proposal, let sum):
             "Add \(native(sum)) to the deposit of proposal \(proposal)."
         case .castBallot(let proposal, let hash, let weights, let reason):
-            "Vote \(answer(weights)) on proposal \(proposal)"
-                + (reason.isEmpty ? "" : ", with the reason “\(line(reason))”")
-                + ". The proposal's content hash is \(hash)."
+            "Vote \(answer(weights)) on proposal \(proposal)" + ballotDetails(reason, hash)
         case .cancelProposal(let proposal): "Withdraw proposal \(proposal)."
         case .claimDeposit(let proposal): "Claim the deposit refund of proposal \(proposal)."
         case .executeProposal(let proposal): "Retry executing proposal \(proposal)."
@@ -100,10 +98,15 @@ extension ActionSentences {
                 : "Petition to cancel proposal \(proposal)."
         case .setRepresentatives(let topic, let list): representatives(list, topic)
         case .claimStream(let stream): "Claim the vested amount of stream \(stream)."
-        case .submitProposal(let title, _, _, _, _),
-            .proposeWithDocuments(let title, _, _, _, _, _):
-            "Propose “\(line(title))”."
+        case .submitProposal(let title, _, _, _, let deposit),
+            .proposeWithDocuments(let title, _, _, _, let deposit, _):
+            "Propose “\(line(title))” with a deposit of \(native(deposit))."
         }
+    }
+
+    func ballotDetails(_ reason: String, _ contentHash: Digest) -> String {
+        (reason.isEmpty ? "" : ", with the reason “\(line(reason))”")
+            + ". The proposal's content hash is \(contentHash)."
     }
 
     private func answer(_ weights: WeightsJSON) -> String {
@@ -127,7 +130,7 @@ extension ActionSentences {
 
 // MARK: Parts
 
-/// The fields of both actions that propose.
+/// The fields of all actions that propose.
 struct ProposedJSON {
     let title: String
     let body: String
@@ -135,6 +138,7 @@ struct ProposedJSON {
     let conditions: [ConditionJSON]
     let deposit: Amount
     var documents: [DocumentJSON] = []
+    var options: [OptionJSON] = []
 
     func draft(_ chain: ChainDescription) throws(IntentProblem) -> ProposalDraft {
         ProposalDraft(

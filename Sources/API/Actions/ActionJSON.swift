@@ -50,6 +50,12 @@ public indirect enum ActionJSON: Codable, Sendable {
         }
     }
 
+    var proposed: ProposedJSON? {
+        if case .account(let action) = self { return action.proposed }
+        if case .community(let action) = self { return action.proposed }
+        return nil
+    }
+
     public init(_ action: Action, _ chain: ChainDescription) {
         switch action {
         case .transfer(let to, let asset, let amount):
@@ -120,7 +126,8 @@ extension Decision {
         switch json {
         case .decision(let decision): self = try decision.value(chain)
         case .contract(let action): self = .contract(try action.value(chain))
-        case .account(.submitProposal), .account(.proposeWithDocuments):
+        case .account(.submitProposal), .account(.proposeWithDocuments), .community(.propose),
+            .community(.reviseProposal):
             throw IntentProblem("type", "a proposal cannot submit another proposal")
         case .account, .rights, .stake, .token, .community, .unknown:
             self = .misplaced(try Action(json, chain))

@@ -34,12 +34,12 @@ public struct ActionSentences {
         if case .decision = action {
             return [sentence(of: action) + " This requires a governance proposal."]
         }
-        guard case .account(let own) = action, let proposed = own.proposed else {
+        guard let proposed = action.proposed else {
             return [sentence(of: action)]
         }
-        return ["Propose “\(line(proposed.title))” with a deposit of \(native(proposed.deposit))."]
+        return [sentence(of: action)]
             + (proposed.body.isEmpty ? [] : [body(Array(proposed.body.utf8))])
-            + proposed.actions.map { "If it passes: \(sentence(of: $0))" }
+            + outcomes(of: proposed)
             + proposed.conditions.map { "Only if \(condition($0))." }
             + proposed.documents.map {
                 "Attach the document “\(line($0.name))” of \($0.length) bytes, root \($0.root)."
@@ -56,6 +56,17 @@ public struct ActionSentences {
         case .community(let action): sentence(action)
         case .decision(let decision): sentence(decision)
         case .unknown: "Perform an action that this node does not recognize."
+        }
+    }
+
+    private func outcomes(of proposed: ProposedJSON) -> [String] {
+        let options = proposed.options.map(\.value)
+        guard !options.isEmpty else {
+            return proposed.actions.map { "If it passes: \(sentence(of: $0))" }
+        }
+        return zip(options, options.split(proposed.actions)).flatMap { option, actions in
+            (actions.isEmpty ? ["Nothing executes."] : actions.map { sentence(of: $0) })
+                .map { "If “\(line(option.label))” wins: \($0)" }
         }
     }
 

@@ -81,8 +81,7 @@ public enum ContractActionJSON: Codable, Sendable {
 extension [ActionJSON] {
     /// What these actions ask of contracts, by themselves or in what they propose.
     public var ofContracts: [ContractActionJSON] {
-        var all = self
-        for case .account(let action) in self { all += action.proposed?.actions ?? [] }
+        let all = self + flatMap { $0.proposed?.actions ?? [] }
         return all.compactMap { if case .contract(let action) = $0 { action } else { nil } }
     }
 }

@@ -6,6 +6,8 @@ public struct VotedProposalJSON: Codable, Sendable {
     public let proposal: ProposalID
     public let title: String
     public let status: Name<ProposalStatus>
+    /// Absent unless the proposal is ranked.
+    public let options: [OptionJSON]?
 }
 
 public typealias AccountBallotJSON = Joined<VotedProposalJSON, BallotJSON>
@@ -14,7 +16,8 @@ extension AccountBallotJSON {
     public init(_ view: VotedProposalView, _ chain: ChainDescription) {
         self.init(
             VotedProposalJSON(
-                proposal: view.proposal, title: view.title, status: Name(view.status)),
+                proposal: view.proposal, title: view.title, status: Name(view.status),
+                options: view.options.isEmpty ? nil : view.options.map { OptionJSON($0) }),
             BallotJSON(view.ballot.voter, view.ballot.ballot, chain))
     }
 }

@@ -287,6 +287,15 @@ extension CommunityEvent {
         case .invitationReturned(let id, let funder, let key, let amount):
             .invitationReturned(invitation: id, funder: text(funder), key: key, amount: amount)
         case .profileChanged(let account): .profileChanged(account: text(account))
+        case .commented(let comment):
+            .commentPosted(
+                proposal: comment.header.proposal, number: Number(comment.header.number),
+                author: text(comment.header.author), text: comment.text)
+        case .revised(let revision):
+            .revisionPublished(
+                proposal: revision.content.id, number: Number(revision.number),
+                contentHash: revision.contentHash)
+        case .optionWon(let id, let option): .optionWon(proposal: id, option: option)
         }
     }
 }

@@ -168,6 +168,11 @@ public indirect enum EventJSON: Codable, Sendable {
     case invitationReturned(
         invitation: InvitationID, funder: AddressJSON, key: PublicKey, amount: Amount)
     case profileChanged(account: AddressJSON)
+    case commentPosted(proposal: ProposalID, number: Number, author: AddressJSON, text: String)
+    /// Revision 1 is a draft's original.
+    case revisionPublished(proposal: ProposalID, number: Number, contentHash: Digest)
+    /// `option` is an index, counted from 0.
+    case optionWon(proposal: ProposalID, option: UInt8)
 
     case unknown([String: AnyJSON])
 
@@ -188,7 +193,8 @@ public indirect enum EventJSON: Codable, Sendable {
         case tokenCreated, tokenMinted, tokenBurned, minterChanged, tokenClosed, authorityChanged
         case accountCreated, authorityPlanned, changeStopped, recoveryVoted, recoveryAgreed
         case sessionGranted, sessionRevoked, streamPaid, streamClosed, invitationCreated
-        case invitationAccepted, invitationReturned, profileChanged
+        case invitationAccepted, invitationReturned, profileChanged, commentPosted
+        case revisionPublished, optionWon
         case unknown = "*"
     }
 }

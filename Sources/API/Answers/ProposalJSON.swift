@@ -67,6 +67,9 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     public let passing: Bool
     /// Absent unless the vote has opened and may get a second call.
     public let secondCall: SecondCallJSON?
+    /// Only in a ranked vote. The other fields then describe the leader or, without one, the option
+    /// with the most support.
+    public let ranked: RankedTallyJSON?
 
     init(_ view: ProposalView) {
         let vote = view.proposal.vote
@@ -90,6 +93,7 @@ public struct TallyJSON: Codable, Hashable, Sendable {
             vote?.isPassing
             ?? (view.proposal.status == .executed || Tally.isPassing(tally, total: total, row: row))
         secondCall = SecondCallJSON(vote)
+        ranked = RankedTallyJSON(vote)
     }
 }
 
@@ -117,7 +121,20 @@ public struct ProposalJSON: Codable, Sendable {
     public let contentHash: Digest
     /// After retention or a free withdrawal only a receipt is left: no text, actions or ballots.
     public let isReceipt: Bool
-    public let actions: [ActionJSON]
+    /// In a ranked proposal, the actions of all options. Only the winner's execute.
+    public var actions: [ActionJSON]
+    /// This and the next two fields are absent unless the proposal is ranked.
+    public let options: [OptionJSON]?
+    public var optionDryRuns: [DryRunJSON]?
+    public let slates: [SlateJSON]?
+    /// The index of the option that won when a ranked vote last closed.
+    public let winner: UInt8?
+    /// Absent unless the proposal is a draft.
+    public let discussion: DiscussionJSON?
+    /// Absent without comments.
+    public let comments: HashChainJSON?
+    /// Absent unless the proposal began as a draft.
+    public let revisions: HashChainJSON?
     /// Left out where it has none.
     public let documents: [DocumentJSON]?
     public let deposit: Deposit
@@ -165,6 +182,17 @@ public struct ProposalJSON: Codable, Sendable {
         contentHash = proposal.contentHash
         isReceipt = proposal.isReceipt
         actions = (content?.decisions ?? []).map { ActionJSON($0, chain) }
+        let isRanked = content?.options.isEmpty == false
+        options = isRanked ? content?.options.map { OptionJSON($0) } : nil
+        optionDryRuns = isRanked ? view.optionDryRuns.map { DryRunJSON($0, chain, dates) } : nil
+        let slates = view.slates.map {
+            SlateJSON(account: chain.text($0.account), signersChanged: $0.hasChangedSigners)
+        }
+        self.slates = isRanked ? slates : nil
+        winner = proposal.winner
+        discussion = DiscussionJSON(proposal.phase, dates)
+        comments = HashChainJSON(proposal.comments)
+        revisions = HashChainJSON(proposal.revisions)
         documents = view.documents.isEmpty ? nil : view.documents.map { DocumentJSON($0) }
         deposit = Deposit(proposal.deposit, own: view.ownDeposit)
         let vote = dates.dates(of: proposal)
@@ -209,7 +237,7 @@ extension ProposalPhase {
     fileprivate var depositEnd: Timestamp? {
         switch self {
         case .collecting(let until), .waiting(let until): until
-        case .voting, .queued, .ended: nil
+        case .draft, .voting, .queued, .ended: nil
         }
     }
 
@@ -230,6 +258,9 @@ public struct BallotJSON: Codable, Sendable {
     public let amounts: AmountsJSON
     public let height: Height
     public let reason: String
+    /// The rank of each option, then of `none`. The weights of such a ballot are a summary: Yes if
+    /// it accepts any option, otherwise No.
+    public let ranks: [UInt8]?
 
     public init(_ voter: Address, _ ballot: Ballot, _ chain: ChainDescription) {
         self.voter = chain.text(voter)
@@ -240,6 +271,7 @@ public struct BallotJSON: Codable, Sendable {
         amounts = AmountsJSON(ballot.amounts)
         height = ballot.height
         reason = ballot.reason
+        ranks = ballot.ranking?.ranks
     }
 }
 

@@ -48,6 +48,8 @@ public struct WeightJSON: Codable, Sendable {
         public let power: Amount
         /// How the representative voted with it; null if it did not, or if the owner voted.
         @Nullable public var votes: WeightsJSON?
+        /// The ranking behind `votes`, in a ranked vote.
+        public let ranks: [UInt8]?
     }
 
     public let voter: AddressJSON
@@ -69,11 +71,11 @@ public struct WeightJSON: Codable, Sendable {
         snapshot = view.snapshot
         own = Amount(view.own)
         lent = view.parts.map { part in
-            let votes = view.ballot == nil ? part.ballot?.weights : nil
+            let ballot = view.ballot == nil ? part.ballot : nil
             return Part(
                 representative: chain.text(part.lent.representative.account),
                 weight: part.lent.representative.weight, power: Amount(part.lent.power),
-                votes: votes.map { WeightsJSON($0) })
+                votes: ballot.map { WeightsJSON($0.weights) }, ranks: ballot?.ranking?.ranks)
         }
         received = Amount(view.received)
         takenBack = Amount(view.takenBack)

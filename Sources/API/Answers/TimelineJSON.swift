@@ -116,6 +116,10 @@ public struct TimelineJSON: Codable, Sendable {
     private static func next(_ view: ProposalView, _ dates: DeadlineDates) -> [Next] {
         let proposal = view.proposal
         switch proposal.phase {
+        case .draft(_, let until):
+            return [
+                Next("discussionEnds", at: dates.date(of: until), "then the deposit stage begins")
+            ]
         case .collecting(let until):
             return [
                 Next(

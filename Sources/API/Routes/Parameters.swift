@@ -88,6 +88,8 @@ extension Parameter {
 
     static let status = Parameter(
         "status", "Filter by proposal status.", choice(ProposalStatus.allCases.map(\.name)))
+    static let option = Parameter(
+        "option", "The index of a ranked proposal's option (default: the winner, or 0).", number)
     static let now = Parameter(
         "now", "`1` simulates against the current state instead of returning the stored result.",
         choice(["0", "1"]))

@@ -239,7 +239,13 @@ public enum Routes {
         [.proposal], problems: [.proposalNotFound])
     public static let dryRun = Route<DryRunJSON>.ofState(
         "/v1/gov/proposals/:id/dryrun", "A proposal's simulated state changes.",
-        [.proposal, .now], problems: [.proposalNotFound, .dryRunNotFound])
+        [.proposal, .now, .option], problems: [.proposalNotFound, .dryRunNotFound])
+    public static let comments = Route<Page<CommentJSON>>(
+        "/v1/gov/proposals/:id/comments", "The comments that the node has, newest first.",
+        [.proposal] + Parameter.page(), problems: [.proposalNotFound])
+    public static let revisions = Route<Page<RevisionJSON>>(
+        "/v1/gov/proposals/:id/revisions", "The revisions that the node has, newest first.",
+        [.proposal] + Parameter.page(), problems: [.proposalNotFound])
 
     // MARK: Documents
 

@@ -52,8 +52,9 @@ extension Action {
     fileprivate var mayRunContracts: Bool {
         switch self {
         case .contract, .submitProposal, .proposeWithDocuments, .executeProposal: true
+        case .community(let action): action.submission != nil
         case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
-            .claimStream, .representation, .signPetition, .token, .account, .community, .misplaced:
+            .claimStream, .representation, .signPetition, .token, .account, .misplaced:
             false
         }
     }

@@ -22,6 +22,7 @@ extension Handlers {
             try await ballots(request, context)
         }
         addProgressRoutes(to: &table)
+        addDebateRoutes(to: &table)
         table.answer(Routes.deposits) { request, context in
             let state = await node.state()
             let id = try proposal(context, over: state).proposal.id
@@ -54,17 +55,19 @@ extension Handlers {
         let state = await node.state()
         let view = try proposal(context, over: state)
         let id = view.proposal.id
-        var run = view.dryRun
+        let option = try request.query.option() ?? Int(view.proposal.winner ?? 0)
+        var run = view.dryRun(of: option)
         if isNow {
             let block = BlockContext(after: status, at: status.timestamp, over: state)
             (run, _) = await inTurn(of: context) {
-                let run = GovernanceQueries.dryRunNow(of: id, in: block, over: state)
+                let run = GovernanceQueries.dryRunNow(
+                    of: id, option: option, in: block, over: state)
                 // A dry run does not tell the gas of the decision that failed.
                 return (run, run?.failure == nil ? run?.gas ?? 0 : GasSchedule.proposalLimit)
             }
         }
         guard let run else {
-            throw Problem(.dryRunNotFound, "Proposal \(id) has no dry run.")
+            throw Problem(.dryRunNotFound, "Proposal \(id) has no such dry run.")
         }
         return DryRunJSON(run, node.chain, DeadlineDates(after: status))
     }
@@ -147,5 +150,15 @@ extension Handlers {
         return Page(
             items: found.map { BallotJSON($0.voter, $0.ballot, node.chain) },
             next: next?.text(prefix: node.chain.addressPrefix))
+    }
+}
+
+extension Query {
+    fileprivate func option() throws(Problem) -> Int? {
+        guard let text = text("option") else { return nil }
+        guard let index = UInt64(decimal: text) else {
+            throw .badParameter("option", "The option must be an index, counted from 0.")
+        }
+        return Int(clamping: index)
     }
 }

@@ -15,6 +15,8 @@ extension Handlers {
             changes(passedOverBy: transaction, await dates(), over: state)
             + contracts(paidBy: transaction, over: state)
             + accountsWithoutFees(in: transaction, over: state)
+            + rankedConditions(in: transaction, over: state)
+            + longDiscussions(in: transaction, over: state)
         return all.isEmpty ? nil : all
     }
 
@@ -32,6 +34,29 @@ extension Handlers {
                     + "\(TimeText.print(dates.date(of: $0))). If you did not request it, "
                     + "cancel it with `althing account stop` and contact your guardians."
             }
+        }
+    }
+
+    private func rankedConditions(in transaction: Transaction, over state: some StateReader)
+        -> [String]
+    {
+        transaction.actions.compactMap(\.proposalDraft).flatMap(\.conditions).compactMap {
+            guard case .executed(let id) = $0,
+                GovernanceQueries.proposal(id, over: state)?.content?.options.isEmpty == false
+            else { return nil }
+            return "Proposal \(id) has several options. The condition holds whichever one executes."
+        }
+    }
+
+    private func longDiscussions(in transaction: Transaction, over state: some StateReader)
+        -> [String]
+    {
+        transaction.actions.compactMap {
+            guard case .community(.propose(_, let discussion)) = $0,
+                discussion > Queries.parameters(over: state).warmUp
+            else { return nil }
+            return "The discussion is longer than the stake warm-up, so people can stake after "
+                + "reading the draft and still vote on it."
         }
     }
 

@@ -27,7 +27,9 @@ extension Event {
         case .staking(.rewardsClaimed), .staking(.rewarded): .rewards
         case .staking: .stake
         case .governance(.stream), .governance(.asset): .transfers
-        case .governance, .community(.profileChanged): .votes
+        case .governance, .community(.profileChanged), .community(.commented), .community(.revised),
+            .community(.optionWon):
+            .votes
         case .community: .transfers
         }
     }

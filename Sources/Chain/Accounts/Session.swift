@@ -143,7 +143,7 @@ extension Action {
     /// among it: contracts hold tokens of the account, and pay them to whom the caller names.
     public var permission: Session.Permission? {
         switch self {
-        case .castBallot, .signPetition: .vote
+        case .castBallot, .signPetition, .community(.castRanking), .community(.comment): .vote
         case .claimStream, .claimDeposit, .staking(.claim), .staking(.claimReturn): .claim
         case .transfer: .pay
         case .staking(.delegate): .stake

@@ -1,7 +1,7 @@
 import Codec
 import Cryptography
 
-/// Actions on budgets, grants, vesting, invitations and profiles (<doc:Community>).
+/// Actions for debate, ranked votes, funding, invitations and profiles (<doc:Community>).
 public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
     /// With `paidBefore`, it fails unless the stream has paid exactly that much so far.
     case payFromStream(StreamID, to: Address, AssetBalance, paidBefore: Amount?)
@@ -14,8 +14,18 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
     case acceptInvitation(InvitationID)
     /// An empty profile removes the sender's profile.
     case setProfile(PublicProfile)
+    /// With a discussion of more than 0 milliseconds, the proposal starts as a draft.
+    case propose(ProposalSubmission, discussion: UInt64)
+    case revise(ProposalID, ProposalSubmission)
+    case comment(CommentPost)
+    case castRanking(RankingCast)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
+        try self.init(from: &reader, mayPropose: true)
+    }
+
+    /// - Parameter mayPropose: false inside a proposal, which bounds the depth of decoding.
+    init(from reader: inout ByteReader, mayPropose: Bool) throws(DecodeError) {
         switch try reader.readULEB128() {
         case 0: self = try reader.read(Self.payFromStream)
         case 1: self = .closeStream(try reader.read())
@@ -24,6 +34,10 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case 4: self = .cancelInvitation(try reader.read())
         case 5: self = .acceptInvitation(try reader.read())
         case 6: self = .setProfile(try reader.read())
+        case 7 where mayPropose: self = try reader.read(Self.propose)
+        case 8 where mayPropose: self = try reader.read(Self.revise)
+        case 9: self = .comment(try reader.read())
+        case 10: self = .castRanking(try reader.read())
         case let tag: throw .unknownTag(type: "CommunityAction", tag: UInt64(tag))
         }
     }
@@ -40,7 +54,17 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case .cancelInvitation(let id): writer.write(Tag(4), id)
         case .acceptInvitation(let id): writer.write(Tag(5), id)
         case .setProfile(let profile): writer.write(Tag(6), profile)
+        case .propose(let submission, let discussion): writer.write(Tag(7), submission, discussion)
+        case .revise(let id, let submission): writer.write(Tag(8), id, submission)
+        case .comment(let post): writer.write(Tag(9), post)
+        case .castRanking(let cast): writer.write(Tag(10), cast)
         }
+    }
+
+    public var submission: ProposalSubmission? {
+        if case .propose(let submission, _) = self { return submission }
+        if case .revise(_, let submission) = self { return submission }
+        return nil
     }
 
     public var name: String {
@@ -52,6 +76,10 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case .cancelInvitation: "cancelInvitation"
         case .acceptInvitation: "acceptInvitation"
         case .setProfile: "setProfile"
+        case .propose: "propose"
+        case .revise: "reviseProposal"
+        case .comment: "comment"
+        case .castRanking: "castRanking"
         }
     }
 
@@ -60,6 +88,7 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case .payFromStream, .delegateFromStream: .streams
         case .createInvitation, .acceptInvitation: .transfers
         case .closeStream, .cancelInvitation, .setProfile: nil
+        case .propose, .revise, .comment, .castRanking: nil
         }
     }
 
@@ -68,7 +97,7 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case .payFromStream, .closeStream: .transfers
         case .createInvitation, .cancelInvitation, .acceptInvitation: .transfers
         case .delegateFromStream: .stake
-        case .setProfile: .votes
+        case .setProfile, .propose, .revise, .comment, .castRanking: .votes
         }
     }
 }

@@ -1,7 +1,7 @@
 import Codec
 import Cryptography
 
-/// Events of managed streams, invitations and profiles.
+/// Events of debate, ranked votes, managed streams, invitations and profiles.
 ///
 /// Invitations emit no `transferred` events: a history that showed their addresses would invite
 /// payments to accounts that no longer exist.
@@ -15,6 +15,10 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
     /// Cancelled or expired.
     case invitationReturned(InvitationID, funder: Address, key: PublicKey, Amount)
     case profileChanged(Address)
+    indirect case commented(ProposalComment)
+    /// A draft was submitted or revised.
+    indirect case revised(ProposalRevision)
+    case optionWon(ProposalID, option: UInt8)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -24,6 +28,9 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
         case 3: self = try reader.read(Self.invitationAccepted)
         case 4: self = try reader.read(Self.invitationReturned)
         case 5: self = .profileChanged(try reader.read())
+        case 6: self = .commented(try reader.read())
+        case 7: self = .revised(try reader.read())
+        case 8: self = try reader.read(Self.optionWon)
         case let tag: throw .unknownTag(type: "CommunityEvent", tag: UInt64(tag))
         }
     }
@@ -41,6 +48,9 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
         case .invitationReturned(let id, let funder, let key, let amount):
             writer.write(Tag(4), id, funder, key, amount)
         case .profileChanged(let account): writer.write(Tag(5), account)
+        case .commented(let comment): writer.write(Tag(6), comment)
+        case .revised(let revision): writer.write(Tag(7), revision)
+        case .optionWon(let id, let option): writer.write(Tag(8), id, option)
         }
     }
 
@@ -52,6 +62,9 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
         case .invitationCreated(_, let account, _, _), .invitationReturned(_, let account, _, _),
             .profileChanged(let account):
             [account]
+        case .commented(let comment): [comment.header.author]
+        case .revised(let revision): [revision.content.proposer]
+        case .optionWon: []
         }
     }
 }

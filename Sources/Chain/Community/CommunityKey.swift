@@ -1,6 +1,6 @@
 import Cryptography
 
-/// The state schema of managed streams, vesting, invitations and profiles; see `StateKey`.
+/// The state schema of the community features; see `StateKey`.
 public indirect enum CommunityKey: Hashable, Sendable {
     /// `StreamID`: a managed stream, by its expiry.
     case streamExpiry(Timestamp, StreamID)
@@ -16,6 +16,15 @@ public indirect enum CommunityKey: Hashable, Sendable {
     case invitationOfFunder(Address, PublicKey)
     /// `PublicProfile`. The community's profile is that of the treasury.
     case profile(Address)
+    /// `ProposalID`: a draft, by the end of its discussion.
+    case draftEnd(Timestamp, ProposalID)
+    /// `DryRun`: the latest one of an option, by the option's index.
+    case optionDryRun(ProposalID, UInt8)
+    /// `Digest`: the signers that an option's manager or reviewer had at submission.
+    case slate(ProposalID, Address)
+    /// `UInt64`: a signature to cancel the new winner of a reopened vote. It is stored and pruned
+    /// with the proposal's other signatures.
+    case secondCancellation(ProposalID, Address)
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
@@ -26,6 +35,10 @@ public indirect enum CommunityKey: Hashable, Sendable {
         case .invitationExpiry(let time, let id): writer.kind(116, time, id)
         case .invitationOfFunder(let funder, let key): writer.kind(117, funder, key)
         case .profile(let account): writer.kind(118, account)
+        case .draftEnd(let time, let id): writer.kind(119, time, id)
+        case .optionDryRun(let id, let option): writer.kind(120, id, option)
+        case .slate(let id, let account): writer.kind(121, id, account)
+        case .secondCancellation(let id, let signer): writer.kind(37, id, UInt8(2), signer)
         }
     }
 }

@@ -1,7 +1,7 @@
 import Cryptography
 
-/// Why an action or decision on a managed stream, vesting, an invitation or a profile fails.
-public enum CommunityRejection: Hashable, Sendable {
+/// Why a `CommunityAction` or `CommunityDecision` fails.
+public enum CommunityRejection: Error, Hashable, Sendable {
     case milestones
     case ownReviewer
     case streamLifetime
@@ -22,6 +22,19 @@ public enum CommunityRejection: Hashable, Sendable {
     case notFunder(InvitationID)
     case invitationNotPayer
     case profile(field: String)
+    case discussionLength
+    case urgentAction
+    case isDraft(ProposalID)
+    case notRevisable(ProposalID)
+    case tooManyRevisions(ProposalID)
+    case commentEmpty
+    case commentsClosed(ProposalID)
+    case unknownComment(number: UInt64)
+    case options
+    case optionLabel(number: UInt64)
+    case notRanked(ProposalID)
+    case rankingRequired(ProposalID)
+    case rankingIncomplete
 
     var reason: Reason {
         switch self {
@@ -53,10 +66,25 @@ public enum CommunityRejection: Hashable, Sendable {
         case .notFunder(let id): Reason("invitation.not_funder", ["id": .number(id.value)])
         case .invitationNotPayer: Reason("invitation.not_payer")
         case .profile(let field): Reason("account.profile", ["field": .word(field)])
+        case .discussionLength: Reason("gov.discussion_length")
+        case .urgentAction: Reason("gov.urgent_action")
+        case .isDraft(let id): Reason("gov.is_draft", ["proposal": .proposal(id)])
+        case .notRevisable(let id): Reason("gov.not_revisable", ["proposal": .proposal(id)])
+        case .tooManyRevisions(let id):
+            Reason("gov.too_many_revisions", ["proposal": .proposal(id)])
+        case .commentEmpty: Reason("gov.comment_empty")
+        case .commentsClosed(let id): Reason("gov.comments_closed", ["proposal": .proposal(id)])
+        case .unknownComment(let number): Reason("gov.unknown_comment", ["number": .number(number)])
+        case .options: Reason("gov.options")
+        case .optionLabel(let number): Reason("gov.option_label", ["number": .number(number)])
+        case .notRanked(let id): Reason("gov.not_ranked", ["proposal": .proposal(id)])
+        case .rankingRequired(let id): Reason("gov.ranking_required", ["proposal": .proposal(id)])
+        case .rankingIncomplete: Reason("gov.ranking_incomplete")
         }
     }
 
     var mayBeCuredByWaiting: Bool {
-        if case .aboveAllowance = self { true } else { false }
+        if case .isDraft = self { return true }
+        return if case .aboveAllowance = self { true } else { false }
     }
 }

@@ -115,7 +115,8 @@ public struct GenesisDelegation: CanonicalCodable, Hashable, Sendable {
 /// A decoded or parsed genesis has the right form and nothing more: `check` says what is wrong.
 public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public static let prefixBytesMax = 16
-    public static let accountsMax = 100_000
+    /// 100,000 members, and room for operators and committees.
+    public static let accountsMax = 101_000
     public static let delegationsMax = 100_000
 
     public var chainID: ChainID

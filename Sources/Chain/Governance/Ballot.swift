@@ -43,6 +43,8 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
     public var amounts: BallotAmounts
     public let height: Height
     public let reason: String
+    /// If present, the ranking is counted, and `weights` and `amounts` only summarize it.
+    public var ranking: Ranking?
 
     public init(
         weights: BallotWeights, own: UInt64, received: UInt64 = 0, amounts: BallotAmounts,
@@ -59,11 +61,13 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (weights, own, received, amounts, height) = try reader.read()
         reason = try reader.readString(limit: BallotCast.reasonBytesMax)
+        if reader.remaining > 0 { ranking = try Ranking(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(weights, own, received, amounts, height)
         writer.writeString(reason)
+        if let ranking { writer.write(ranking) }
     }
 
     /// The power that the ballot carries.

@@ -3,7 +3,7 @@ import Cryptography
 
 /// Where a proposal stands, as people are told (<doc:Governance#Proposal-lifecycle>).
 ///
-/// deposit → voting → queued → executed; the others are ends too.
+/// (draft →) deposit → voting → queued → executed; the others are ends too.
 public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable {
     case deposit = 0
     case voting = 1
@@ -14,9 +14,11 @@ public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
     case vetoed = 6
     case failed = 7
     case cancelled = 8
+    case draft = 9
 
     public var name: String {
         switch self {
+        case .draft: "draft"
         case .deposit: "deposit"
         case .voting: "voting"
         case .queued: "queued"
@@ -38,7 +40,7 @@ public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
 
     public var isFinal: Bool {
         switch self {
-        case .deposit, .voting, .queued: false
+        case .draft, .deposit, .voting, .queued: false
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled: true
         }
     }
@@ -61,52 +63,11 @@ public enum TopicGroup: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendabl
     }
 }
 
-/// What is read, hashed, voted on and executed: it never changes after the submission.
-public struct ProposalContent: CanonicalCodable, Hashable, Sendable {
-    public let id: ProposalID
-    public let proposer: Address
-    public let title: String
-    public let body: String
-    /// With the guards that the chain wrote.
-    public let decisions: [Decision]
-    public let conditions: [ProposalCondition]
-
-    public init(
-        id: ProposalID, proposer: Address, title: String, body: String, decisions: [Decision],
-        conditions: [ProposalCondition] = []
-    ) {
-        self.id = id
-        self.proposer = proposer
-        self.title = title
-        self.body = body
-        self.decisions = decisions
-        self.conditions = conditions
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (id, proposer) = try reader.read()
-        title = try reader.readString(limit: ProposalDraft.titleBytesMax)
-        body = try reader.readString(limit: ProposalDraft.bodyBytesMax)
-        decisions = try reader.readList(limit: ProposalDraft.decisionsMax)
-        conditions = try reader.readList(
-            limit: ProposalCondition.countMax, minimumElementSize: 9)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(id, proposer)
-        writer.writeString(title)
-        writer.writeString(body)
-        writer.writeList(decisions)
-        writer.writeList(conditions)
-    }
-
-    /// What a ballot names, so that nobody votes on another text than the one that was read.
-    public var hash: Digest { Digest(.proposal, encoding: self) }
-}
-
 /// Where a proposal stands, with what is true only there. The deposit stage has two phases:
 /// money is missing, or a place is.
 public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
+    /// Next: `collecting` or `waiting` at `until`; cancelled.
+    case draft(revisableUntil: Timestamp, until: Timestamp)
     /// Next: `waiting` when the deposit is met; expired at `until`; cancelled.
     case collecting(until: Timestamp)
     /// Next: `voting`; `collecting` if the deposit rose; expired at `until`; cancelled.
@@ -121,6 +82,7 @@ public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
 
     public var status: ProposalStatus {
         switch self {
+        case .draft: .draft
         case .collecting, .waiting: .deposit
         case .voting: .voting
         case .queued: .queued
@@ -135,6 +97,7 @@ public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
         case 2: self = .voting
         case 3: self = .queued(eta: try reader.read())
         case 4: self = .ended(try reader.read())
+        case 5: self = try reader.read(Self.draft)
         case let tag: throw .unknownTag(type: "ProposalPhase", tag: UInt64(tag))
         }
     }
@@ -146,6 +109,7 @@ public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
         case .voting: writer.writeULEB128(2)
         case .queued(let eta): writer.write(Tag(3), eta)
         case .ended(let status): writer.write(Tag(4), status)
+        case .draft(let revisable, let until): writer.write(Tag(5), revisable, until)
         }
     }
 }
@@ -155,7 +119,7 @@ public enum DepositRefund: UInt8, CanonicalCodable, Hashable, Sendable {
     /// Nothing yet: the proposal lives.
     case held = 0
     case all = 1
-    /// A fifth went to the treasury, because the quorum was not met.
+    /// A fifth went to the treasury, because the quorum was not met or a draft was withdrawn.
     case fourFifths = 2
     /// Nothing ever: the deposits were destroyed.
     case none = 3
@@ -204,7 +168,7 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public let totalPower: UInt64
     public let row: TrackRow
     /// The row of what it spends; nil if it spends nothing.
-    public let spendTrack: Track?
+    public var spendTrack: Track?
     /// Whether the vote ends as soon as it passes.
     public var endsEarly: Bool
     /// Whether low turnout can be followed by a second call; decided at the opening.
@@ -221,6 +185,9 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public var ballots: UInt64
     /// What the outcome would be if the vote ended now.
     public var isPassing: Bool
+    /// In a ranked vote, `tally` and `spendTrack` are those of the leading option or, while no
+    /// option qualifies, of the option with the most support.
+    public var ranked: RankedTally?
 
     public init(
         openedHeight: Height, openedAt: Timestamp, snapshot: Height, totalPower: UInt64,
@@ -244,17 +211,19 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (openedHeight, openedAt, snapshot, totalPower, row, spendTrack) = try reader.read()
         let flags = try reader.readUInt8()
-        guard flags < 16 else { throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags)) }
+        guard flags < 32 else { throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags)) }
         (endsEarly, allowsSecondCall) = (flags & 1 != 0, flags & 2 != 0)
         (isSecondCall, isEmergency) = (flags & 4 != 0, flags & 8 != 0)
         (end, hardEnd, tally, ballots, isPassing) = try reader.read()
+        if flags & 16 != 0 { ranked = try RankedTally(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(openedHeight, openedAt, snapshot, totalPower, row, spendTrack)
-        let flags = [isEmergency, isSecondCall, allowsSecondCall, endsEarly]
+        let flags = [ranked != nil, isEmergency, isSecondCall, allowsSecondCall, endsEarly]
             .reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) }
         writer.write(flags, end, hardEnd, tally, ballots, isPassing)
+        if let ranked { writer.write(ranked) }
     }
 
     /// The end before any extension: until then the proposer may cancel.
@@ -345,8 +314,8 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
 
     public let id: ProposalID
     public let proposer: Address
-    public let contentHash: Digest
-    public let group: TopicGroup
+    public var contentHash: Digest
+    public var group: TopicGroup
     /// Computed at submission and again at opening, then frozen.
     public var track: Track
     public var deposit: ProposalDeposit
@@ -360,6 +329,12 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
     public var failure: ExecutionFailure?
     /// Oldest first.
     public private(set) var steps: [ProposalStep]
+    /// Over `CommentHeader`s. A receipt keeps this and the next two fields.
+    public var comments = HashChain.empty
+    /// Over `ProposalRevision`s; empty unless the proposal began as a draft.
+    public var revisions = HashChain.empty
+    /// The index of the option that won when a ranked vote last closed.
+    public var winner: UInt8?
 
     public init(
         id: ProposalID, proposer: Address, contentHash: Digest, group: TopicGroup, track: Track,
@@ -388,12 +363,20 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
         }
         failure = try reader.readOptional()
         steps = try reader.readList(limit: Proposal.stepsMax, minimumElementSize: 18)
+        guard reader.remaining > 0 else { return }
+        (comments, revisions, winner) = try reader.read()
+        guard hasOptionalFields else { throw .invalidValue(type: "Proposal") }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(id, proposer, contentHash, group, track, deposit)
         writer.write(phase, vote, outcome, petitions == PetitionTally() ? nil : petitions, failure)
         writer.writeList(steps)
+        if hasOptionalFields { writer.write(comments, revisions, winner) }
+    }
+
+    private var hasOptionalFields: Bool {
+        comments != .empty || revisions != .empty || winner != nil
     }
 
     public var status: ProposalStatus { phase.status }

@@ -30,8 +30,10 @@ enum Conditions {
         guard conditions.count <= ProposalCondition.countMax else {
             throw .decision(.tooManyConditions(count: UInt64(conditions.count)))
         }
-        for case .executed(let id) in conditions where !state.contains(.proposal(id)) {
-            throw .governance(.unknownProposal(id))
+        for case .executed(let id) in conditions {
+            guard try Governance.proposal(id, in: state).status != .draft else {
+                throw .community(.isDraft(id))
+            }
         }
     }
 }

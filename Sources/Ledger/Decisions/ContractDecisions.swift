@@ -51,7 +51,7 @@ extension ContractAction: DecisionRules {
             sender: ModuleAccounts.treasury, block: context.block, parameters: context.parameters,
             place: ActionPlace(sequence: context.proposal.value, index: context.earlier.count),
             eventsEnd: context.eventsEnd)
-        try state.spending(atMost: context.gasLeft, limit: GasSchedule.proposalLimit) {
+        try state.spending(atMost: context.gasLeft, limit: context.gasLimit) {
             state throws(Rejection) in
             try Contracts.perform(self, origin, in: &state)
         }

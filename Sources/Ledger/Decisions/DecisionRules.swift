@@ -52,6 +52,7 @@ struct DecisionContext {
     /// Of an execution: what is left of the proposal's gas, and with how many events in the state
     /// its contracts fail.
     var gasLeft: UInt64 = 0
+    var gasLimit = GasSchedule.proposalLimit
     var eventsEnd = 0
 }
 

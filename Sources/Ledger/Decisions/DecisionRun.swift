@@ -11,14 +11,16 @@ struct DecisionRun {
 
     /// - Parameter limits: nil if no outflow limit is to be checked.
     mutating func run(
-        _ content: ProposalContent, limits: OutflowLimits?, at block: BlockContext,
+        _ alternative: Alternative, limits: OutflowLimits?, at block: BlockContext,
         in state: inout State
     ) throws(Rejection) {
         state.beginRecording()
         defer { state.endRecording() }
         let supply = state.supply()
-        try Decisions.perform(content.decisions, of: content.id, at: block, gas: &gas, in: &state)
-        try limits?.take(Tracks.sums(of: Tracks.outflows(of: content.decisions)), in: &state)
+        try Decisions.perform(
+            alternative.decisions, of: alternative.proposal, at: block, gas: &gas,
+            limit: alternative.gasLimit, in: &state)
+        try limits?.take(Tracks.sums(of: Tracks.outflows(of: alternative.decisions)), in: &state)
         changes = state.recordedChanges()
         try Decisions.checkInvariants(supplyBefore: supply, in: state)
         try Decisions.checkSums(of: changes)

@@ -70,16 +70,16 @@ enum Decisions {
     /// The first guard of a proposal that does not hold: the world is not the one that was voted on
     /// (<doc:Governance#Guards>). Nil if all do.
     static func firstFalse(
-        of content: ProposalContent, at block: BlockContext, in state: State
+        of alternative: Alternative, at block: BlockContext, in state: State
     ) -> Rejection? {
         let context = DecisionContext(
-            proposal: content.id, block: block, parameters: parameters(in: state))
+            proposal: alternative.proposal, block: block, parameters: parameters(in: state))
         for turn in CheckTurn.allCases {
-            for decision in content.decisions where decision.rules.turn == turn {
+            for decision in alternative.decisions where decision.rules.turn == turn {
                 if let reason = decision.rules.falseGuard(context, in: state) { return reason }
             }
         }
-        return Conditions.firstFalse(of: content.conditions, at: block, in: state)
+        return Conditions.firstFalse(of: alternative.conditions, at: block, in: state)
     }
 
     // MARK: Execution
@@ -89,10 +89,11 @@ enum Decisions {
     /// - Parameter gas: what they have used so far is added.
     static func perform(
         _ decisions: [Decision], of id: ProposalID, at block: BlockContext, gas: inout UInt64,
-        in state: inout State
+        limit: UInt64 = GasSchedule.proposalLimit, in state: inout State
     ) throws(Rejection) {
         let parameters = parameters(in: state)
         var context = DecisionContext(proposal: id, block: block, parameters: parameters)
+        context.gasLimit = limit
         // All proposals that one transaction executes share its receipt.
         context.eventsEnd = min(
             state.events.count + Limits.Contract.proposalEventsMax,
@@ -101,7 +102,7 @@ enum Decisions {
             let spent = state.spentGas
             gas += decision.rules.gas
             context.earlier = decisions[..<index]
-            context.gasLeft = GasSchedule.proposalLimit - min(gas, GasSchedule.proposalLimit)
+            context.gasLeft = limit - min(gas, limit)
             do {
                 try decision.rules.perform(context, in: &state)
             } catch {
@@ -109,7 +110,7 @@ enum Decisions {
                 if block.revision >= .two { gas += state.spentGas - spent }
                 throw error
             }
-            try charge(since: spent, to: &gas, in: state)
+            try charge(since: spent, to: &gas, limit: limit, in: state)
         }
         let changed = try ParameterChanges.changed(by: decisions, parameters, in: state)
         guard let changed else { return }
@@ -118,15 +119,15 @@ enum Decisions {
             try OutflowFloors.recordRaises(from: parameters, to: changed, at: block.now, in: &state)
         }
         ParameterChanges.enact(changed, over: parameters, of: id, in: &state)
-        try charge(since: spent, to: &gas, in: state)
+        try charge(since: spent, to: &gas, limit: limit, in: state)
     }
 
     private static func charge(
-        since spent: UInt64, to gas: inout UInt64, in state: State
+        since spent: UInt64, to gas: inout UInt64, limit: UInt64, in state: State
     ) throws(Rejection) {
         gas += state.spentGas - spent
-        guard gas <= GasSchedule.proposalLimit else {
-            throw .outOfGas(limit: GasSchedule.proposalLimit)
+        guard gas <= limit else {
+            throw .outOfGas(limit: limit)
         }
         try state.checkBudget()
     }

@@ -9,7 +9,7 @@ public struct ProposalClass: Hashable, Sendable {
     public let track: Track
     /// Every component the strictest over all decisions.
     public let row: TrackRow
-    /// The row of what is spent; nil if nothing is.
+    /// The row of what is spent; nil if nothing is, or if each option has its own.
     public let spendTrack: Track?
     /// Whether the vote ends as soon as it passes: if all decisions have such rows.
     public let endsEarly: Bool
@@ -52,8 +52,7 @@ enum Tracks {
             let seats = change.integer(of: .maxValidators) ?? .max
             if seats < parameters.maxValidators { needs.append((.constitution, false)) }
         }
-        let payments = payments(of: decisions)
-        let spendTrack = payments.isEmpty ? nil : spendTrack(of: payments, treasury: balance)
+        let spendTrack = spendTrack(of: payments(of: decisions), treasury: balance)
         if let spendTrack { needs.append((spendTrack, false)) }
         let track = needs.map(\.track).max() ?? .text
         let row = row(of: needs, parameters)
@@ -61,6 +60,40 @@ enum Tracks {
             group: group ?? .general, track: track, row: row, spendTrack: spendTrack,
             endsEarly: !needs.isEmpty && needs.allSatisfy { $0.track == .fast },
             requiredDeposit: deposit(of: row, parameters))
+    }
+
+    static func classify(
+        _ content: ProposalContent, parameters: Parameters, in state: State
+    ) throws(Rejection) -> ProposalClass {
+        try classify(content.decisions, options: content.options, parameters: parameters) {
+            Treasury.balance(of: $0, in: state)
+        }
+    }
+
+    /// Options are classified separately, so that alternative spends do not add up. The strictest
+    /// value of every column then applies to all of them.
+    static func classify(
+        _ decisions: [Decision], options: [ProposalOption], parameters: Parameters,
+        treasury balance: (AssetID) -> Amount
+    ) throws(Rejection) -> ProposalClass {
+        guard !options.isEmpty else {
+            return try classify(decisions, parameters: parameters, treasury: balance)
+        }
+        let group = try classify(decisions, parameters: parameters, treasury: balance).group
+        let kinds = try options.split(decisions).map { own throws(Rejection) in
+            try classify(own, parameters: parameters, treasury: balance)
+        }
+        let row = kinds.reduce(kinds[0].row) { $0.strictest($1.row) }
+        return ProposalClass(
+            group: group, track: kinds.map(\.track).max() ?? .text, row: row, spendTrack: nil,
+            endsEarly: false, requiredDeposit: deposit(of: row, parameters))
+    }
+
+    /// For each alternative, the track of its spending; nil if it spends nothing.
+    static func spendTracks(of content: ProposalContent, in state: State) -> [Track?] {
+        content.alternatives.map {
+            spendTrack(of: payments(of: $0.decisions)) { Treasury.balance(of: $0, in: state) }
+        }
     }
 
     /// What a proposal on a row needs to be put to the vote.
@@ -101,7 +134,8 @@ enum Tracks {
     /// has. Sixteen small spends are one large one.
     private static func spendTrack(
         of payments: [TreasuryPayment], treasury balance: (AssetID) -> Amount
-    ) -> Track {
+    ) -> Track? {
+        guard !payments.isEmpty else { return nil }
         var track = Track.spendSmall
         for (asset, sum) in sums(of: payments) {
             let balance = UInt128(balance(asset).value)

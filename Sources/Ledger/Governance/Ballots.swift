@@ -13,13 +13,14 @@ extension Governance {
     /// - Complexity: O(places of the account and places that it is lent from), both bounded; the
     ///   number of ballots and of who named the account does not matter.
     static func cast(
-        _ cast: BallotCast, _ context: ActionContext, in state: inout State
+        _ cast: BallotCast, ranking: Ranking? = nil, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(cast.proposal, in: state)
         guard old.phase == .voting, var vote = old.vote, context.block.now < vote.end else {
             throw .governance(.notVoting(old.id, old.status))
         }
         try check(cast, against: old)
+        try check(ranking, cast.weights, fit: old)
 
         let key = StateKey.ballot(old.id, context.sender)
         let before: Ballot? = state.read(key)
@@ -28,7 +29,7 @@ extension Governance {
         if let before {
             // Everything is read at the snapshot, so that it is what it was.
             (own, received) = (before.own, before.received)
-            vote.tally.subtract(before.amounts)
+            vote.subtract(before)
         } else {
             (own, received) = try enter(context.sender, old, &vote, in: &state)
             vote.ballots += 1
@@ -37,24 +38,51 @@ extension Governance {
             throw .governance(.noPower(voter: context.sender, snapshot: vote.snapshot))
         }
         let amounts = Tally.split(own + received, by: cast.weights)
-        vote.tally.add(amounts)
-        state.write(
-            key,
-            Ballot(
-                weights: cast.weights, own: own, received: received, amounts: amounts,
-                height: context.block.height, reason: cast.reason))
+        var ballot = Ballot(
+            weights: cast.weights, own: own, received: received, amounts: amounts,
+            height: context.block.height, reason: cast.reason)
+        ballot.ranking = ranking
+        vote.add(ballot)
+        state.write(key, ballot)
         state.emit(.governance(.ballotCast(old.id, voter: context.sender, amounts: amounts)))
 
-        let isPassing =
-            Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) || vote.passesReduced
+        vote.updateLeader()
+        let isPassing = vote.meetsThresholds
+        let hasNewLeader = vote.ranked?.leader != old.vote?.ranked?.leader
         let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
-        if isPassing != vote.isPassing || losesSecondCall && !isPassing {
+        if isPassing != vote.isPassing || hasNewLeader || losesSecondCall && !isPassing {
             vote.isPassing = isPassing
             extend(&vote, of: old.id, at: context.block, in: &state)
         }
         var proposal = old
         proposal.vote = vote
         store(proposal, replacing: old, in: &state)
+    }
+
+    static func cast(
+        _ ranked: RankingCast, _ context: ActionContext, in state: inout State
+    ) throws(Rejection) {
+        let summary = BallotCast(
+            proposal: ranked.proposal, contentHash: ranked.contentHash,
+            weights: ranked.ranking.summary, reason: ranked.reason)
+        try cast(summary, ranking: ranked.ranking, context, in: &state)
+    }
+
+    private static func check(_ ranking: Ranking?, _ weights: BallotWeights, fit proposal: Proposal)
+        throws(Rejection)
+    {
+        switch (proposal.vote?.ranked, ranking) {
+        case (nil, nil): break
+        case (nil, .some): throw .community(.notRanked(proposal.id))
+        case (.some, nil):
+            guard weights.abstain == 10_000 || weights.veto == 10_000 else {
+                throw .community(.rankingRequired(proposal.id))
+            }
+        case (let count?, let ranking?):
+            guard ranking.isComplete(optionCount: count.optionCount) else {
+                throw .community(.rankingIncomplete)
+            }
+        }
     }
 
     private static func check(_ cast: BallotCast, against proposal: Proposal) throws(Rejection) {
@@ -112,10 +140,10 @@ extension Governance {
         let key = StateKey.ballot(proposal.id, representative)
         guard var ballot: Ballot = state.read(key) else { return }
         precondition(ballot.received >= part, "a ballot carries what is taken back: \(part)")
-        vote.tally.subtract(ballot.amounts)
+        vote.subtract(ballot)
         ballot.received -= part
         ballot.amounts = Tally.split(ballot.power, by: ballot.weights)
-        vote.tally.add(ballot.amounts)
+        vote.add(ballot)
         state.write(key, ballot)
         state.emit(
             .governance(
@@ -146,6 +174,22 @@ extension Governance {
         guard end > vote.end else { return }
         vote.end = end
         state.emit(.governance(.extended(id, end: end)))
+    }
+}
+
+extension ProposalVote {
+    var meetsThresholds: Bool {
+        Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
+    }
+
+    fileprivate mutating func add(_ ballot: Ballot) {
+        guard let ranking = ballot.ranking else { return tally.add(ballot.amounts) }
+        ranked?.matrix.add(ballot.power, along: ranking)
+    }
+
+    fileprivate mutating func subtract(_ ballot: Ballot) {
+        guard let ranking = ballot.ranking else { return tally.subtract(ballot.amounts) }
+        ranked?.matrix.subtract(ballot.power, along: ranking)
     }
 }
 

@@ -10,13 +10,19 @@ extension Governance {
         }
     }
 
-    /// A notice for the proposal's history if a vote that opened now would end in a wait.
+    /// A notice for the proposal's history if a vote that opened now could end in a wait.
     static func waitNotice(
         for id: ProposalID, _ kind: ProposalClass, at block: BlockContext, in state: State
     ) -> Reason? {
-        guard let track = kind.spendTrack else { return nil }
-        let end = OutflowLimits(track: track, block: block)
-            .endOfWait(for: content(of: id, in: state).decisions, in: state)
+        let content = content(of: id, in: state)
+        let ends = zip(content.alternatives, Tracks.spendTracks(of: content, in: state)).map {
+            alternative, track in
+            track.flatMap {
+                OutflowLimits(track: $0, block: block).endOfWait(
+                    for: alternative.decisions, in: state)
+            }
+        }
+        let end = ends.compactMap(\.self).max()
         let eta = block.now.advanced(by: kind.row.period).advanced(by: kind.row.delay)
         return end.flatMap { $0 > eta ? .outflowWait(until: $0) : nil }
     }
@@ -27,7 +33,7 @@ extension Governance {
     ) -> Timestamp? {
         guard let vote = proposal.vote, let limits = limits(of: proposal, at: block),
             let end = limits.endOfWait(
-                for: content(of: proposal.id, in: state).decisions, in: state)
+                for: approved(by: proposal, in: state).decisions, in: state)
         else { return nil }
         return end <= latestPayment(after: vote) ? end : nil
     }

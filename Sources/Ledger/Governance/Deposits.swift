@@ -13,6 +13,9 @@ extension Governance {
         let old = try proposal(id, in: state)
         let mayOutbid = context.block.revision >= .two
         switch old.phase {
+        case .draft:
+            // A sponsor's money must not back text that can change.
+            guard context.sender == old.proposer else { throw .community(.isDraft(id)) }
         case .collecting(let until) where context.block.now < until: break
         case .waiting where !mayOutbid: throw .governance(.depositComplete(id))
         case .waiting(let until) where context.block.now < until: break
@@ -138,6 +141,17 @@ extension Governance {
         proposal.deposit.depositors -= 1
         try release(own, of: &proposal, to: ModuleAccounts.treasury, in: &state)
         state.emit(.governance(.depositForfeited(proposal.id, amount: own)))
+    }
+
+    /// A fifth of the proposer's own deposit goes to the treasury.
+    static func forfeitOwnFifth(_ proposal: inout Proposal, in state: inout State) throws(Rejection)
+    {
+        let key = StateKey.deposit(proposal.id, proposal.proposer)
+        guard let own = state.read(key, as: Amount.self) else { return }
+        let fifth = Amount(own.value / 5)
+        state.write(key, own.lowered(by: fifth.value))
+        try release(fifth, of: &proposal, to: ModuleAccounts.treasury, in: &state)
+        state.emit(.governance(.depositForfeited(proposal.id, amount: fifth)))
     }
 
     /// A fifth of all deposits goes to the treasury; each depositor claims the rest of its own.

@@ -1,4 +1,5 @@
 import Chain
+import Cryptography
 import StateTree
 
 /// What the state knows of the documents of proposals (<doc:Governance#Documents>): their names,
@@ -74,6 +75,17 @@ public enum DocumentQueries {
         Documents.bytes(in: State(over: reader))
     }
 
+    /// Changes when one of the newest drafts is revised, which can swap documents of equal length.
+    public static func draftsFingerprint(over reader: some StateReader) -> UInt64 {
+        let state = State(over: reader)
+        let drafts = StateKeyRange(
+            from: .proposalOfStatus(.draft, ProposalID(.max)),
+            to: .proposalOfStatus(.draft, ProposalID(0)))
+        let ids: [ProposalID] = state.values(in: drafts, limit: GovernanceQueries.limitMax)
+        return ids.compactMap { state.read(.proposal($0), as: Proposal.self) }
+            .reduce(0) { $0 ^ $1.contentHash.words.w0 }
+    }
+
     /// What documents of so many bytes add to a deposit.
     ///
     /// - Parameter kept: what `bytes(over:)` says.
@@ -102,7 +114,7 @@ public enum DocumentQueries {
 
     private static func voteEnd(of proposal: Proposal) -> Timestamp? {
         switch proposal.phase {
-        case .collecting, .waiting, .voting: nil
+        case .draft, .collecting, .waiting, .voting: nil
         case .queued, .ended:
             proposal.steps.last { $0.status == .queued }?.timestamp
                 ?? proposal.steps.last?.timestamp

@@ -11,16 +11,22 @@ extension GovernanceQueries {
     public static func dryRunNow(
         of id: ProposalID, in context: BlockContext, over reader: some StateReader
     ) -> DryRun? {
+        dryRunNow(of: id, option: 0, in: context, over: reader)
+    }
+
+    /// The same for one option of a ranked proposal; nil also if there is no such option.
+    public static func dryRunNow(
+        of id: ProposalID, option: Int, in context: BlockContext, over reader: some StateReader
+    ) -> DryRun? {
         var state = State(over: reader)
-        guard let proposal: Proposal = state.read(.proposal(id)), !proposal.isReceipt else {
-            return nil
-        }
-        guard !proposal.status.isFinal else { return state.read(.proposals(.dryRun(id))) }
-        let content = Governance.content(of: id, in: state)
-        // Before its opening its row is that of the treasury as it is now.
-        let parameters = Rules(over: reader).parameters
-        let present = try? Tracks.classify(content.decisions, parameters: parameters, in: state)
-        let spendTrack = proposal.vote.map(\.spendTrack) ?? present?.spendTrack
-        return DryRuns.run(content, spendTrack: spendTrack, at: context, in: &state).report
+        guard let view = view(of: id, in: state), let content = view.content,
+            content.alternatives.indices.contains(option)
+        else { return nil }
+        guard !view.proposal.status.isFinal else { return view.dryRun(of: option) }
+        // Before the opening, tracks follow the treasury's current balance.
+        let tracks = view.proposal.vote?.spendTracks ?? Tracks.spendTracks(of: content, in: state)
+        return DryRuns.run(
+            content.alternatives[option], spendTrack: tracks[option], at: context, in: &state
+        ).report
     }
 }

@@ -9,31 +9,32 @@ import StateTree
 /// execution; only what they did is kept, for voters to see. A dry run never throws: what fails is
 /// its result.
 enum DryRuns {
-    /// Tries a content that need not be in the state yet.
+    /// Tries decisions whose proposal need not be in the state yet.
     ///
     /// - Returns: the result, and why it fails as the reason that a submission is refused for.
     static func run(
-        _ content: ProposalContent, spendTrack: Track?, at block: BlockContext,
+        _ alternative: Alternative, spendTrack: Track?, at block: BlockContext,
         in state: inout State
     ) -> (report: DryRun, failure: Rejection?) {
-        let falseGuard = Decisions.firstFalse(of: content, at: block, in: state)
+        let falseGuard = Decisions.firstFalse(of: alternative, at: block, in: state)
         var limits = spendTrack.map { track in
-            let vote = state.read(.proposal(content.id), as: Proposal.self)?.vote
+            let vote = state.read(.proposal(alternative.proposal), as: Proposal.self)?.vote
             return OutflowLimits(track: track, block: block, openedAt: vote?.openedAt)
         }
         // A spend that only has to wait does not fail, so voters see its effects.
-        if limits?.endOfWait(for: content.decisions, in: state) != nil { limits = nil }
+        if limits?.endOfWait(for: alternative.decisions, in: state) != nil { limits = nil }
         var run = DecisionRun()
         var failure: Rejection?
         state.checkpoint()
         do {
-            try run.run(content, limits: limits, at: block, in: &state)
+            try run.run(alternative, limits: limits, at: block, in: &state)
         } catch {
             failure = error
         }
         state.revert()
         // Who has no gas left for the run has none for looking who is paid either.
-        let unknown = state.isOutOfGas ? [] : unknownRecipients(of: content.decisions, in: state)
+        let unknown =
+            state.isOutOfGas ? [] : unknownRecipients(of: alternative.decisions, in: state)
         let report = DryRun(
             height: block.height, timestamp: block.headerTime, gas: run.gas,
             failure: failure.map { StoredReason($0, block.revision) },
@@ -59,18 +60,27 @@ enum DryRuns {
             return
         }
         let content = Governance.content(of: id, in: state)
-        let report = run(
-            content, spendTrack: proposal.vote?.spendTrack, at: block, in: &state
-        ).report
-        store(report, of: id, in: &state)
+        let tracks = proposal.vote?.spendTracks ?? [nil]
+        let reports = zip(content.alternatives, tracks).map {
+            run($0, spendTrack: $1, at: block, in: &state).report
+        }
+        store(reports, of: content, in: &state)
     }
 
-    static func store(_ report: DryRun, of id: ProposalID, in state: inout State) {
-        let key = StateKey.proposals(.dryRun(id))
-        let before: DryRun? = state.read(key)
-        state.write(key, report)
-        guard before?.flags ?? [] != report.flags else { return }
-        state.emit(.governance(.flagsChanged(id, report.flags)))
+    static func store(_ reports: [DryRun], of content: ProposalContent, in state: inout State) {
+        var (before, after): (DryRunFlags, DryRunFlags) = ([], [])
+        for (key, report) in zip(keys(of: content), reports) {
+            before.formUnion(state.read(key, as: DryRun.self)?.flags ?? [])
+            after.formUnion(report.flags)
+            state.write(key, report)
+        }
+        if before != after { state.emit(.governance(.flagsChanged(content.id, after))) }
+    }
+
+    /// Where the dry run of each alternative is stored.
+    static func keys(of content: ProposalContent) -> [StateKey] {
+        guard !content.options.isEmpty else { return [.proposals(.dryRun(content.id))] }
+        return content.options.indices.map { .community(.optionDryRun(content.id, UInt8($0))) }
     }
 
     /// Accounts that are paid and have neither a record nor tokens nor stake (R11).

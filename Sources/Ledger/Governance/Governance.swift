@@ -64,7 +64,7 @@ enum Governance {
     }
 
     /// The proposals whose deadline is at or before this block's time, by (time, id).
-    private static func due(
+    static func due(
         from key: (Timestamp, ProposalID) -> StateKey, at block: BlockContext, _ limit: Int,
         in state: State
     ) -> [ProposalID] {
@@ -124,6 +124,8 @@ enum Governance {
         let id = proposal.id
         let status = StateKey.proposalOfStatus(proposal.status, id)
         switch proposal.phase {
+        case .draft(_, let until):
+            return [status, .community(.draftEnd(until, id))]
         case .collecting(let until):
             return [status, .expiry(until, id)]
         case .waiting(let until):

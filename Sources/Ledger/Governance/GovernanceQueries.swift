@@ -18,6 +18,15 @@ public struct ProposalView: Hashable, Sendable {
     public var documents: [Document] = []
     /// Whether the proposal is queued and a petition may reopen its vote.
     public var isReopenable = false
+    /// One for each option. A ranked proposal has no `dryRun` of its own until it executes.
+    public var optionDryRuns: [DryRun] = []
+    public var slates: [SlateView] = []
+
+    /// A yes/no proposal has only option 0.
+    public func dryRun(of option: Int) -> DryRun? {
+        if let dryRun, option == Int(proposal.winner ?? 0) { return dryRun }
+        return optionDryRuns.indices.contains(option) ? optionDryRuns[option] : nil
+    }
 
     public var tally: BallotAmounts { proposal.vote?.tally ?? proposal.outcome?.tally ?? .zero }
 
@@ -62,6 +71,14 @@ public enum GovernanceQueries {
         _ decisions: [Decision], parameters: Parameters, treasury balance: (AssetID) -> Amount
     ) throws(Rejection) -> ProposalClass {
         try Tracks.classify(decisions, parameters: parameters, treasury: balance)
+    }
+
+    /// The same for a proposal that may have options.
+    public static func classify(
+        _ decisions: [Decision], options: [ProposalOption], parameters: Parameters,
+        treasury balance: (AssetID) -> Amount
+    ) throws(Rejection) -> ProposalClass {
+        try Tracks.classify(decisions, options: options, parameters: parameters, treasury: balance)
     }
 
     /// The last id that was given; 0 before the first.
@@ -130,13 +147,18 @@ public enum GovernanceQueries {
         // A proposal without documents is told from the same records as under version 1, so that
         // its proof is the same from any node.
         let hasDocuments = content.map { $0.hash != proposal.contentHash } ?? false
-        return ProposalView(
+        var view = ProposalView(
             proposal: proposal, content: content,
             ownDeposit: state.read(.deposit(proposal.id, proposal.proposer)) ?? .zero,
             row: proposal.vote?.row ?? presentRow(of: content, proposal.track, in: state),
             dryRun: state.read(.proposals(.dryRun(proposal.id))),
             documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [],
             isReopenable: proposal.status == .queued && proposal.isReopenable)
+        if let content, !content.options.isEmpty {
+            view.optionDryRuns = DryRuns.keys(of: content).compactMap { state.read($0) }
+            view.slates = Slates.views(of: content, in: state)
+        }
+        return view
     }
 
     private static func presentRow(
@@ -144,7 +166,7 @@ public enum GovernanceQueries {
     ) -> TrackRow {
         let parameters = Rules(over: state.base).parameters
         guard let content else { return parameters.row(track) }
-        let present = try? Tracks.classify(content.decisions, parameters: parameters, in: state)
+        let present = try? Tracks.classify(content, parameters: parameters, in: state)
         return present?.row ?? parameters.row(track)
     }
 }

@@ -17,7 +17,10 @@ extension Governance {
             context.block.now < eta,
             kind != .reopen || old.isReopenable
         else { throw .petition(.petitionClosed(id)) }
-        let key = StateKey.proposals(.petition(id, kind, context.sender))
+        let key: StateKey =
+            kind == .cancel && vote.ranked?.hasChangedWinner == true
+            ? .community(.secondCancellation(id, context.sender))
+            : .proposals(.petition(id, kind, context.sender))
         guard !state.contains(key) else {
             throw .petition(.alreadySigned(id, kind))
         }

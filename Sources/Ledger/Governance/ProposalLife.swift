@@ -9,69 +9,6 @@ import StateTree
 extension Governance {
     // MARK: Deposit
 
-    /// Stores a proposal and takes its first deposit.
-    ///
-    /// Everything is checked before anything is written: the form of every decision, that they
-    /// are of one topic, that what they decide would be valid and payable today, and a dry run.
-    static func submit(
-        _ draft: ProposalDraft, with documents: ProposalDocuments? = nil, _ context: ActionContext,
-        in state: inout State
-    ) throws(Rejection) {
-        guard !draft.title.isEmpty else { throw .governance(.titleEmpty) }
-        // Unicode scalars: what counts as one visible character changes with the library's tables.
-        let characters = draft.title.unicodeScalars.count
-        guard characters <= titleCharactersMax else {
-            throw .governance(.titleTooLong(characters: UInt64(characters)))
-        }
-        let kind = try Tracks.classify(
-            draft.decisions, parameters: context.rules.parameters, in: state
-        ).adding(deposit: documents?.deposit ?? .zero)
-        let decisions = try Decisions.prepared(
-            draft.decisions, draft.conditions, at: context.block, in: state)
-
-        let minimum = kind.minimumDeposit
-        guard draft.deposit >= minimum else {
-            throw .governance(.depositTooLow(deposit: draft.deposit, minimum: minimum))
-        }
-        // From revision two on a proposal may outbid others from its first day.
-        guard context.block.revision >= .two || draft.deposit <= kind.requiredDeposit else {
-            throw .governance(
-                .depositTooHigh(deposit: draft.deposit, missing: kind.requiredDeposit))
-        }
-
-        let last: ProposalID = state.read(.lastProposal) ?? ProposalID(0)
-        let content = ProposalContent(
-            id: last.advanced(by: 1), proposer: context.sender, title: draft.title,
-            body: draft.body, decisions: decisions, conditions: draft.conditions)
-        // Guards make a content longer than the transaction that brought it.
-        let size = content.encoded().count
-        guard size <= Limits.stateValueBytesMax else {
-            throw .oversized(bytes: UInt64(size), limit: UInt64(Limits.stateValueBytesMax))
-        }
-        let trial = DryRuns.run(
-            content, spendTrack: kind.spendTrack, at: context.block, in: &state)
-        if let failure = trial.failure { throw failure }
-        let until = context.block.now.advanced(by: context.rules.parameters.depositPeriod)
-        var proposal = Proposal(
-            id: content.id, proposer: context.sender,
-            contentHash: content.hash(with: documents?.documents ?? []), group: kind.group,
-            track: kind.track,
-            deposit: ProposalDeposit(
-                required: kind.requiredDeposit, sum: .zero, escrowed: .zero, depositors: 0),
-            phase: .collecting(until: until))
-        state.write(.lastProposal, content.id)
-        state.write(.proposalContent(content.id), content)
-        if let documents { Documents.store(documents, of: content.id, in: &state) }
-        for decision in decisions { decision.rules.note(content.id, in: &state) }
-        state.emit(.governance(.submitted(content.id, proposer: context.sender)))
-        DryRuns.store(trial.report, of: content.id, in: &state)
-        let notice = waitNotice(for: content.id, kind, at: context.block, in: state)
-        move(&proposal, to: proposal.phase, notice, at: context.block, in: &state)
-        try takeDeposit(draft.deposit, of: context.sender, for: &proposal, in: &state)
-        lineUpIfMet(&proposal, at: context.block)
-        store(proposal, replacing: nil, in: &state)
-    }
-
     /// Puts a proposal whose deposit is met into its track's line. It opens in the next block that
     /// finds a place for it. One that waits already gets no more time by a greater deposit.
     static func lineUpIfMet(_ proposal: inout Proposal, at block: BlockContext) {
@@ -97,8 +34,9 @@ extension Governance {
 
     /// Ends a proposal on its proposer's wish, before the first end of the vote.
     ///
-    /// While it waits for a place nobody loses anything; else the proposer's own deposit goes to
-    /// the treasury. Cancelling a vote spares the other deposits no penalty that its tally earns.
+    /// A draft loses a fifth of its deposit. Any other proposal waiting for a slot loses nothing.
+    /// Otherwise the proposer's own deposit goes to the treasury, and cancelling a vote spares the
+    /// other deposits no penalty that its tally earns.
     static func cancel(
         _ id: ProposalID, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
@@ -107,10 +45,14 @@ extension Governance {
         var proposal = old
         proposal.deposit.refund = .all
         switch old.phase {
+        case .draft:
+            try forfeitFifth(&proposal, in: &state)
+            proposal.deposit.refund = .fourFifths
         case .collecting:
             try forfeitOwn(&proposal, in: &state)
         case .waiting:
-            break
+            // Waiting out the discussion must not make a draft's archived revisions free.
+            if old.revisions != .empty { try forfeitOwnFifth(&proposal, in: &state) }
         case .voting:
             guard let vote = old.vote, context.block.now < vote.firstEnd else {
                 throw .governance(.tooLateToCancel(id, old.status))
@@ -138,8 +80,8 @@ extension Governance {
     static func open(
         _ proposal: inout Proposal, at block: BlockContext, rules: Rules, in state: inout State
     ) throws(Rejection) {
-        let decisions = content(of: proposal.id, in: state).decisions
-        let kind = try Tracks.classify(decisions, parameters: rules.parameters, in: state)
+        let content = content(of: proposal.id, in: state)
+        let kind = try Tracks.classify(content, parameters: rules.parameters, in: state)
             .adding(deposit: Documents.record(of: proposal.id, in: state)?.deposit ?? .zero)
         proposal.track = kind.track
         guard kind.requiredDeposit <= proposal.deposit.sum else {
@@ -163,7 +105,11 @@ extension Governance {
             totalPower: VotingPower.total(at: snapshot, in: state), row: kind.row,
             spendTrack: kind.spendTrack, endsEarly: kind.endsEarly)
         proposal.vote?.allowsSecondCall = SecondCall.isAllowed(
-            for: decisions, kind, at: block, in: state)
+            for: content.decisions, kind, at: block, in: state)
+        if !content.options.isEmpty {
+            proposal.vote?.ranked = RankedTally(
+                spendTracks: Tracks.spendTracks(of: content, in: state))
+        }
         noteOpenDeposit(of: proposal, at: block, in: &state)
         state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
         let notice = waitNotice(for: proposal.id, kind, at: block, in: state)
@@ -178,6 +124,7 @@ extension Governance {
         guard let vote = proposal.vote else {
             preconditionFailure("a vote that ends was opened: \(proposal.id)")
         }
+        declareWinner(of: &proposal, in: &state)
         if vote.isPassing {
             proposal.deposit.refund = .all
             // Nothing is executed in the block of its decision.
@@ -215,6 +162,7 @@ extension Governance {
     ) {
         var vote = first
         (vote.isSecondCall, vote.isPassing) = (true, true)
+        vote.updateLeader()
         vote.end = block.now.advanced(by: vote.row.period)
         vote.hardEnd = vote.row.hardEnd(after: vote.end)
         proposal.vote = vote
@@ -291,16 +239,16 @@ extension Governance {
     private static func enact(
         _ proposal: inout Proposal, at block: BlockContext, in state: inout State
     ) throws(Rejection) {
-        let content = content(of: proposal.id, in: state)
-        if let reason = Decisions.firstFalse(of: content, at: block, in: state) {
+        let approved = approved(by: proposal, in: state)
+        if let reason = Decisions.firstFalse(of: approved, at: block, in: state) {
             move(&proposal, to: .ended(.expired), reason.reason, at: block, in: &state)
             return
         }
         var run = DecisionRun()
-        try run.run(content, limits: limits(of: proposal, at: block), at: block, in: &state)
+        try run.run(approved, limits: limits(of: proposal, at: block), at: block, in: &state)
         state.write(.proposals(.dryRun(proposal.id)), DryRuns.report(on: run, at: block))
         if proposal.vote?.passesReduced == true {
-            SecondCall.recordCuts(in: content.decisions, at: block.now, in: &state)
+            SecondCall.recordCuts(in: approved.decisions, at: block.now, in: &state)
         }
         move(&proposal, to: .ended(.executed), at: block, in: &state)
     }

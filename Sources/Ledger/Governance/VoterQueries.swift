@@ -8,6 +8,7 @@ public struct VotedProposalView: Hashable, Sendable {
     public let title: String
     public let status: ProposalStatus
     public let ballot: BallotView
+    public let options: [ProposalOption]
 }
 
 extension GovernanceQueries {
@@ -32,20 +33,18 @@ extension GovernanceQueries {
             guard let ballot: Ballot = state.read(.ballot(id, voter)),
                 let proposal: Proposal = state.read(.proposal(id))
             else { continue }
+            let content: ProposalContent? = state.read(.proposalContent(id))
             found.append(
                 VotedProposalView(
-                    proposal: id, title: title(of: id, in: state) ?? "", status: proposal.status,
-                    ballot: BallotView(voter: voter, ballot: ballot)))
+                    proposal: id, title: content?.title ?? "", status: proposal.status,
+                    ballot: BallotView(voter: voter, ballot: ballot),
+                    options: content?.options ?? []))
         }
         return (found, id > ProposalID(1) ? id : nil)
     }
 
     /// Nil for a proposal that nobody made, and for one of which only a receipt is left.
     public static func title(of id: ProposalID, over reader: some StateReader) -> String? {
-        title(of: id, in: State(over: reader))
-    }
-
-    private static func title(of id: ProposalID, in state: State) -> String? {
-        state.read(.proposalContent(id), as: ProposalContent.self)?.title
+        State(over: reader).read(.proposalContent(id), as: ProposalContent.self)?.title
     }
 }

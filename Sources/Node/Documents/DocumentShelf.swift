@@ -82,10 +82,11 @@ final class DocumentShelf: Sendable {
                 [
                     GovernanceQueries.lastProposal(over: state).value,
                     DocumentQueries.bytes(over: state),
+                    DocumentQueries.draftsFingerprint(over: state),
                 ] + file.map { UInt64(truncatingIfNeeded: $0) }
             let age = max(now, content.reviewed).value - min(now, content.reviewed).value
             guard marks != content.marks || age >= Self.reviewMilliseconds else { return }
-            if !content.marks.dropFirst(2).elementsEqual(marks.dropFirst(2)) {
+            if !content.marks.dropFirst(3).elementsEqual(marks.dropFirst(3)) {
                 content.refused = isThere ? refusals() ?? content.refused : .init(text: "")
             }
             (content.marks, content.reviewed) = (marks, now)
@@ -178,6 +179,12 @@ final class DocumentShelf: Sendable {
     }
 
     // MARK: By root, for the API
+
+    /// The operator's block list, which also holds the text hashes of hidden comments.
+    func blocked() -> Set<Digest> {
+        review()
+        return content.withLock { $0.refused.roots }
+    }
 
     /// The document that the final state names with a root and a length, unless it is refused.
     func document(of root: Digest, length: UInt32) -> Result<Document, DocumentFault> {

@@ -62,7 +62,7 @@ struct Cast: Sendable {
             let key = Cast.key(4, index).publicKey
             return Client(key: key, address: Address(key))
         }
-        let genesis = Genesis(
+        var genesis = Genesis(
             chainID: chainID, revision: plan.revision, time: Timestamp(Cast.originMilliseconds),
             prefix: "alth",
             nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: Cast.parameters(plan),
@@ -71,7 +71,9 @@ struct Cast: Sendable {
                     address: $0, balances: [AssetBalance(amount: Amount(Cast.clientWealth))])
             },
             validators: entries
-        ).sorted
+        )
+        if plan.usesCommunity { genesis.fundCommunity(clients.map(\.address)) }
+        genesis = genesis.sorted
         let problems = genesis.check()
         precondition(problems.isEmpty, "a plan makes a sound genesis: \(problems)")
         self.members = members
@@ -115,6 +117,7 @@ struct Cast: Sendable {
                 preconditionFailure("a number fits a parameter: \(error)")
             }
         }
+        if plan.usesCommunity { parameters.shortenSmallSpends() }
         return parameters
     }
 

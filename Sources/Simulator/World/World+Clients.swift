@@ -62,9 +62,13 @@ extension World {
                 (isAboutRights ? useRights(by: &content, at: node) : nil)
                 ?? signers(of: content, first: client.key, at: node)
         }
-        let share = plan.revision.hasCommunityFeatures ? plan.load.communityPermille : 0
-        if case .transfer = content.actions.first, share > 0, chances.clients.chance(share) {
-            keys += useCommunity(by: &content, at: node)
+        if case .transfer = content.actions.first, plan.usesCommunity,
+            chances.clients.chance(plan.load.communityPermille)
+        {
+            keys =
+                chances.clients.chance(500)
+                ? useGovernance(by: &content, at: node) + keys
+                : keys + useCommunity(by: &content, at: node)
         }
         guard isInvalid else { return cast.sign(content, with: keys) }
         switch chances.clients.below(7) {

@@ -26,13 +26,16 @@ extension AccountCommand {
         /// What a key that moves nothing gets for fees: about a hundred votes.
         private static let dailyVotes: UInt64 = 100
         private static let voteGas: UInt64 = 200_000
+        /// A voting key can also pay the charge for this much comment text.
+        private static let dailyCommentBytes = 20 * 1_024
 
         @Argument(help: "The name of a key, a public key, p256:HEX or passkey:HEX.") var key: String
         @Option(help: "Comma-separated permissions: vote, claim, pay, stake.") var may: String
         @Option(help: "The expiry, like 30d or 2027-01-31.") var until: String
         @Option(
             help: """
-                The daily spending limit, like 5alt; repeat for each asset (default: fees only).
+                The daily spending limit, like 5alt; repeat for each asset (default: fees and \
+                comments only).
                 """)
         var daily: [String] = []
         @OptionGroup var options: WriteOptions
@@ -95,7 +98,10 @@ extension AccountCommand {
                 let floor = desk.chain.parameters.priceFloor
                 // Each fee is rounded up to a base unit.
                 let fee = Fees.minimumFee(gasLimit: Self.voteGas, floor: floor) ?? .zero
-                sums.append(AssetBalance(amount: Amount(Self.dailyVotes * fee.value)))
+                let mayComment = desk.chain.revision.hasCommunityFeatures && may.contains("vote")
+                let charge = CommentPost.charge(
+                    forBytes: mayComment ? Self.dailyCommentBytes : 0, desk.chain.parameters)
+                sums.append(AssetBalance(amount: charge.advanced(by: Self.dailyVotes * fee.value)))
             }
             guard Set(sums.map(\.asset)).count == sums.count, sums.count <= Session.assetsMax else {
                 throw ValidationError(

@@ -129,7 +129,8 @@ struct DocumentsCommand: ParsableCommand {
             discussion: """
                 The root is added to the list of refused documents in the node's home, and takes \
                 effect without a restart. Remove its line to allow the document again. Consensus \
-                is not affected.
+                is not affected. To hide a comment's text, pass its `textHash` from `gov \
+                comments` with `-o json`.
 
                 Example:
                   althing documents drop ROOT --home node

@@ -52,7 +52,9 @@ extension GovernanceCommand {
                         + "\(chain.text($0.received)) delegated"
                 }
                 let record = votes.map {
-                    "voted     \(RepresentationText.answer($0.second.weights)) on proposal "
+                    let answer = RepresentationText.answer(
+                        $0.second.weights, $0.second.ranks, $0.first.options?.map(\.label) ?? [])
+                    return "voted     \(answer) on proposal "
                         + "\($0.first.proposal): \(printable($0.first.title))"
                 }
                 return ["address   \(address)"] + profile.value.value.lines + topics

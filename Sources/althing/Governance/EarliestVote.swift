@@ -68,7 +68,7 @@ struct EarliestVote {
         let isDelayed = delayedTracks.contains { proposal.track == $0 }
         let openings = proposal.actions.map(opening(for:)) + [isDelayed ? afterWarmUp : nil]
         return openings.compactMap(\.self).max { $0.time < $1.time }
-            .flatMap { $0.time > now ? $0 : nil }
+            .flatMap { $0.time > proposal.discussion?.untilMs ?? now ? $0 : nil }
     }
 
     private func opening(for action: ActionJSON) -> (time: Timestamp, reason: String)? {

@@ -14,7 +14,7 @@ struct GovernanceCommand: ParsableCommand {
             ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
             Simulate.self, Kinds.self,
             QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
-            Delegates.self,
+            Delegates.self, Comment.self, Comments.self, Diff.self,
             Petition.self, Execute.self, Attach.self, Fetch.self,
         ])
 
@@ -46,7 +46,7 @@ struct GovernanceCommand: ParsableCommand {
             ).opening(of: proposal)
             let next =
                 opening.map { "\(WhenText.print(opening: $0.time)): \($0.reason)" }
-                ?? "if a voting slot is free"
+                ?? (proposal.status == .draft ? "after the discussion" : "if a voting slot is free")
             try await builder.send(
                 [.addDeposit(proposal: ProposalID(id), amount: amount)],
                 summary: "add \(text) to the deposit of proposal \(id)",
@@ -66,13 +66,23 @@ struct GovernanceCommand: ParsableCommand {
                   althing gov vote 1 yes --from alice
                   althing gov vote 1 yes=60%,no=40% --from bob --reason "good, but late"
                   althing gov vote 1 yes --from @validators
+                  althing gov vote 2 --rank oak,raven,none --from bob
+                  althing gov vote 2 --rank raven,none,rest --from carol
                 """)
 
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
         @Argument(help: "yes, no, abstain, veto, or a weighted vote like yes=60%,no=40%.")
-        var choice: String
+        var choice: String?
+
+        @Option(
+            help: """
+                For a ranked proposal: all options and `none`, best first, like b,a=c,none. You \
+                reject the options after `none`; `rest` stands for all that you do not name, and \
+                #2 for the second option.
+                """)
+        var rank: String?
 
         @Option(help: "A public reason, at most 280 characters.")
         var reason = ""
@@ -83,6 +93,9 @@ struct GovernanceCommand: ParsableCommand {
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
+            guard (choice == nil) != (rank == nil) else {
+                throw ValidationError("pass either a <choice> such as yes or no, or --rank")
+            }
             // As the ledger counts them: a flag is two.
             let length = reason.unicodeScalars.count
             guard length <= 280, reason.utf8.count <= BallotCast.reasonBytesMax else {
@@ -92,22 +105,54 @@ struct GovernanceCommand: ParsableCommand {
         }
 
         func run() async throws {
-            let weights = try BallotText.parse(choice)
+            let weights = try choice.map(BallotText.parse)
             let builder = try await TransactionBuilder(options)
-            let proposal = try await builder.client.get(Routes.proposal, id)
-            if weights.yes > 0, !unread, !options.dryRun, proposal.status == .voting {
-                try await DocumentList(proposal.value, builder.client).confirmYes()
+            let proposal = try await builder.client.get(Routes.proposal, id).value
+            let ballot = try weights.map { try plain($0, on: proposal) } ?? ranked(on: proposal)
+            if ballot.supports, !unread, !options.dryRun, proposal.status == .voting {
+                try await DocumentList(proposal, builder.client).confirmYes()
             }
-            let ballot = BallotCast(
+            let actions = try await ProposalView(builder.chain, home: options.client.home)
+                .knowing(proposal, builder.client).actionLines(proposal)
+            try await builder.send(
+                [ballot.action],
+                summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",
+                effects: try await actions + ballot.lines + effects(builder),
+                excuse: { results in try await excuse(results, builder.client) })
+        }
+
+        private typealias Prepared = (action: Action, supports: Bool, text: String, lines: [String])
+
+        private func plain(_ weights: BallotWeights, on proposal: ProposalJSON) throws -> Prepared {
+            guard proposal.options == nil || max(weights.abstain, weights.veto) == 10_000 else {
+                throw CommandError(
+                    "gov.ranking_required",
+                    "proposal \(id) is a ranked vote between "
+                        + printable(proposal.labels.joined(separator: ", ")),
+                    hint: "order the options with --rank; `--rank none,rest` rejects them all",
+                    exit: .refused)
+            }
+            let cast = BallotCast(
                 proposal: ProposalID(id), contentHash: proposal.contentHash, weights: weights,
                 reason: reason)
-            let actions = try await ProposalView(builder.chain, home: options.client.home)
-                .knowing(proposal.value, builder.client).actionLines(proposal.value)
-            try await builder.send(
-                [.castBallot(ballot)],
-                summary: "vote \(choice) on proposal \(id): \(printable(proposal.title))",
-                effects: try await actions + effects(builder),
-                excuse: { results in try await excuse(results, builder.client) })
+            return (.castBallot(cast), weights.yes > 0, choice ?? "", [])
+        }
+
+        private func ranked(on proposal: ProposalJSON) throws -> Prepared {
+            guard proposal.options != nil else {
+                throw CommandError(
+                    "gov.not_ranked", "proposal \(id) has no options to rank",
+                    hint: "vote yes, no, abstain or veto", exit: .refused)
+            }
+            let text = RankingText(labels: proposal.labels)
+            let ranking = try text.parse(rank ?? "")
+            let cast = RankingCast(
+                proposal: ProposalID(id), contentHash: proposal.contentHash, ranking: ranking,
+                reason: reason)
+            return (
+                .community(.castRanking(cast)), ranking.summary.yes > 0,
+                printable(ranking.text(labels: proposal.labels)), text.lines(ranking)
+            )
         }
 
         /// A vote that ends as soon as it passes may be decided before all of a group have voted.

@@ -15,12 +15,34 @@ struct NextText {
     /// - Parameter depositors: of an ended proposal, whose deposits are still there.
     func lines(_ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil) -> [String] {
         switch proposal.status.value {
+        case .draft: draft(proposal)
         case .deposit: deposit(proposal)
         case .voting: voting(proposal)
         case .queued: queued(proposal)
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil:
             refund(proposal, depositors)
         }
+    }
+
+    func schedule(ofDraft proposal: ProposalJSON) -> [String] {
+        guard let discussion = proposal.discussion else { return [] }
+        let missing = proposal.deposit.missing
+        let left = ProposalRevision.countMax > proposal.revisions?.count.value ?? 0
+        return [
+            "the discussion ends at \(WhenText.print(at: discussion.untilMs))"
+                + (missing > .zero ? "; the vote needs \(view.chain.text(missing)) more" : ""),
+            left
+                ? "the deadline for revisions (--revises \(proposal.id)) is "
+                    + WhenText.print(at: discussion.revisableUntilMs) : "no revisions are left",
+        ]
+    }
+
+    private func draft(_ proposal: ProposalJSON) -> [String] {
+        let opening = earliest.opening(of: proposal).map {
+            ["the vote opens \(WhenText.print(opening: $0.time)): \($0.reason)"]
+        }
+        return schedule(ofDraft: proposal) + (opening ?? [])
+            + ["to comment: " + command(["gov", "comment", "\(proposal.id)", "TEXT"], proposal)]
     }
 
     private func deposit(_ proposal: ProposalJSON) -> [String] {
@@ -60,14 +82,15 @@ struct NextText {
             let delay = DurationText.print(proposal.rules.delay.value)
             return [
                 "currently passing; it would execute \(delay) after voting ends"
-            ] + moved(proposal)
+            ] + (proposal.options == nil ? [] : [howToVote(proposal)]) + moved(proposal)
         }
         let count = VoteCount(proposal.tally, total: total)
         let open = count.bars.filter { !$0.isMet }.map(\.name).joined(separator: ", ")
-        let cure = count.missingYes.map { "it needs \(view.chain.text($0)) more in Yes votes" }
+        let votes = proposal.options == nil ? "Yes votes" : "votes for its best option"
+        let cure = count.missingYes.map { "it needs \(view.chain.text($0)) more in \(votes)" }
         return [
             "currently failing (\(open)); "
-                + (cure ?? "more Yes votes alone can no longer pass it")
+                + (cure ?? "more \(votes) alone can no longer pass it")
         ]
             + (proposal.rules.endsEarly == true
                 ? ["voting ends as soon as it passes"] : [])
@@ -77,7 +100,13 @@ struct NextText {
     }
 
     private func howToVote(_ proposal: ProposalJSON) -> String {
-        voters == []
+        if proposal.options != nil, voters != [] {
+            let order = RankingText(labels: proposal.labels).example
+            return "to vote, put the options in your order: "
+                + NextCommand.text(
+                    ["gov", "vote", "\(proposal.id)", "--rank=" + order], from: hands)
+        }
+        return voters == []
             ? "none of your keys had voting power at this proposal's snapshot"
             : "to vote (yes, no, abstain or veto): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
@@ -132,6 +161,9 @@ struct NextText {
         let refund = proposal.deposit.refund
         if refund == "none" { return ["the deposit is forfeited"] }
         guard let depositors, !depositors.isEmpty else { return [] }
+        let cause =
+            proposal.totalPower == nil && proposal.status == .cancelled
+            ? "the draft was withdrawn" : "the quorum was not met"
         let isWhole = refund == "all"
         let parts = depositors.prefix(NextText.depositorsShown).map { depositor in
             let amount = isWhole ? depositor.amount : NextText.fourFifths(of: depositor.amount)
@@ -142,7 +174,7 @@ struct NextText {
         return [
             (isWhole
                 ? "the deposit is refundable: "
-                : "80 % of the deposit is refundable, because the quorum was not met: ")
+                : "80 % of the deposit is refundable, because \(cause): ")
                 + parts.joined(separator: ", ") + (others > 0 ? " and \(others) others" : "")
                 + ", by: "
                 + NextCommand.text(

@@ -11,7 +11,8 @@ extension GovernanceCommand {
             commandName: "list", abstract: "List proposals, newest first.",
             discussion: "Example:\n  althing gov list --status voting")
 
-        @Option(help: "deposit, voting, queued, executed, expired, rejected, vetoed, failed …")
+        @Option(
+            help: "draft, deposit, voting, queued, executed, expired, rejected, vetoed, failed …")
         var status: String?
 
         @Option(help: "The maximum number of results.")
@@ -62,7 +63,7 @@ extension GovernanceCommand {
                 ? try await client.list(Routes.deposits, id, limit: 100).map(\.value) : nil
             let outage = isTable ? try await OutageText.line(proposal, client, chain) : nil
             let earliest =
-                proposal.status == .deposit && isTable
+                (proposal.status == .deposit || proposal.status == .draft) && isTable
                 ? try await EarliestVote(
                     client, chain, escrows: EarliestVote.escrows(of: proposal))
                 : .none
@@ -187,7 +188,7 @@ struct OwnWeights {
         for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
             let address = chain.text(try chain.address(name, home: home))
             let weight = try await client.get(Routes.weight, proposal.id, address).value
-            lines += text.lines(weight, as: name)
+            lines += text.lines(weight, as: name, labels: proposal.labels)
             if weight.power > .zero, all.contains(name) { voters.append((name, weight.power)) }
         }
         let heading =

@@ -13,6 +13,11 @@ struct ProposalView {
     var interfaces: [Digest: ContractInterface] = [:]
     /// The recipients of payments that are contracts.
     var paidContracts: [String] = []
+    var slateSigners: [AddressJSON: SignerSet] = [:]
+
+    var text: ActionText {
+        ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
+    }
 
     // MARK: One line
 
@@ -22,6 +27,7 @@ struct ProposalView {
     func line(_ proposal: ProposalJSON, isFixed: Bool = false) -> String {
         let time = { (time: Timestamp?) in WhenText.print(at: time, isFixed: isFixed) }
         switch proposal.status.value {
+        case .draft: return "draft until \(time(proposal.discussion?.untilMs))"
         case .deposit: return "deposit, " + deposit(proposal)
         case .voting:
             return "voting until \(time(proposal.endsAtMs))"
@@ -44,6 +50,7 @@ struct ProposalView {
         let prospect = proposal.tally.secondCall?.met == true ? ", heading for a second call" : ""
         let passing = proposal.tally.passing ? "passing" : "not passing" + prospect
         return "\(line)  \(parts.joined(separator: "  "))  \(passing)"
+            + (proposal.tally.ranked?.leader.map { ": " + proposal.label(of: $0) } ?? "")
     }
 
     /// Whether something happened since an earlier answer. Other dates alone are no news: they move
@@ -63,7 +70,11 @@ struct ProposalView {
         guard proposal.status == .executed else {
             return [end + (why(proposal).map { ": \($0)" } ?? "")]
         }
-        let changes = changes(of: proposal)
+        let changes =
+            proposal.winner.map {
+                ["the winner is " + proposal.label(of: $0)]
+                    + self.changes(of: proposal.alone(Int($0)))
+            } ?? changes(of: proposal)
         return changes.isEmpty ? [end] : changes.map { "\(end): \($0)" }
     }
 
@@ -122,6 +133,7 @@ struct ProposalView {
         if proposal.isReceipt {
             lines.append("receipt   the chain no longer stores its text, actions and ballots")
         }
+        lines += debateLines(proposal)
         lines += Self.bodyLines(proposal.body ?? "") + documents
         lines += actionLines(proposal)
         lines += dryRunLines(of: proposal)
@@ -141,6 +153,19 @@ struct ProposalView {
         return lines
             + NextText(view: self, voters: voters, earliest: earliest)
             .lines(proposal, depositors: depositors).map { "next      \($0)" }
+    }
+
+    private func debateLines(_ proposal: ProposalJSON) -> [String] {
+        var lines: [String] = []
+        if let count = proposal.revisions?.count.value, count > 1 {
+            lines.append(
+                "revision  \(count): " + NextCommand.text(["gov", "diff", "\(proposal.id)"]))
+        }
+        if let count = proposal.comments?.count.value {
+            lines.append(
+                "comments  \(count): " + NextCommand.text(["gov", "comments", "\(proposal.id)"]))
+        }
+        return lines
     }
 
     /// Every line is marked and short enough not to wrap, so that none can imitate our output.
@@ -187,7 +212,7 @@ struct ProposalView {
                 + (proposal.track == .fast ? ", or until it passes" : "")
                 + (proposal.actions.isEmpty
                     ? "" : ", then a timelock of \(DurationText.print(rules.delay.value))")
-                + dates(rules, from: opening?.time ?? .now),
+                + dates(rules, from: opening?.time ?? proposal.discussion?.untilMs ?? .now),
             "  deposit      \(deposit(proposal))",
         ]
         if chain.revision.hasSecondCall, chain.parameters.allowsSecondCall, proposal.track != .fast
@@ -199,7 +224,9 @@ struct ProposalView {
         lines += (actionLines(proposal) + dryRunLines(of: proposal)).map { line in
             "  \(line.prefix(10))   \(line.dropFirst(10))"
         }
-        if missing > .zero {
+        if proposal.discussion != nil {
+            lines += NextText(view: self).schedule(ofDraft: proposal).map { "  next         " + $0 }
+        } else if missing > .zero {
             lines.append(
                 "  next         \(chain.text(missing)) more must be deposited by "
                     + WhenText.print(at: proposal.depositUntilMs))
@@ -208,25 +235,17 @@ struct ProposalView {
             lines.append(
                 "  next         the vote opens \(WhenText.print(opening: opening.time)): "
                     + opening.reason)
-        } else if missing == .zero {
+        } else if missing == .zero, proposal.discussion == nil {
             lines.append("  next         the vote opens in the next block if a slot is free")
         }
         return lines
     }
 
     func actionLines(_ proposal: ProposalJSON) -> [String] {
-        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
-        var lines: [String] = []
-        for (index, action) in proposal.actions.enumerated() {
-            lines.append("action    \(text.action(action))")
-            guard case .contract(.createContract) = action, proposal.status == .executed else {
-                continue
-            }
-            let contract = Address(
-                creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
-                actionIndex: UInt16(clamping: index))
-            lines.append("contract  \(chain.text(contract))")
-        }
+        let lines =
+            proposal.options == nil
+            ? decisionLines(proposal, isExecuted: proposal.status == .executed)
+            : optionLines(proposal)
         return lines
             + paidContracts.map {
                 "warning   \(printable($0)) is a contract; plain payments to it are usually lost"
@@ -234,10 +253,27 @@ struct ProposalView {
             + proposal.conditions.map { "only if   \(text.condition($0))" }
     }
 
-    /// What a proposal's dry run says.
+    func decisionLines(_ proposal: ProposalJSON, isExecuted: Bool) -> [String] {
+        var lines: [String] = []
+        for (index, action) in proposal.actions.enumerated() {
+            lines.append("action    \(text.action(action))")
+            guard case .contract(.createContract) = action, isExecuted else { continue }
+            let contract = Address(
+                creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
+                actionIndex: UInt16(clamping: index))
+            lines.append("contract  \(chain.text(contract))")
+        }
+        return lines
+    }
+
+    /// What a proposal's dry run says. Those of a ranked proposal are in its `optionLines`.
     ///
     /// - Parameter isPresent: whether it was tried now, also if the proposal has ended.
     func dryRunLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [String] {
+        proposal.options == nil ? runLines(of: proposal, isPresent: isPresent) : []
+    }
+
+    func runLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [String] {
         guard let run = proposal.dryRun else { return [] }
         let isPast = proposal.isOver && !isPresent
         let verb =
@@ -320,9 +356,10 @@ struct ProposalView {
 
     private func tallyLines(_ proposal: ProposalJSON) -> [String] {
         guard let total = proposal.totalPower else { return [] }
-        return proposal.tally.answers.map {
-            "\($0.name.padding(to: 10))\(share($0.power, of: total))  \(chain.text($0.power))"
-        }
+        return rankingLines(proposal, total: total)
+            + proposal.tally.answers.map {
+                "\($0.name.padding(to: 10))\(share($0.power, of: total))  \(chain.text($0.power))"
+            }
             + VoteCount(proposal.tally, total: total).bars.map {
                 $0.line(isOver: proposal.status != .voting, chain.text)
             } + secondCallLines(proposal)
@@ -366,7 +403,7 @@ struct ProposalView {
     }
 
     /// Part of the total power in hundredths of a percent, without a fraction type.
-    private func share(_ power: Amount, of total: Amount) -> String {
+    func share(_ power: Amount, of total: Amount) -> String {
         percentText(UInt128(power.value), of: UInt128(total.value))
     }
 }
@@ -382,6 +419,12 @@ extension ProposalView {
         view.interfaces = await client.interfaces(for: proposal.actions)
         view.book = try await book.adding(in: proposal.actions, view.interfaces, client)
             .adding(in: proposal, client)
+        for slate in proposal.slates ?? [] {
+            view.slateSigners[slate.account] = try await client.get(
+                Routes.account, slate.account.text
+            )
+            .authority.signers
+        }
         let recipients = JSON(sent: proposal.actions).values(named: "recipient").compactMap(\.text)
         for address in Set(recipients).sorted() where !proposal.isOver {
             guard (try? await client.trusting.get(Routes.contract, address)) != nil else {

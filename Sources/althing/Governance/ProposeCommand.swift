@@ -14,7 +14,7 @@ struct ProposeCommand: ParsableCommand {
             Parameter.self, Spend.self, Budget.self, Grant.self, Vesting.self, Stream.self,
             RecallStream.self, CreateAsset.self,
             Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Describe.self,
-            Pause.self,
+            Choice.self, Pause.self,
             Resume.self, CancelQueued.self, Deploy.self, Call.self, Migrate.self, SetKeeper.self,
             PauseContract.self, ResumeContract.self, Custom.self,
         ])
@@ -46,12 +46,21 @@ struct ProposeCommand: ParsableCommand {
                 """)
         var onlyIf: [String] = []
 
+        @Option(help: "Start as a draft that you can revise, and discuss it for 1h to 14d.")
+        var discuss: String?
+
+        @Option(help: "Replace all content of your draft with this number; --deposit adds to it.")
+        var revises: UInt64?
+
         @OptionGroup var write: WriteOptions
 
         func validate() throws {
             guard onlyIf.count <= ProposalCondition.countMax else {
                 throw ValidationError(
                     "--only-if can be used at most \(ProposalCondition.countMax) times")
+            }
+            guard discuss == nil || revises == nil else {
+                throw ValidationError("a revision cannot change the discussion; omit --discuss")
             }
             guard body == nil || bodyFile == nil else {
                 throw ValidationError("pass --body or --body-file, not both")
@@ -231,184 +240,6 @@ struct ProposeCommand: ParsableCommand {
                     exit: .usage)
             }
             try await proposer.submit([], title: title)
-        }
-    }
-}
-
-/// Sends a proposal and says how it stands then.
-struct Proposer {
-    let options: ProposeCommand.Options
-    let builder: TransactionBuilder
-    private let attachments: Attachments
-
-    init(_ options: ProposeCommand.Options) async throws {
-        self.options = options
-        attachments = try Attachments(reading: options.attach)
-        try attachments.check()
-        builder = try await TransactionBuilder(options.write, hasOtherID: true)
-    }
-
-    /// - Parameters:
-    ///   - title: unless the options name one.
-    ///   - body: instead of the one that the options give.
-    func submit(
-        _ decisions: [Decision], conditions: [ProposalCondition] = [], title: String,
-        body: String? = nil, deposit: String? = nil, effects: [String] = []
-    ) async throws {
-        let title = options.title ?? title
-        try TitleText.check(title)
-        let warnings = try idleChanges(decisions)
-        let body = try body ?? options.bodyText()
-        guard body.utf8.count <= ProposalDraft.bodyBytesMax else {
-            throw CommandError(
-                "proposal.body",
-                "the body is limited to \(ProposalDraft.bodyBytesMax) bytes, but has "
-                    + "\(body.utf8.count)",
-                hint: "keep a summary in the body, and --attach the rest", exit: .usage)
-        }
-        let deposit = try await self.deposit(for: decisions, deposit)
-        let book = try await builder.assets(
-            in: options.onlyIf.filter { $0.hasPrefix("treasury") }.map(\.afterEqualSign))
-        let view = ProposalView(chain: builder.chain, names: builder.names, book: book)
-        let conditions = try conditions + options.onlyIf.map { try ConditionText.parse($0, book) }
-        let draft = ProposalDraft(
-            title: title, body: body, decisions: decisions, conditions: conditions, deposit: deposit
-        )
-        options.write.note(effects.map { "if it passes   \($0)" })
-        options.write.note(warnings.map { "WARNING        \($0)" })
-        let earliest = try await EarliestVote(
-            builder.client, builder.chain,
-            escrows: decisions.compactMap { decision in
-                guard case .returnStake(let id) = decision else { return nil }
-                return id
-            })
-        let documents = attachments.documents
-        let results = try await builder.send(
-            [documents.isEmpty ? .submitProposal(draft) : .proposeWithDocuments(draft, documents)],
-            summary: "propose `\(printable(title))`, deposit \(builder.chain.text(deposit))",
-            effects: documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
-            details: { simulation in
-                guard let proposal = simulation.proposals.first else { return [] }
-                return try await view.knowing(proposal, builder.client).preview(proposal, earliest)
-            })
-        for result in results {
-            try await report(result, view, earliest)
-        }
-        if results.isEmpty, !documents.isEmpty, !options.write.dryRun {
-            Console.note(
-                "once the transaction is final, upload the documents: "
-                    + "\(attachments.command("NUMBER"))")
-        }
-    }
-
-    /// What is asked for and is so already, for people.
-    ///
-    /// - Throws: if nothing else is asked for: a vote about nothing costs everybody time.
-    private func idleChanges(_ decisions: [Decision]) throws -> [String] {
-        let chain = builder.chain
-        let same = chain.unchanged(by: decisions)
-        let facts = same.map { "\($0.name) is already \(chain.text(chain.parameters[$0], of: $0))" }
-        guard let first = same.first, same.count == decisions.count else {
-            return facts.map { $0 + ": this change has no effect" }
-        }
-        throw CommandError(
-            "gov.nothing_changes", facts.joined(separator: ", ") + ": the proposal changes nothing",
-            hint: "`\(NextCommand.text(["gov", "params", first.name]))` shows the allowed range",
-            exit: .refused)
-    }
-
-    /// - Parameter given: the one that a file names.
-    private func deposit(for decisions: [Decision], _ given: String?) async throws -> Amount {
-        if let text = options.deposit {
-            return try builder.chain.amount(text, "--deposit")
-        }
-        if let given {
-            return try builder.chain.amount(given, "the deposit")
-        }
-        let treasury = try await builder.client.get(Routes.treasury)
-        let balances = Dictionary(treasury.balances.map { ($0.asset, $0.amount) }) { $1 }
-        let plain = RequiredDeposit.of(
-            decisions, parameters: builder.chain.parameters,
-            treasury: balances[.native] ?? .zero, others: balances)
-        guard !attachments.files.isEmpty else { return plain }
-        let more = DocumentQueries.deposit(
-            forBytes: attachments.documents.bytes, base: builder.chain.parameters.depositBase,
-            kept: try await builder.client.get(Routes.documentBytes).bytes.value)
-        return plain.adding(more) ?? Amount(.max)
-    }
-
-    /// Nodes take no document before their final state names it.
-    private func sendDocuments(of id: ProposalID) async throws {
-        guard !attachments.files.isEmpty else { return }
-        let patience = Duration.milliseconds(
-            Int64(clamping: try options.write.timeoutMilliseconds()))
-        do {
-            try await attachments.send(
-                of: id.value, to: builder.client, patience: patience, options.write.client.output)
-        } catch let error as CommandError where error.code != "document.not_spread" {
-            throw CommandError(
-                error.code,
-                "proposal \(id) was submitted, but its documents were not uploaded: "
-                    + "\(error.message)",
-                hint: "do not submit it again; resume the upload with "
-                    + "`\(attachments.command("\(id)"))`",
-                exit: error.exit)
-        }
-    }
-
-    /// Finds the proposal's number in the events of the transaction and shows its state.
-    private func report(
-        _ result: TransactionJSON, _ view: ProposalView, _ earliest: EarliestVote
-    ) async throws {
-        let client = builder.client
-        let ids = result.events.compactMap { event -> ProposalID? in
-            guard case .proposalSubmitted(let id, _) = event else { return nil }
-            return id
-        }
-        guard let id = ids.first, let height = result.height else { return }
-        var proposal = try await client.get(Routes.proposal, id).value
-        // With its deposit complete it opens in the next block, if a place of its track is free.
-        for _ in 0..<50 {
-            guard proposal.status == .deposit, proposal.deposit.missing == .zero,
-                earliest.opening(of: proposal) == nil
-            else { break }
-            let isFollowed = try await client.get(Routes.status).height > height
-            proposal = try await client.get(Routes.proposal, id).value
-            guard !isFollowed else { break }
-            try await Task.sleep(for: .milliseconds(100))
-        }
-        if options.write.client.quiet {
-            Console.write("\(id)")
-            return try await sendDocuments(of: id)
-        }
-        Console.note("proposal \(id): \(view.line(proposal))")
-        try await sendDocuments(of: id)
-        let weights = try await OwnWeights(
-            proposal, nil, client, builder.chain, home: options.write.client.home)
-        let next = NextText(view: view, voters: weights.voters, earliest: earliest)
-        for line in next.lines(proposal) {
-            Console.note("  next         \(line)")
-        }
-    }
-}
-
-/// What a proposal needs to open at once: only a proposal for the flag's value, since the chain
-/// decides.
-enum RequiredDeposit {
-    /// - Parameters:
-    ///   - treasury: what it has of the native asset.
-    ///   - others: what it has of other assets.
-    static func of(
-        _ decisions: [Decision], parameters: Parameters, treasury: Amount,
-        others: [AssetID: Amount] = [:]
-    ) -> Amount {
-        do {
-            return try GovernanceQueries.classify(decisions, parameters: parameters) { asset in
-                asset == .native ? treasury : others[asset] ?? .zero
-            }.requiredDeposit
-        } catch {
-            // The chain refuses it and says why.
-            return parameters.depositBase
         }
     }
 }

@@ -99,17 +99,8 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let builder = proposer.builder
             let path = options.file ?? ""
-            let bytes = Array(try GivenText.read(fileOrInput: path, missing: "file.read").utf8)
-            let amounts = (try? JSON(parsing: bytes))?.values(named: "amount") ?? []
-            let desk = DraftDesk(
-                chain: builder.chain,
-                book: try await builder.assets(in: amounts.compactMap(\.text)),
-                now: try await builder.client.get(Routes.status).timeMs,
-                home: options.write.client.home,
-                groups: try await KeyGroups(builder.client, builder.chain))
-            let draft = try DraftFile.parse(bytes, name: path, desk)
+            let draft = try await proposer.read(file: path)
             guard let title = options.title ?? draft.title else {
                 throw CommandError(
                     "proposal.file", "\(path): title: the field is missing",
@@ -117,28 +108,9 @@ extension ProposeCommand {
             }
             let own = options.body != nil || options.bodyFile != nil
             try await proposer.submit(
-                await pinned(draft.decisions, builder), conditions: draft.conditions, title: title,
+                draft.decisions, conditions: draft.conditions, title: title,
                 body: own ? try options.bodyText(isFileBody: false) : draft.body ?? "",
                 deposit: draft.deposit)
-        }
-
-        /// With the code that each call would run now, so that the proposer reads its arguments in
-        /// words. The ledger would write the same, except behind a migration of the contract.
-        private func pinned(_ all: [Decision], _ builder: TransactionBuilder) async -> [Decision] {
-            var decisions = all
-            var migrated: Set<Address> = []
-            for (index, decision) in all.enumerated() {
-                if case .contract(.migrate(let contract, _, _, _)) = decision {
-                    migrated.insert(contract)
-                }
-                guard case .contract(.call(let contract, nil, let method, let terms)) = decision,
-                    !migrated.contains(contract)
-                else { continue }
-                let name = builder.chain.text(contract)
-                let code = try? await builder.client.get(Routes.contract, name).code
-                decisions[index] = .contract(.call(contract, code: code, method: method, terms))
-            }
-            return decisions
         }
     }
 }
@@ -197,6 +169,12 @@ enum PrintedDraft {
             let transaction = try? Transaction(decoding: unsigned)
         else { throw malformed }
         for case .submitProposal(let draft) in transaction.actions { return draft }
+        for case .community(let action) in transaction.actions where action.submission != nil {
+            throw CommandError(
+                "proposal.file", "\(name) is the dry run of a draft, revision or ranked proposal",
+                hint: "create the file from an ordinary proposal, without --discuss or --revises",
+                exit: .usage)
+        }
         guard transaction.actions.contains(where: { $0.proposalDraft != nil }) else {
             throw malformed
         }

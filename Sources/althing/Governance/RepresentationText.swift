@@ -29,7 +29,7 @@ struct RepresentationText {
     }
 
     /// One's own weight in a vote, and how it was used; no lines if there never was any.
-    func lines(_ weight: WeightJSON, as name: String) -> [String] {
+    func lines(_ weight: WeightJSON, as name: String, labels: [String] = []) -> [String] {
         guard weight.power > .zero || weight.ballot != nil else { return [] }
         var first = name.padding(to: 10, gap: 2) + chain.text(weight.power)
         first += ": own \(chain.text(weight.own))"
@@ -43,20 +43,23 @@ struct RepresentationText {
                 name.padding(to: 10, gap: 2) + "the stake snapshot for this vote has been pruned"
         }
         if let ballot = weight.ballot {
-            let answer = RepresentationText.answer(ballot.weights)
+            let answer = RepresentationText.answer(ballot.weights, ballot.ranks, labels)
             return [first, "          voted \(answer) with \(chain.text(ballot.power))"]
         }
         return [first, "          has not voted"]
             + (isForgotten ? [] : weight.lent).map { part in
                 "          \(names.short(part.representative.text)) has "
                     + "\(chain.text(part.power)) of it, and "
-                    + (part.votes.map { "voted \(RepresentationText.answer($0)) with it" }
+                    + (part.votes.map { "voted \(Self.answer($0, part.ranks, labels)) with it" }
                         ?? "has not voted with it")
             }
     }
 
-    /// `yes`, or `yes 60 %, no 40 %`.
-    static func answer(_ weights: WeightsJSON) -> String {
+    /// `yes`, `yes 60 %, no 40 %`, or a ranking.
+    static func answer(_ weights: WeightsJSON, _ ranks: [UInt8]? = nil, _ labels: [String] = [])
+        -> String
+    {
+        if let ranks { return printable(Ranking(ranks).text(labels: labels)) }
         let parts = [
             ("yes", weights.yes), ("no", weights.no), ("abstain", weights.abstain),
             ("veto", weights.veto),

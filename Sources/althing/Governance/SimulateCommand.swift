@@ -85,6 +85,9 @@ extension GovernanceCommand {
             func run() async throws {
                 let (client, chain) = try await options.connect()
                 var proposal = try await client.get(Routes.proposal, id).value
+                guard proposal.options == nil else {
+                    return try await showOptions(client, chain)
+                }
                 let run = try await client.get(Routes.dryRun, id, query: [("now", "1")])
                 proposal.dryRun = run.value
                 let view = try await ProposalView(chain, home: options.home)
@@ -100,6 +103,25 @@ extension GovernanceCommand {
                         + (proposal.actions.isEmpty
                             ? ["nothing   a text proposal has no effects"] : [])
                 }
+                try check(run.value, view)
+            }
+
+            private func showOptions(_ client: Client, _ chain: ChainInfo) async throws {
+                let answer = try await ProposalView.present(id, client)
+                let (proposal, runs) = (answer.value, answer.optionDryRuns ?? [])
+                let view = try await ProposalView(chain, home: options.home).knowing(
+                    proposal, client)
+                // Once the vote has closed, only the winner's failure matters.
+                let winner = proposal.status == .voting ? nil : proposal.winner
+                let open = winner.flatMap { proposal.alone(Int($0)).dryRun }.map { [$0] } ?? runs
+                options.output.show(
+                    JSON.object(["optionDryRuns": answer.json["optionDryRuns"]]),
+                    id: open.allSatisfy(\.ok) ? "ok" : "failing"
+                ) { ["proposal  \(id)  \(printable(proposal.title))"] + view.actionLines(proposal) }
+                for run in open { try check(run, view) }
+            }
+
+            private func check(_ run: DryRunJSON, _ view: ProposalView) throws {
                 let failures = [
                     (run.error, "the proposal would stay queued for retries, and eventually fail"),
                     (run.falseGuard, "it would expire"),
@@ -193,10 +215,16 @@ extension ProposalView {
     /// tried it.
     static func present(_ id: UInt64, _ client: Client) async throws -> Answered<ProposalJSON> {
         let proposal = try await client.get(Routes.proposal, id)
-        guard case .object(let members) = proposal.json, !proposal.isOver,
-            let now = try? await client.get(Routes.dryRun, id, query: [("now", "1")])
-        else { return proposal }
-        return try Answered(
-            .object(members.map { $0.name == "dryRun" ? .init("dryRun", now.json) : $0 }))
+        guard case .object(let members) = proposal.json, !proposal.isOver else { return proposal }
+        let queries = proposal.options?.indices.map { [("option", String($0))] } ?? [[]]
+        var runs: [JSON] = []
+        for query in queries {
+            guard let run = try? await client.get(Routes.dryRun, id, query: [("now", "1")] + query)
+            else { return proposal }
+            runs.append(run.json)
+        }
+        let (name, now) =
+            proposal.options == nil ? ("dryRun", runs[0]) : ("optionDryRuns", .array(runs))
+        return try Answered(.object(members.map { $0.name == name ? .init(name, now) : $0 }))
     }
 }

@@ -361,7 +361,7 @@ struct StakeReport {
             .parameterChanged, .stakeReturned, .modulePaused, .moduleResumed, .pauseEnded,
             .streamCreated, .streamClaimed, .streamRecalled, .streamPaid, .streamClosed,
             .invitationCreated, .invitationAccepted, .invitationReturned, .profileChanged,
-            .assetCreated, .minted,
+            .commentPosted, .revisionPublished, .optionWon, .assetCreated, .minted,
             .upgradeScheduled, .upgradeActivated, .upgradePostponed, .upgradeDropped,
             .upgradeCancelled, .authorityChanged, .accountCreated, .authorityPlanned,
             .changeStopped, .recoveryVoted, .recoveryAgreed, .sessionGranted, .sessionRevoked,

@@ -80,10 +80,10 @@ final class Client: Sendable {
     /// The items of all pages of a list, at most `limit`.
     func list<List: Listing>(
         _ route: Route<List>, _ names: any CustomStringConvertible...,
-        query: [(String, String)] = [], limit: Int
+        query: [(String, String)] = [], from cursor: String? = nil, limit: Int
     ) async throws -> [Answered<List.Item>] {
         var items: [Answered<List.Item>] = []
-        var next: String?
+        var next = cursor
         repeat {
             let part =
                 [("limit", String(min(100, limit - items.count)))]

@@ -84,6 +84,43 @@ import Testing
         #expect(net.stream(id) == nil && net.communityEntries == 0)
     }
 
+    /// A slash may take locked tokens, but no later move may release what remains of them.
+    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    func `random slashes release nothing early`(seed: UInt64) throws {
+        let (net, dice) = (try launch(days: 3_000), Dice(seed: seed))
+        let (total, slashStep) = (100_000 * Community.token, dice.below(30))
+        func locked() -> UInt64 {
+            net.units(of: id.account) + Staking.bonded(of: bob, in: net.state).value
+                + unbonding(net)
+        }
+        var lost: UInt64 = 0
+        for step in 0..<70 {
+            if step == slashStep {
+                let key = net.chain.genesis.validators[1].consensusKey
+                try net.chain.append()
+                let seat = try #require(
+                    net.chain.instance.validators.validators.firstIndex { $0.key == key })
+                let before = locked()
+                try net.chain.append(evidence: net.chain.doubleSigning(by: UInt16(seat)))
+                lost = before - min(before, locked())
+                try #require(lost > 0)
+            }
+            let (amount, pool) = (
+                Amount.whole(UInt64(1 + dice.below(9_000))), Community.operators[1 + dice.below(2)]
+            )
+            let moves: [Action] = [
+                .community(.delegateFromStream(id, validator: pool, amount: amount)),
+                .staking(.undelegate(from: .pool(pool), amount: .tokens(amount))),
+                .staking(.redelegate(from: .pool(validator), to: pool, amount: .tokens(amount))),
+                .staking(.claim), .claimStream(id),
+            ]
+            try sponsored(dice.pick(moves), net)
+            let days = (net.now.value - net.chain.genesis.time.value) / day + 1
+            #expect(locked() + lost + 100 >= total - total * days / 3_000)
+            try net.wait(hours: UInt64(dice.below(48)))
+        }
+    }
+
     @Test func `unbonded vesting tokens return to the stream and cannot pay a fee`() throws {
         let net = try launch(days: 365, cash: 0)
         try sponsored(.staking(.undelegate(from: .pool(validator), amount: .all)), net)

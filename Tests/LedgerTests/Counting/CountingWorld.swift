@@ -164,7 +164,9 @@ struct CountingWorld {
         ).requiredDeposit
         try act(0) { world, _ throws(Rejection) in
             try Governance.submit(
-                ProposalDraft(title: "A proposal", body: "", decisions: actions, deposit: deposit),
+                ProposalSubmission(
+                    ProposalDraft(
+                        title: "A proposal", body: "", decisions: actions, deposit: deposit)),
                 context, in: &world.stake.state)
         }
         let id = GovernanceQueries.lastProposal(in: state)

@@ -76,7 +76,7 @@ private final class Adversary {
 
     func voteAndWait() throws {
         let open = GovernanceQueries.proposals(status: .voting, limit: 10, over: net.chain.state)
-        let ballots = try open.map { try net.ballot(on: $0.proposal.id) }
+        let ballots = open.map(\.proposal.approval)
         try net.append(
             Community.members.map { net.chain.signed(net.chain.transaction(ballots, from: $0)) })
         try net.wait(hours: 12)

@@ -94,6 +94,13 @@ import Testing
         #expect(Set(block).isDisjoint(with: others))
     }
 
+    @Test mutating func `a first ranking gets into a full block`() throws {
+        let ranking = try net.proposal(net.submit(.of([[], []]))).approval
+        try flood()
+        let first = try offer(ranking, from: Mainnet.bob, lane: 0, gas: 200_000, price: 2)
+        #expect(try nextBlock().first == first)
+    }
+
     @Test mutating func `a petition and the stop of a key change get into a full block`() throws {
         try net.wait(days: 15)
         let spend = try net.approve(.payBob(10))

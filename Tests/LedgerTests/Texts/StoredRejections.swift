@@ -101,7 +101,20 @@ enum StoredRejections {
         case .invitationEnded: .notFunder(id)
         case .notFunder: .invitationNotPayer
         case .invitationNotPayer: .profile(field: "link")
-        case .profile: nil
+        case .profile: .discussionLength
+        case .discussionLength: .urgentAction
+        case .urgentAction: .isDraft(ProposalID(7))
+        case .isDraft: .notRevisable(ProposalID(7))
+        case .notRevisable: .tooManyRevisions(ProposalID(7))
+        case .tooManyRevisions: .commentEmpty
+        case .commentEmpty: .commentsClosed(ProposalID(7))
+        case .commentsClosed: .unknownComment(number: 3)
+        case .unknownComment: .options
+        case .options: .optionLabel(number: 3)
+        case .optionLabel: .notRanked(ProposalID(7))
+        case .notRanked: .rankingRequired(ProposalID(7))
+        case .rankingRequired: .rankingIncomplete
+        case .rankingIncomplete: nil
         }
     }
 

@@ -147,7 +147,8 @@ import Testing
             let content = ProposalContent(
                 id: ProposalID(1), proposer: world.outsider, title: "", body: "", decisions: [],
                 conditions: [condition])
-            return Decisions.firstFalse(of: content, at: world.block, in: world.state)
+            return Decisions.firstFalse(
+                of: content.alternatives[0], at: world.block, in: world.state)
         }
         let account = world.outsider
         let place = StakePlace.pool(account)

@@ -50,13 +50,10 @@ enum Retention {
 
     /// - Precondition: the proposal has ended and has no ballots left.
     static func leaveReceipt(of old: Proposal, in state: inout State) {
-        let id = old.id
         var proposal = old
         if proposal.deposit.refund == .none { proposal.deposit.depositors = 0 }
         proposal.shrink()
-        state.remove(.proposalContent(id))
-        state.remove(.proposals(.dryRun(id)))
-        Documents.remove(of: id, in: &state)
+        Governance.removeContent(of: old.id, in: &state)
         Governance.store(proposal, replacing: old, in: &state)
     }
 

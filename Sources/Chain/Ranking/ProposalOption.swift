@@ -1,0 +1,66 @@
+import Codec
+
+/// An option of a ranked proposal (<doc:Community#Ranked-proposals>).
+public struct ProposalOption: CanonicalCodable, Hashable, Sendable {
+    public static let counts = 2...8
+    public static let labelBytesMax = 64
+
+    public let label: String
+    /// Each option owns this many of the proposal's decisions, after those of earlier options.
+    public let actionCount: UInt8
+
+    public init(_ label: String, actionCount: UInt8 = 0) {
+        self.label = label
+        self.actionCount = actionCount
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        label = try reader.readString(limit: Self.labelBytesMax)
+        actionCount = try reader.read()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeString(label)
+        writer.write(actionCount)
+    }
+
+    /// Only ASCII is folded, because Unicode tables change between library versions.
+    fileprivate var foldedLabel: [UInt8] {
+        label.utf8.map { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) ? $0 | 0x20 : $0 }
+    }
+
+    /// Whether a voter can write the label in a ranking such as `b,a=c,none,rest`.
+    fileprivate var isWritable: Bool {
+        let (bytes, space) = (foldedLabel, UInt8(ascii: " "))
+        return isPlainText(label, bytesMax: Self.labelBytesMax)
+            && !bytes.contains(where: ",=".utf8.contains) && bytes.first != space
+            && bytes.last != space && !["none", "rest"].contains { $0.utf8.elementsEqual(bytes) }
+    }
+}
+
+extension [ProposalOption] {
+    static func read(from reader: inout ByteReader) throws(DecodeError) -> [ProposalOption] {
+        try reader.readList(limit: ProposalOption.counts.upperBound, minimumElementSize: 2)
+    }
+
+    public func check(actionCount: Int) throws(CommunityRejection) {
+        guard ProposalOption.counts.contains(count),
+            reduce(0, { $0 + Int($1.actionCount) }) == actionCount
+        else { throw .options }
+        for (index, option) in enumerated() {
+            guard option.isWritable,
+                !self[..<index].contains(where: { $0.foldedLabel == option.foldedLabel })
+            else { throw .optionLabel(number: UInt64(index + 1)) }
+        }
+    }
+
+    /// The actions of each option. Without options, all actions form one list.
+    public func split<Action>(_ actions: [Action]) -> [[Action]] {
+        guard !isEmpty else { return [actions] }
+        var rest = actions[...]
+        return map { option in
+            defer { rest = rest.dropFirst(Int(option.actionCount)) }
+            return [Action](rest.prefix(Int(option.actionCount)))
+        }
+    }
+}
