@@ -47,8 +47,14 @@ static const struct PageFile files[] = {
     {"js/client/codec.js", (const unsigned char[]){
 #embed "www/js/client/codec.js" suffix(, 0)
     }},
+    {"js/client/debate.js", (const unsigned char[]){
+#embed "www/js/client/debate.js" suffix(, 0)
+    }},
     {"js/client/delegates.js", (const unsigned char[]){
 #embed "www/js/client/delegates.js" suffix(, 0)
+    }},
+    {"js/client/diff.js", (const unsigned char[]){
+#embed "www/js/client/diff.js" suffix(, 0)
     }},
     {"js/client/draft.js", (const unsigned char[]){
 #embed "www/js/client/draft.js" suffix(, 0)
@@ -74,6 +80,9 @@ static const struct PageFile files[] = {
     {"js/client/light/answers.js", (const unsigned char[]){
 #embed "www/js/client/light/answers.js" suffix(, 0)
     }},
+    {"js/client/light/archive.js", (const unsigned char[]){
+#embed "www/js/client/light/archive.js" suffix(, 0)
+    }},
     {"js/client/light/blocks.js", (const unsigned char[]){
 #embed "www/js/client/light/blocks.js" suffix(, 0)
     }},
@@ -85,6 +94,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/light/genesis.js", (const unsigned char[]){
 #embed "www/js/client/light/genesis.js" suffix(, 0)
+    }},
+    {"js/client/light/proposal-record.js", (const unsigned char[]){
+#embed "www/js/client/light/proposal-record.js" suffix(, 0)
     }},
     {"js/client/light/rights.js", (const unsigned char[]){
 #embed "www/js/client/light/rights.js" suffix(, 0)
@@ -140,6 +152,9 @@ static const struct PageFile files[] = {
     {"js/client/protocol.js", (const unsigned char[]){
 #embed "www/js/client/protocol.js" suffix(, 0)
     }},
+    {"js/client/ranking.js", (const unsigned char[]){
+#embed "www/js/client/ranking.js" suffix(, 0)
+    }},
     {"js/client/session.js", (const unsigned char[]){
 #embed "www/js/client/session.js" suffix(, 0)
     }},
@@ -155,6 +170,9 @@ static const struct PageFile files[] = {
     {"js/client/tally.js", (const unsigned char[]){
 #embed "www/js/client/tally.js" suffix(, 0)
     }},
+    {"js/client/thread.js", (const unsigned char[]){
+#embed "www/js/client/thread.js" suffix(, 0)
+    }},
     {"js/client/transaction.js", (const unsigned char[]){
 #embed "www/js/client/transaction.js" suffix(, 0)
     }},
@@ -163,6 +181,15 @@ static const struct PageFile files[] = {
     }},
     {"js/client/wordlist.js", (const unsigned char[]){
 #embed "www/js/client/wordlist.js" suffix(, 0)
+    }},
+    {"js/components/comment-form.js", (const unsigned char[]){
+#embed "www/js/components/comment-form.js" suffix(, 0)
+    }},
+    {"js/components/comments.js", (const unsigned char[]){
+#embed "www/js/components/comments.js" suffix(, 0)
+    }},
+    {"js/components/content-editor.js", (const unsigned char[]){
+#embed "www/js/components/content-editor.js" suffix(, 0)
     }},
     {"js/components/details.js", (const unsigned char[]){
 #embed "www/js/components/details.js" suffix(, 0)
@@ -191,11 +218,17 @@ static const struct PageFile files[] = {
     {"js/components/markdown.js", (const unsigned char[]){
 #embed "www/js/components/markdown.js" suffix(, 0)
     }},
+    {"js/components/options.js", (const unsigned char[]){
+#embed "www/js/components/options.js" suffix(, 0)
+    }},
     {"js/components/outcome.js", (const unsigned char[]){
 #embed "www/js/components/outcome.js" suffix(, 0)
     }},
     {"js/components/parts.js", (const unsigned char[]){
 #embed "www/js/components/parts.js" suffix(, 0)
+    }},
+    {"js/components/prefill.js", (const unsigned char[]){
+#embed "www/js/components/prefill.js" suffix(, 0)
     }},
     {"js/components/profile.js", (const unsigned char[]){
 #embed "www/js/components/profile.js" suffix(, 0)
@@ -206,6 +239,12 @@ static const struct PageFile files[] = {
     {"js/components/proposals.js", (const unsigned char[]){
 #embed "www/js/components/proposals.js" suffix(, 0)
     }},
+    {"js/components/ranked-results.js", (const unsigned char[]){
+#embed "www/js/components/ranked-results.js" suffix(, 0)
+    }},
+    {"js/components/ranking-form.js", (const unsigned char[]){
+#embed "www/js/components/ranking-form.js" suffix(, 0)
+    }},
     {"js/components/recipients.js", (const unsigned char[]){
 #embed "www/js/components/recipients.js" suffix(, 0)
     }},
@@ -214,6 +253,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/results.js", (const unsigned char[]){
 #embed "www/js/components/results.js" suffix(, 0)
+    }},
+    {"js/components/revisions.js", (const unsigned char[]){
+#embed "www/js/components/revisions.js" suffix(, 0)
     }},
     {"js/components/rights.js", (const unsigned char[]){
 #embed "www/js/components/rights.js" suffix(, 0)
@@ -328,6 +370,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/streams.js", (const unsigned char[]){
 #embed "www/js/screens/streams.js" suffix(, 0)
+    }},
+    {"js/screens/submission.js", (const unsigned char[]){
+#embed "www/js/screens/submission.js" suffix(, 0)
     }},
     {"js/screens/token.js", (const unsigned char[]){
 #embed "www/js/screens/token.js" suffix(, 0)

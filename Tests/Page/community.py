@@ -77,7 +77,7 @@ class Story:
         if directory := os.environ.get("SCREENSHOTS"):
             for width in (1280, 360):
                 browser.look(width, "light")
-                height = min(2400, browser.run("return document.documentElement.scrollHeight"))
+                height = min(6000, browser.run("return document.documentElement.scrollHeight"))
                 clip = {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}
                 shot = browser.driver.execute_cdp_cmd(
                     "Page.captureScreenshot", {"captureBeyondViewport": True, "clip": clip}

@@ -5,14 +5,14 @@ import test from 'node:test';
 import { module, fullText as text } from './app.mjs';
 
 const { addressText } = await module('client/address');
-const { concat, digest, integer, toHex } = await module('client/bytes');
+const { concat, digest, fromHex, integer, toHex } = await module('client/bytes');
 const { roundedStake } = await module('client/format');
 const { chain } = await module('client/session');
 const { verdict } = await module('client/tally');
 const { read } = await module('components/forms');
 const { secondCallNotice } = await module('components/proposals');
 const { effects, eventText } = await module('components/say');
-const { content, contentBytes } = await module('client/actions');
+const { content, contentBytes, contentHash } = await module('client/actions');
 const { decoded, encoded } = await module('client/codec');
 const fees = await module('client/fees');
 const answers = await module('client/light/answers');
@@ -145,6 +145,7 @@ const queued = () => ({
   conditions: [],
   actions: [{ type: 'cancelQueued', proposal: 7 }],
   status: 'queued',
+  deposit: { sum: '0', required: '0', missing: '0', refund: 'held' },
   totalPower: '1000',
   rules: {
     deposit: 1,
@@ -169,18 +170,25 @@ const queued = () => ({
     reopen: { power: '0', needed: '26', open: true },
     cancel: { power: '0', needed: '101', open: true },
   },
-  dryRun: { changes: [{ type: 'proposal', proposal: 7, old: 'queued', new: 'cancelled' }] },
+  dryRun: {
+    height: 0,
+    timeMs: 0,
+    unknownRecipients: [],
+    changes: [{ type: 'proposal', proposal: 7, old: 'queued', new: 'cancelled' }],
+  },
 });
 
 /** Runs the light client on an altered response, against the records of `queued()`. */
-function verify(alter, flags = 6) {
+async function verify(alter, flags = 6) {
+  const hash = await contentHash(queued());
   const zeros = (count) => new Uint8Array(count);
   const u64s = (...values) => concat(...values.map((value) => integer(value, 8)));
   const ratios = [3, 10, 1, 2, 1, 5].map((value) => integer(value, 4));
   const rules = concat(u64s(1, 1000, 1), ...ratios, u64s(1000, 1));
   const vote = concat(u64s(0, 0, 0, 1000), rules, [0, flags], u64s(0, 0, 101, 0, 0, 0, 1), [1]);
+  const head = concat(u64s(1), zeros(32).fill(0xaa), fromHex(hash), zeros(29));
   const records = Object.entries({
-    '050001': concat(zeros(101), [3], u64s(0), [1], vote, zeros(4)),
+    '050001': concat(head, [3], u64s(0), [1], vote, zeros(4)),
     '050002': contentBytes(queued()),
     '050020': concat(zeros(59), [1, 4], u64s(7), [2, 8]),
   }).map(([kind, bytes]) => ({
@@ -189,7 +197,7 @@ function verify(alter, flags = 6) {
   }));
   const state = new ProvenState('', records);
   for (const record of state.records.values()) record.isRight = true;
-  const response = queued();
+  const response = { ...queued(), contentHash: hash };
   alter(response);
   return answers.proposal(response, state);
 }

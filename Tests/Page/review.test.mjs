@@ -90,10 +90,25 @@ const fullProposal = {
   ],
   documents: [{ name: 'plan.pdf', length: 7, root: '11'.repeat(32) }],
 };
-const extra = `fullProposal ${toHex(encoded(wire.actions, [fullProposal]).slice(1))}`;
+const ranked = {
+  ...fullProposal,
+  actions: [{ type: 'recallStream', stream: 1 }],
+  options: [
+    { label: 'a', actionCount: 1 },
+    { label: 'b', actionCount: 0 },
+  ],
+};
+const target = { proposal: 1, contentHash: '11'.repeat(32) };
+const extra = [
+  fullProposal,
+  { ...ranked, type: 'propose', discuss: 1 },
+  { ...ranked, type: 'reviseProposal', proposal: 1 },
+  { ...target, type: 'comment', replyTo: 1, text: 'Why?' },
+  { ...target, type: 'castRanking', ranks: [2, 1, 2, 3], reason: 'Fair' },
+].map((action) => `${action.type} ${toHex(encoded(wire.actions, [action]).slice(1))}`);
 
 const vectors = readFileSync(new URL('review-vectors.txt', import.meta.url), 'utf8');
-for (const [line, vector] of [...vectors.trim().split('\n'), extra].entries()) {
+for (const [line, vector] of [...vectors.trim().split('\n'), ...extra].entries()) {
   const [name, hex] = vector.split(' ');
   const bytes = fromHex(hex);
   const original = open(fileOf(bytes));
@@ -114,8 +129,8 @@ for (const [line, vector] of [...vectors.trim().split('\n'), extra].entries()) {
       if (!other) continue;
       const [after, field] = [pages(other), changedField(original, other)];
       for (const page of Object.keys(before)) {
-        // The deposit is not part of what is voted on.
-        if (page === 'proposal' && field === 'deposit') continue;
+        // These fields are not part of what is voted on.
+        if (page === 'proposal' && ['deposit', 'discuss', 'proposal'].includes(field)) continue;
         if (fullText(before[page]) === fullText(after[page])) hidden.add(`${page}: ${field}`);
       }
       if (!secondary.test(field) && mainText(before.signing) === mainText(after.signing))

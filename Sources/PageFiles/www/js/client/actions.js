@@ -1,8 +1,8 @@
 // The bytes of all that a proposal may decide, in the form that the node's API shows it in.
 
 import { Reader, digest, fromHex, integer, toHex, utf8 } from './bytes.js';
-import { address, blob, both, bytes, choice, encoded, list, oneOf, optional, struct, text, u32, u64,
-  u8 } from './codec.js';
+import { address, blob, both, bytes, choice, encoded, joined, list, oneOf, optional, struct, text,
+  u32, u64, u8 } from './codec.js';
 
 const ratio = struct({ numerator: u32, denominator: u32 });
 const parameterValue = both(
@@ -100,7 +100,10 @@ export function argumentsIn(hex, fields, prefix) {
 }
 
 export const writeContent = struct({ id: u64, proposer: address, ...content });
-export const contentBytes = (proposal) => encoded(writeContent, proposal);
+export const optionList = list(struct({ label: text, actionCount: u8 }));
+const rankedContent = joined(writeContent, struct({ options: optionList }));
+export const contentBytes = (proposal) =>
+  encoded(proposal.options?.length ? rankedContent : writeContent, proposal);
 
 export const documents = list(struct({ name: text, length: u32, root: bytes }));
 export const documentBytes = (all) => encoded(documents, all);
@@ -109,7 +112,7 @@ export const documentBytes = (all) => encoded(documents, all);
 export async function contentHash(proposal) {
   const hash = await digest('alt.proposal.v1', contentBytes(proposal));
   const all = proposal.documents;
-  return toHex(all ? await digest('alt.docs.v1', hash, documentBytes(all)) : hash);
+  return toHex(all?.length ? await digest('alt.docs.v1', hash, documentBytes(all)) : hash);
 }
 
 /**

@@ -5,7 +5,7 @@ import { documentTree } from './actions.js';
 import { Writer, utf8 } from './bytes.js';
 import { pageProblem, put, sleep } from './node.js';
 
-/** @typedef {{name: string, length: number, root: string}} Attachment */
+/** @typedef {{name: string, length: number, root: string, isPublished?: boolean}} Attachment */
 
 const COUNT_MAX = 8;
 const TOTAL_BYTES_MAX = 10 << 20;
@@ -18,8 +18,8 @@ const RATE_LIMIT_RETRIES = 10;
  */
 const contents = new Map();
 
-/** @param {Attachment} attachment */
-export const isLoaded = ({ root }) => contents.has(root);
+/** @param {Attachment} attachment one that an earlier revision published needs no upload */
+export const isLoaded = ({ root, isPublished }) => isPublished || contents.has(root);
 
 /** @type {(detail: string, hint: string) => Error} */
 const problem = (detail, hint) => pageProblem('attachment', detail, hint);

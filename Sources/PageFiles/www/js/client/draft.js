@@ -12,6 +12,8 @@ import { asTyped } from './format.js';
  */
 
 const DURATIONS = ['duration', 'over', 'cliff', 'expires', 'after'];
+/** Forms read these as strings, but a file needs JSON numbers. */
+const INTEGERS = ['height', 'proposal', 'stream', 'escrow', 'decimals', 'firstEpoch', 'lastEpoch'];
 
 /**
  * @param {Fields} draft
@@ -33,6 +35,8 @@ export async function proposalFile({ title, body, actions, conditions }, lookup)
       if (Array.isArray(part))
         fields[key] = await Promise.all(part.map((item) => convert(item, unit)));
       else if (key === 'amount' || key === 'depositMax') fields[key] = asTyped(part, unit);
+      else if (INTEGERS.includes(key) && Number.isSafeInteger(Number(part)))
+        fields[key] = Number(part);
       else if (DURATIONS.includes(key) && !schedule) fields[key] = `${part}ms`;
     }
     return fields;

@@ -101,3 +101,13 @@ export function pace(blocks) {
     .sort((one, other) => one - other);
   return gaps[Math.floor(gaps.length / 2)];
 }
+
+/**
+ * A duration as forms and the CLI accept it.
+ * @param {number} span in milliseconds
+ */
+export function spanText(span) {
+  const [unit, length] = Object.entries({ d: 864e5, h: 36e5, s: 1e3, ms: 1 })
+    .find(([, each]) => span % each === 0);
+  return span / length + unit;
+}

@@ -1,6 +1,7 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
 import * as check from './light/answers.js';
+import { refuseUnless } from './light/blocks.js';
 import { proven } from './light/seal.js';
 import { get } from './node.js';
 import { me, nameOf } from './session.js';
@@ -17,6 +18,18 @@ const SCAN_SIZE = 100;
 /** @type {(query: Query) => Promise<Page>} */
 export const listProposals = (query) =>
   proven('gov/proposals', { limit: PAGE_SIZE, voter: me?.address, ...query }, check.proposals);
+
+/** @type {(id: string | number) => Promise<Proposal>} */
+export const provenProposal = (id) =>
+  proven(
+    `gov/proposals/${id}`,
+    {},
+    (/** @type {Proposal} */ answer, /** @type {object} */ state) => {
+      check.same(`proposal ${id} has the number`, answer.id, BigInt(id));
+      refuseUnless(answer.body != null, 'The response omits the description.');
+      return check.proposal(answer, state);
+    },
+  );
 
 /** @param {string} text */
 const withoutAccents = (text) => text.normalize('NFKD').replace(/[\u0300-\u036f]/g, '');

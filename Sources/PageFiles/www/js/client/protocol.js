@@ -17,7 +17,7 @@ export function protocolVersion(chain) {
 }
 
 /**
- * Whether budgets, grants, vesting, invitations and profiles exist.
+ * Whether debate, ranked votes, budgets, grants, vesting, invitations and profiles exist.
  * @param {Chain} chain
  */
 export const hasCommunity = (chain) => protocolVersion(chain) >= 3;

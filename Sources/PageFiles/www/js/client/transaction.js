@@ -24,7 +24,8 @@ const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.
   'account.daily_limit'];
 /** What a session key must be allowed for each action. */
 const needs = { castBallot: 'vote', signPetition: 'vote', claimStream: 'claim',
-  claimDeposit: 'claim', claimStake: 'claim', transfer: 'pay', delegate: 'stake' };
+  claimDeposit: 'claim', claimStake: 'claim', transfer: 'pay', delegate: 'stake',
+  castRanking: 'vote', comment: 'vote' };
 
 export const bytesOf = (transaction) => encoded(wire.transaction, transaction);
 export const messageOf = (transaction) =>

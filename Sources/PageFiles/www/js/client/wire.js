@@ -1,6 +1,6 @@
 // The bytes of transactions and of the rights of accounts. The page never takes them from a node.
 
-import { content, contracts, documents, keeper, publicProfile, sum, topicNames }
+import { content, contracts, documents, keeper, optionList, publicProfile, sum, topicNames }
   from './actions.js';
 import { address, blob, both, bytes, choice, fixed, flagged, joined, list, oneOf, optional, struct,
   text, u16, u32, u64, u8 } from './codec.js';
@@ -34,6 +34,7 @@ const place = both(
 const proven = { consensusKey: bytes, proof: fixed(64) };
 const profile =
   struct({ networkKey: bytes, endpoint: text, moniker: text, website: text, contact: text });
+const submission = { ...content, deposit: u64, documents, options: optionList };
 
 export const actions = list(oneOf({
   transfer: [[0], { to: address, ...sum }],
@@ -87,6 +88,10 @@ export const actions = list(oneOf({
   cancelInvitation: [[15, 4], { invitation: u64 }],
   acceptInvitation: [[15, 5], { invitation: u64 }],
   setProfile: [[15, 6], publicProfile],
+  propose: [[15, 7], { ...submission, discuss: u64 }],
+  reviseProposal: [[15, 8], { proposal: u64, ...submission }],
+  comment: [[15, 9], { proposal: u64, contentHash: bytes, replyTo: optional(u64), text }],
+  castRanking: [[15, 10], { proposal: u64, contentHash: bytes, ranks: list(u8), reason: text }],
 }));
 
 export const transaction = joined(

@@ -1,7 +1,7 @@
 // Every field that is signed or voted on. The list is derived from the encoding, so it cannot omit
 // a field that a summary leaves out.
 
-import { content, documents } from '../client/actions.js';
+import { content, documents, optionList } from '../client/actions.js';
 import { Reader } from '../client/bytes.js';
 import { encoded, struct } from '../client/codec.js';
 import { chain } from '../client/session.js';
@@ -42,11 +42,16 @@ export function allFields(type, value) {
   );
 }
 
-/** @param {{isReceipt?: boolean, documents?: unknown[] | null}} proposal */
+/** @param {Record<string, any>} proposal */
 export function proposalDetails(proposal) {
   if (proposal.isReceipt) return '';
   try {
-    return allFields(struct(proposal.documents ? { ...content, documents } : content), proposal);
+    const fields = {
+      ...content,
+      ...(proposal.documents && { documents }),
+      ...(proposal.options && { options: optionList }),
+    };
+    return allFields(struct(fields), proposal);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     return caution('care', 'The web app cannot decode this proposal.', 'Review it with the CLI.');

@@ -86,8 +86,10 @@ function attribute(element, name, parts) {
     value = isAlone ? values[parts[1]]
       : parts.map((part, index) => (index % 2 ? values[part] ?? '' : part)).join('');
     if (value === before || kind === '@') return;
-    if (kind === '.') element[bare] = value;
-    else if (kind === '?') element.toggleAttribute(bare, Boolean(value));
+    if (kind === '.') {
+      // Assigning a field its own text would interrupt an input method.
+      if (element[bare] !== value) element[bare] = value;
+    } else if (kind === '?') element.toggleAttribute(bare, Boolean(value));
     else if (value == null || value === false) element.removeAttribute(name);
     else element.setAttribute(name, value);
   };

@@ -1,12 +1,15 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { inUnits } from '../client/format.js';
-import { list } from '../client/node.js';
+import { contentHash } from '../client/actions.js';
+import { exactDuration, inUnits } from '../client/format.js';
+import { get, list } from '../client/node.js';
+import { compacted, isRanked, rankingProblem } from '../client/ranking.js';
 import { accounts, book, chain } from '../client/session.js';
 import { answerText } from '../client/tally.js';
-import { html } from './dom.js';
 import { proposalText } from './markdown.js';
-import { caution, inFull, mono, paragraph, paragraphs, userText } from './parts.js';
+import { optionCards, rankingRows } from './options.js';
+import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, userText }
+  from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { amountOf, effects, fill, particulars, profileFields, topics } from './say.js';
 
@@ -18,11 +21,33 @@ const costs = 'and pays {payments}, and up to {depositMax} for storage';
 const decided = (each) => ({ ...each, text: json(each.value),
   expectedText: each.expected != null && json(each.expected) });
 
-const proposal = ({ title, body, actions, conditions, deposit, documents = [] }) => [['Proposes', [
-  paragraph(html`${userText(title)}, with a deposit of ${chain.exact(deposit)}. If it passes:`),
-  paragraphs(effects({ actions: actions.map(decided) })), particulars({ actions, conditions }),
-  paragraphs(documents.map(({ name, root }) => [userText(name), ' ', mono(root)])),
-]], body && ['Description', proposalText(body)]];
+function proposal(action) {
+  const { title, body, actions, deposit, documents = [], discuss, proposal: id } = action;
+  const lead = id == null ? [userText(title), `, with a deposit of ${chain.exact(deposit)}`]
+    : [`draft ${id} with `, userText(title), `, adding ${chain.exact(deposit)} to its deposit`];
+  return [[id == null ? 'Proposes' : 'Replaces', [
+    paragraph([lead, discuss > 0 && `, as a draft to discuss for ${exactDuration(discuss)}`,
+      isRanked(action) ? '.' : '. If it passes:']),
+    paragraphs(effects({ ...action, actions: actions.map(decided) })), optionCards(action),
+    particulars(action),
+    paragraphs(documents.map(({ name, root }) => [userText(name), ' ', mono(root)])),
+  ]], body && ['Description', proposalText(body)]];
+}
+
+const isValid = (ranks, optionCount) =>
+  !rankingProblem(ranks, optionCount) && `${compacted(ranks)}` === `${ranks}`;
+
+/**
+ * A ranking holds no labels, so they come from the proposal if its content has the signed hash.
+ * @param {Record<string, any>} action
+ */
+export async function labelledRanking({ type, proposal: id, contentHash: signed, ranks }) {
+  if (type !== 'castRanking') return [];
+  const found = await get(`gov/proposals/${id}`)
+    .then(async (each) => await contentHash(each) === signed && each).catch(() => null);
+  return found && isValid(ranks, found.options?.length) ? rankingRows(ranks, found.options)
+    : [['Options', caution('care', `Cannot match this ranking to the options of proposal ${id}.`)]];
+}
 
 const authority = (name, remark) => ({ signers, guardians }) =>
   [[name, signersShown(signers), remark], ['Guardians', guardiansShown(guardians)]];
@@ -30,7 +55,14 @@ const authority = (name, remark) => ({ signers, guardians }) =>
 /** A sentence whose first word is the name of its row, or what gives the rows. */
 const words = {
   transfer: (each) => [['Sends', [sum(each), ' to ', inFull(each.to)]]],
-  submitProposal: proposal, proposeWithDocuments: proposal,
+  submitProposal: proposal, proposeWithDocuments: proposal, propose: proposal,
+  reviseProposal: proposal,
+  comment: (each) => [[each.replyTo == null ? 'Comments' : 'Replies', [
+    each.replyTo != null && `to comment ${each.replyTo} `,
+    fill('on {proposal}, for a charge to the treasury:', each), plainText(each.text)]]],
+  castRanking: ({ ranks, ...each }) => [['Votes', [
+    isValid(ranks, ranks.length - 1) ? rankingText(ranks) : `with the invalid ranks ${ranks}`,
+    fill(' on {proposal}', each)], each.reason && userText(each.reason)]],
   addDeposit: 'Deposits {amount} for {proposal}',
   castBallot: (each) => [['Votes', [answerText(each.weights), fill(' on {proposal}', each)],
     each.reason && userText(each.reason)]],

@@ -2,6 +2,7 @@
 
 import { date, moment } from '../client/format.js';
 import { sleep } from '../client/node.js';
+import { rankGroups } from '../client/ranking.js';
 import { isMine, lookalikes, nameOf, short, whoText } from '../client/session.js';
 import { answerText, mainAnswer } from '../client/tally.js';
 import { html } from './dom.js';
@@ -176,8 +177,27 @@ export const asking = (title, lead, review, content, text = 'Review', beside) =>
   heading(title, lead, link('wallet', 'Back to the wallet')),
   form(review, text, content, '', beside));
 
-export const answered = (weights) =>
-  html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;
+/**
+ * `“b” > “a” = “c” > None`. Without labels, options are numbered.
+ * @type {(ranks: number[], options?: {label: string}[]) => unknown}
+ */
+export function rankingText(ranks, options) {
+  const name = (index) => (index === ranks.length - 1 ? 'None'
+    : options?.[index] ? userText(options[index].label) : `option ${index + 1}`);
+  return rankGroups(ranks).map((group, place) =>
+    [place > 0 && ' > ', group.map((index, tie) => [tie > 0 && ' = ', name(index)])]);
+}
+
+/** @param {Record<string, any>} ballot with its proposal's `options`, if it is a ranking */
+export const answered = ({ weights, ranks, options }) => (ranks ? bold(rankingText(ranks, options))
+  : html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`);
+
+/**
+ * User text in a frame of its own, with its line breaks.
+ * @param {unknown} text
+ */
+export const plainText = (text) =>
+  html`<blockquote class="said raw" dir="auto">${text}</blockquote>`;
 
 /**
  * A stacked bar with a threshold mark. All values are fractions of its width.

@@ -1,7 +1,7 @@
 // Groups and labels the proposal types. The node defines their fields, but describes them for API
 // users. A type or field that is not listed here keeps the node's description.
 
-import { proposalFields } from '../client/protocol.js';
+import { hasCommunity, proposalFields } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 
 /** @typedef {import('../client/protocol.js').Field} Field */
@@ -10,6 +10,7 @@ import { chain } from '../client/session.js';
 const GROUPS = {
   Community: {
     text: ['Poll', 'Ask a Yes/No question. Nothing is executed.'],
+    choice: ['Ranked proposal', 'Offer 2 to 8 options. Only the winner executes.'],
     describe: ['Community profile', 'Replace the community’s name, statement and link.'],
   },
   Treasury: {
@@ -136,6 +137,7 @@ export function proposalTypes(kinds) {
     .filter(({ kind }) => !known.some((each) => each.kind === kind))
     .map(({ kind, summary }) => ({ kind, group: 'Other', title: kind, help: summary }));
   const offered = [{ kind: 'text', fields: [] }, ...kinds];
+  if (hasCommunity(chain)) offered.push({ kind: 'choice', fields: [] });
   return [...known, ...unknown].flatMap((type) => {
     const kind = offered.find((each) => each.kind === type.kind);
     if (!kind) return [];

@@ -6,18 +6,21 @@ import { expectsSecondCall, outflowWaitEnd } from '../client/governance.js';
 import { units } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
+import { isRanked } from '../client/ranking.js';
 import { chain, me, whoText } from '../client/session.js';
 import { answerText, verdict } from '../client/tally.js';
 import { html } from './dom.js';
-import { bdi, caution, icon, link, listed, paragraph, small, soft, who } from './parts.js';
+import { bdi, caution, icon, link, listed, paragraph, rankingText, small, soft, userText, who }
+  from './parts.js';
 import { voteBar } from './results.js';
-import { amountOf, effects } from './say.js';
+import { amountOf, effects, series } from './say.js';
 import { sure } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
   voting: { name: 'Voting', past: 'Voting opened',
     remark: 'Only stake that had completed any warm-up by then counts.' },
+  draft: { name: 'Draft', icon: 'ring', past: 'Submitted as a draft' },
   deposit: { name: 'Deposit period', icon: 'ring', past: 'Submitted',
     remark: 'Voting requires a full deposit.' },
   queued: { name: 'Queued', icon: 'clock', past: 'Passed' },
@@ -62,11 +65,13 @@ export async function earlyVoteText({ track, actions }) {
 
 /**
  * What the depositors lost in the vote, if anything.
- * @param {{refund: string}} deposit
+ * @param {{deposit: {refund: string}, status: string, totalPower?: string}} proposal
  * @returns {string | undefined}
  */
-export const depositLoss = ({ refund }) => ({
-  fourFifths: 'The quorum was not met, so a fifth of each deposit went to the treasury.',
+export const depositLoss = ({ deposit: { refund }, status, totalPower }) => ({
+  fourFifths: status === 'cancelled' && !totalPower
+    ? 'The draft was withdrawn, so a fifth of its deposit went to the treasury.'
+    : 'The quorum was not met, so a fifth of each deposit went to the treasury.',
   none: 'The deposits were burned because of heavy opposition.',
 })[refund];
 
@@ -74,8 +79,9 @@ export const depositLoss = ({ refund }) => ({
 export function outflowWarning(proposal) {
   const until = outflowWaitEnd(proposal);
   return until && caution('care', `Payment is expected to be delayed until ${date(until)}.`,
-    `Together with recent spends, this proposal exceeds the treasury’s 30-day outflow limit. An
-    approved spend executes automatically once it fits the limit.`);
+    `Together with recent spends, ${isRanked(proposal) ? 'an option' : 'this proposal'} exceeds the
+    treasury’s 30-day outflow limit.
+    An approved spend executes automatically once it fits the limit.`);
 }
 
 /**
@@ -113,22 +119,26 @@ export function secondCallNotice(proposal) {
   return caution('care', `Second call${isExpected ? ' expected' : ''}: this proposal ${
     willPass ? 'will pass unless it is opposed' : 'is not passing'}.`,
   `${period} with a reduced test. ${reducedTestText(proposal)}`,
-  willPass && paragraph(['If you object, vote No. Not voting will not stop it.',
+  willPass && paragraph([`If you object, ${tally.ranked ? 'rank None first' : 'vote No'}.
+    Not voting will not stop it.`,
     isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
 }
 
 /** What the reader's own stake does in a vote. */
-function mine({ mine: weight }) {
+function mine({ mine: weight, options }) {
   if (!weight || !me) return '';
-  if (weight.ballot) return `You voted ${answerText(weight.ballot.weights)}`;
+  const text = (weights, ranks) =>
+    (ranks ? sure(null, rankingText(ranks, options)) : answerText(weights));
+  if (weight.ballot) return ['You voted ', text(weight.ballot.weights, weight.ballot.ranks)];
   if (weight.power === '0') return 'You have no eligible stake';
   const cast = weight.lent.filter(({ votes }) => votes);
-  return cast.length ? `${cast.map(({ representative, votes }) =>
-    `${whoText(representative)} voted ${answerText(votes)}`).join(', ')} for you`
+  return cast.length ? [series(cast.map(({ representative, votes, ranks }) =>
+    [`${whoText(representative)} voted `, text(votes, ranks)])), ' for you']
     : 'You have not voted';
 }
 
-function remark({ status, etaMs, failure, deposit, tally }) {
+function remark({ status, etaMs, failure, deposit, tally, discussion }) {
+  if (status === 'draft') return `Discussion: ${left(discussion.untilMs)}`;
   if (status === 'queued') return failure ? 'Retrying execution'
     : `Executes in ${duration(Math.max(0, etaMs - chainNow()))}${
       tally.secondCall?.started ? ', after a second call' : ''}`;
@@ -136,6 +146,10 @@ function remark({ status, etaMs, failure, deposit, tally }) {
   return deposit.missing === '0' ? 'Waiting for its vote to open'
     : `${chain.lacks(deposit.missing)} more deposit needed`;
 }
+
+/** @param {Record<string, any>} proposal a ranked one whose vote is open */
+export const leaderText = ({ options, tally: { ranked: { leader } } }) => (options[leader]
+  ? [userText(options[leader].label), ' is leading.'] : 'No option qualifies yet.');
 
 function standing(proposal) {
   const { status, endsAtMs, tally } = proposal;
@@ -146,9 +160,10 @@ function standing(proposal) {
   }
   const { votes, lines, brief, failing } = verdict(proposal);
   const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
-  const detail = failing ? `${failing.name}: ${failing.state}` : 'Meets all thresholds';
+  const detail = failing ? `${failing.name}: ${failing.state}`
+    : tally.ranked ? leaderText(proposal) : 'Meets all thresholds';
   return html`<div class="glyph">${voteBar(votes, lines)}
-    ${small(sure(proposal, `${lines[1].share} Yes`))}</div>
+    ${small(sure(proposal, `${lines[1].share} ${tally.ranked ? 'accept' : 'Yes'}`))}</div>
     <div class="verdict small"><b>${brief}</b>
       ${soft(isUnopposed ? 'Passes unless opposed' : detail)}</div>
     <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
@@ -157,7 +172,9 @@ function standing(proposal) {
 export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
   html`<div><h3>${titled(proposal, '')}</h3>
     ${soft(effects(proposal)[0])}${small(effects(proposal).length > 1
-    && `This is the first of ${proposal.actions.length} actions.`)}</div>${standing(proposal)}`);
+    && `This is the first of ${proposal.actions.length} actions.`)}
+    ${small(proposal.comments && `Comments: ${proposal.comments.count}`)}</div>
+    ${standing(proposal)}`);
 
 function amounts(from, to, asset, all) {
   // Another asset may take the number of one that is yet to be made.

@@ -5,6 +5,7 @@ import { argumentsIn, contractText } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
+import { isRanked, winnerOf } from '../client/ranking.js';
 import { chain, short } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/streams.js';
 import { html } from './dom.js';
@@ -95,6 +96,7 @@ const writers = {
   milestones: (all) => all.map(({ label, amount, asset, after }, index) => [index > 0 && '; ',
     amountOf(amount, asset), ' for ', userText(label),
     Number(after) > 0 && `, not before ${afterExecution(after)}`]),
+  option: (index) => index + 1,
   taken: native, depositMax: native,
   proposal: (id) => numbered('proposal', id),
   stream: (id) => numbered('stream', id),
@@ -204,14 +206,18 @@ const conditionTexts = {
 
 /**
  * What follows a proposal's `effects` wherever it is signed or voted on.
- * @param {{actions: Record<string, any>[], conditions?: {type: string}[]}} proposal
+ * A ranked proposal lists its actions by option instead, because their total is never paid.
+ * @param {Record<string, any>} proposal
  */
-export const particulars = ({ actions, conditions }) => html`<div class="stack">${[
-  paymentList(actions),
-  actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
-  conditions?.map((each) =>
-    paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
-  bytesGiven({ actions })]}</div>`;
+export function particulars(proposal) {
+  const actions = isRanked(proposal) ? [] : proposal.actions;
+  return html`<div class="stack">${[
+    paymentList(actions),
+    actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
+    proposal.conditions?.map((each) =>
+      paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
+    bytesGiven({ actions })]}</div>`;
+}
 
 /** What a parameter is about, as the node says it. */
 const parameterHelp = (name) => chain.entry(name)?.description?.replaceAll('`', '');
@@ -265,7 +271,17 @@ const decisions = {
   resumeContract: 'The contract {contract} is resumed.',
 };
 
-export function effects({ actions, isReceipt }) {
+function choiceText(proposal) {
+  const labels = proposal.options.map(({ label }) => userText(label));
+  const winner = labels[winnerOf(proposal)];
+  return winner ? [winner, ' won the ranked vote. No other option executes.']
+    : ['A ranked vote between ', series(labels), '. At most one option executes.'];
+}
+
+/** @param {Record<string, any>} proposal */
+export function effects(proposal) {
+  const { actions, isReceipt } = proposal;
+  if (isRanked(proposal)) return [choiceText(proposal)];
   if (isReceipt) return ['The chain no longer stores this proposal’s text or actions.'];
   if (!actions.length) return ['This is a poll. It has no on-chain effect.'];
   // A long payment list is split over several actions, but voters decide on its total.
@@ -300,6 +316,9 @@ const sentences = {
   upgradeActivated: 'The upgrade of {proposal} activated in epoch {epoch}',
   upgradeDropped: 'The upgrade of {proposal} was dropped, because too few validators were ready',
   upgradeCancelled: 'The scheduled upgrade was cancelled ({proposal})',
+  commentPosted: '{author} posted comment {number} on {proposal}',
+  revisionPublished: 'Revision {number} of {proposal} was published',
+  optionWon: 'Option {option} won the vote on {proposal}',
   ballotCast: '{voter} voted on {proposal}',
   powerTakenBack: '{voter} voted on {proposal}, overriding {taken} delegated to {representative}',
   representativesSet: '{account} updated its representatives',

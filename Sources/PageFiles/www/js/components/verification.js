@@ -1,10 +1,10 @@
 // Shows what the light client has verified, and marks every value that it has not.
 
 import { hasCrypto } from '../client/bytes.js';
-import { found, isVerified, known, lie } from '../client/light/seal.js';
+import { found, isProven, isVerified, known, lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
-import { caution, icon } from './parts.js';
+import { caution, icon, small } from './parts.js';
 
 /**
  * @param {object | null} answer the response that the value comes from; null if unprovable
@@ -46,3 +46,28 @@ export const warning = () =>
     `It reports that ${lie.what} ${lie.said}, but ${lie.signers} of ${lie.seats} validators signed
     ${lie.signed}. Signing is disabled. Use another node.`,
   );
+
+/**
+ * Says how much of a proposal's comments or revisions is available and verified.
+ * @param {object} proposal
+ * @param {import('../client/light/archive.js').Archive} archive
+ * @param {string} noun
+ */
+export function archiveStatus(proposal, { items, count, hasMore, failure }, noun) {
+  if (failure) return caution('bad', failure, 'Use another node to read them.');
+  if (!count) return small(sure(proposal, `No ${noun}s.`));
+  const total = `${count} ${noun}${count === 1 ? '' : 's'}`;
+  const isComplete = items.length === count;
+  const amount = isComplete
+    ? total
+    : `${items.length} of ${total} ${hasMore ? 'shown' : 'available'}`;
+  const proof = isProven(proposal)
+    ? `, verified${isComplete ? ' and complete' : ''}`
+    : ', unverified';
+  return small([
+    amount,
+    items.length > 0 && proof,
+    '.',
+    !isComplete && !hasMore && ' Another node may have the rest.',
+  ]);
+}

@@ -15,9 +15,9 @@ import { callIt, chain, isMine, keyring, lentFor, maturedStake, me, nameOf, nati
 import { among, keyText } from '../client/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
-import { act, answered, bdi, button, column, copy, field, figures, folded, form, heading, icon,
-  instant, link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table, terminal,
-  terms, userText, who } from '../components/parts.js';
+import { act, answered, bdi, bold, button, column, copy, field, figures, folded, form, heading,
+  icon, instant, link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table,
+  terminal, terms, userText, who } from '../components/parts.js';
 import { profileCard } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
 import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
@@ -188,8 +188,9 @@ function past({ history, kind }, address) {
 }
 
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
-  listed('voices', items, (vote) => html`${answered(vote.weights)}
-    <div>${titled({ ...vote, id: vote.proposal })}${vote.reason
+  listed('voices', items, (vote) => html`${vote.ranks ? bold('Ranked') : answered(vote)}
+    <div>${titled({ ...vote, id: vote.proposal })}
+      ${vote.ranks && paragraph(answered(vote))}${vote.reason
       && small(userText(vote.reason))}</div>
     <span>${chain.staked(vote.power)}</span>`));
 

@@ -3,30 +3,28 @@
 
 import { argumentBytes, contentHash } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
-import { requireLoaded } from '../client/attachments.js';
 import { learnKeys } from '../client/authority.js';
-import { proposalFile } from '../client/draft.js';
-import { asTyped, capital, date, duration, exact, grouped, inUnits, ratioPercent }
-  from '../client/format.js';
-import { eligibleVotes, mayGetSecondCall } from '../client/governance.js';
+import { utf8 } from '../client/bytes.js';
+import { commentCharge } from '../client/debate.js';
+import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/format.js';
+import { eligibleVotes } from '../client/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
+import { compacted, isRanked, rankArgument, rankingProblem } from '../client/ranking.js';
 import { chain, getMine, isMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
 import { answers, ballot } from '../client/tally.js';
-import { plan } from '../client/transaction.js';
 import { proposalDetails } from '../components/details.js';
 import { caveat, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
 import { intents, likeness, paymentsIn } from '../components/intents.js';
-import { proposalText } from '../components/markdown.js';
-import { bold, caution, inFull, paragraphs, quoted, time, userText, who }
+import { optionCards, rankingRows, slateWarning } from '../components/options.js';
+import { bold, caution, inFull, paragraphs, plainText, quoted, time, userText, who }
   from '../components/parts.js';
-import { changes, depositLoss, earlyVoteText, outflowWarning, titleOf }
-  from '../components/proposals.js';
+import { depositLoss, earlyVoteText, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { amountOf, becomesFree, effects, fill, holder, particulars, refund, series, topics,
   whileUnbonding } from '../components/say.js';
@@ -257,18 +255,16 @@ const about = (type, make) => async (query) => {
 };
 
 const costRemark = 'This does not move or lock your stake.';
-const sentences = (proposal) => [paragraphs(effects(proposal)), particulars(proposal)];
+const sentences = (proposal) =>
+  [paragraphs(effects(proposal)), optionCards(proposal), particulars(proposal)];
 
 const followers = ({ lent }) => lent.length > 0 && html`On this proposal only, you override
   ${series(lent.map(({ representative }) => who(representative)))} for the stake that you
   delegated: ${series(lent.map((part) => chain.exact(part.power)))}.`;
 
-export const vote = about('castBallot', async (proposal, { id, answer }) => {
+/** What the reviews of a ballot and of a ranking share. */
+async function voting(proposal, id, { isInFavour, rows = [], fields }) {
   const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
-  if (!answers.includes(answer)) {
-    throw pageProblem('no_answer', 'This link has no valid vote option.',
-      'Open the proposal and choose one.');
-  }
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
@@ -277,12 +273,13 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
       'Use another node.');
   }
   const isOpen = proposal.status === 'voting';
-  const unread = answer === 'yes' && caveat(await held(proposal));
+  const unread = isInFavour && caveat(await held(proposal));
   return {
-    title: html`Vote <span class="${answer}">${capital(answer)}</span>`,
-    warning: await contractWarning(proposal.actions),
+    warning: [slateWarning(proposal), await contractWarning(proposal.actions)],
     terms: [
-      ['If it passes', [sentences(proposal), proposalDetails(proposal)]],
+      ...rows,
+      [isRanked(proposal) ? 'Options' : 'If it passes',
+        [sentences(proposal), proposalDetails(proposal)]],
       unread && ['Before you sign', unread],
       isOpen && ['Voting power', bold(chain.exact(weight.power)),
         !weight.ballot && followers(weight)],
@@ -295,32 +292,79 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
       ['Public', `The vote of ${whoText(me.address)} is permanently public.`],
     ],
     reason: 280,
-    fields: { contentHash: hash, weights: ballot(answer) },
-    command: `gov vote ${id} ${answer}`, done: 'Vote recorded',
+    fields: { contentHash: hash, ...fields }, done: 'Vote recorded',
+  };
+}
+
+export const vote = about('castBallot', async (proposal, { id, answer }) => {
+  if (!answers.includes(answer)) {
+    throw pageProblem('no_answer', 'This link has no valid vote option.',
+      'Open the proposal and choose one.');
+  }
+  const fields = { weights: ballot(answer) };
+  return {
+    ...await voting(proposal, id, { isInFavour: answer === 'yes', fields }),
+    title: html`Vote <span class="${answer}">${capital(answer)}</span>`,
+    command: `gov vote ${id} ${answer}`,
   };
 });
+
+export const rank = about('castRanking', async (proposal, { id, ranks: text = '' }) => {
+  const { options } = proposal;
+  const given = text.split(',').map((each) => Number(parseQuery('ranking', each, parseInteger)));
+  const problem = isRanked(proposal) ? rankingProblem(given, options.length)
+    : 'This proposal has no options to rank.';
+  if (problem) throw pageProblem('ranking', 'The ranking in this link is invalid.', problem);
+  const ranks = compacted(given);
+  return {
+    ...await voting(proposal, id,
+      { isInFavour: ranks.at(-1) > 1, rows: rankingRows(ranks, options), fields: { ranks } }),
+    title: 'Confirm your ranking',
+    command: `gov vote ${id} ${quoted(`--rank=${rankArgument(ranks, options)}`)}`,
+  };
+});
+
+export function comment() {
+  const { formKey, ...fields } = draftOf('comment');
+  const { proposal: id, replyTo, text } = fields;
+  return about('comment', () => ({
+    title: replyTo ? `Reply to comment ${replyTo}` : 'Post a comment', fields, formKey,
+    terms: [['Text', plainText(text)],
+      ['Charge', bold(chain.exact(commentCharge(utf8(text).length))),
+        `The treasury receives ${chain.exact(commentCharge(1))} for each started KiB.`]],
+    after: [['Public', 'You cannot edit or delete a comment.']],
+    command: `gov comment ${id} ${quoted(text)}${replyTo ? ` --reply-to ${replyTo}` : ''}`,
+    done: 'Comment posted',
+  }))({ id });
+}
 
 const settledByTally = `settled by the current tally, as in a failed vote: a fifth goes to the
   treasury if the quorum is not met, and heavy opposition burns them.`;
 
-export const deposit = about('addDeposit', async ({ id, track, actions, deposit: { missing } }) => ({
+export const deposit = about('addDeposit', async ({
+  id, track, actions, discussion, deposit: { missing },
+}) => ({
   title: `Deposit ${chain.exact(missing)}`, fields: { amount: missing },
-  terms: [['Voting opens', 'As soon as a voting slot is free',
+  terms: [['Voting opens', `As soon as a voting slot is free${
+    discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
     await earlyVoteText({ track, actions })]],
   after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
     protocolVersion(chain) >= 3
-    && `If the proposer cancels the vote, deposits are ${settledByTally}`]],
+    && `If the proposer cancels the vote, deposits are ${settledByTally}`],
+  discussion && ['Withdrawal', 'Withdrawing the draft costs a fifth of its deposit.']],
   command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Deposit added',
 }));
 
-const claimDeposit = about('claimDeposit', ({ id, deposit }) => ({
-  title: 'Claim your deposit refund', ...becomesFree, command: `gov claim ${id}`,
-  warning: depositLoss(deposit) && caution('care', depositLoss(deposit)),
+const claimDeposit = about('claimDeposit', (proposal) => ({
+  title: 'Claim your deposit refund', ...becomesFree, command: `gov claim ${proposal.id}`,
+  warning: depositLoss(proposal) && caution('care', depositLoss(proposal)),
 }));
 
-export const cancel = about('cancelProposal', ({ id, status }) => ({
+export const cancel = about('cancelProposal', ({ id, status, deposit: { sum } }) => ({
   title: 'Withdraw your proposal', terms: [['Effect', 'The proposal is cancelled.']],
-  after: [['Your deposit', `goes to the treasury, unless the deposit is complete and the
+  after: [['Your deposit', status === 'draft'
+    ? `A fifth of your ${chain.exact(sum)} goes to the treasury. You can claim the rest.`
+    : `goes to the treasury, unless the deposit is complete and the
     vote has not opened`], status === 'voting' && protocolVersion(chain) >= 3
     && ['Other deposits', `are ${settledByTally}`]],
   command: `gov cancel ${id}`, done: 'Proposal withdrawn',
@@ -357,74 +401,5 @@ export async function represent({ topic, account = '', weight = '' }) {
     command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),
       ...(names ? [`gov represent add ${names} --topic ${topic}`] : [])],
     done: 'Representatives updated',
-  };
-}
-
-const submission = (draft, deposit) => ({ ...draft, deposit,
-  type: draft.documents?.length ? 'proposeWithDocuments' : 'submitProposal' });
-
-/** What the chain asks for to open the vote at once: only the chain knows it, so it is asked. */
-async function tried(draft) {
-  const trial = (deposit) => plan(me.address, [submission(draft, deposit)]);
-  const { simulation } = await trial('1').catch((problem) => {
-    if (problem.code !== 'gov.deposit_too_low') throw problem;
-    return trial(problem.facts.minimum.value);
-  });
-  return simulation.proposals[0];
-}
-
-/** @param {import('../client/governance.js').Rules} rules */
-const thresholdText = ({ quorum, approve, minYes }) =>
-  `${ratioPercent(quorum)} of eligible stake must take part, and more than ${ratioPercent(approve)}
-  of the non-abstaining votes must be Yes.${
-    minYes.numerator > 0 ? ` Yes also needs ${ratioPercent(minYes)} of eligible stake.` : ''}`;
-
-function trackReason({ track, actions }) {
-  if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
-    return ': with fewer validator seats, less stake can halt or control the chain';
-  }
-  if (actions.some(({ type }) => type === 'setParameter')) return ', which governs this parameter';
-  return actions.some(({ type }) =>
-    ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting'].includes(type))
-    ? `. The amount’s share of the treasury sets the track: spend-S up to 0.1%, spend-M up to 1%,
-      spend-L up to 10%, and constitution above that` : '';
-}
-
-export async function propose() {
-  const draft = draftOf('propose');
-  const { title, body, documents = [] } = draft;
-  requireLoaded(documents);
-  const proposal = await tried(draft);
-  await Promise.all(proposal.actions.map(learnCode));
-  const { rules, deposit, track, dryRun } = proposal;
-  const earlyVote = await earlyVoteText(proposal);
-  return {
-    back: [`propose/${draft.kind}`, 'Back to the form'], next: ['proposals', 'See all proposals'],
-    title: 'Submit proposal', lead: userText(title),
-    warning: [outflowWarning(proposal), await contractWarning(proposal.actions)],
-    terms: [
-      ['If it passes', [sentences(proposal), changes(dryRun)]],
-      body && ['Description', proposalText(body)],
-      documents.length > 0 && ['Attachments', paragraphs(documents.map(({ name, length }) =>
-        [userText(name), `, ${grouped(length)} bytes`])), `They are uploaded once the proposal is
-        final. If others must sign too, upload them yourself on the proposal’s page.`],
-      earlyVote && ['Delayed start', earlyVote],
-      ['Voting period', html`<b>${duration(rules.period)}</b>${rules.delay > 0
-        && `, followed by a timelock of ${duration(rules.delay)}`}.`,
-        `${thresholdText(rules)} These are the rules of
-          the “${track}” track${trackReason(proposal)}.`],
-      mayGetSecondCall(chain, proposal) && ['Low turnout', `A vote with clear support may get a
-        second call: one more period, with a reduced quorum${
-        rules.delay > 0 ? ' and a doubled timelock' : ''}.`],
-      ['Deposit', bold(chain.exact(deposit.required)), refund],
-    ],
-    after: [['Not editable',
-      `The text is final. You can withdraw the proposal until its first voting period
-      ends. If the vote has opened, you then lose the deposit.`]],
-    action: submission(draft, deposit.required), documents,
-    // Files can say all that a form can.
-    command: ['gov propose custom --file proposal.json',
-      ...documents.map(({ name }) => quoted(`--attach=${name}`))].join(' '),
-    file: await proposalFile(draft, { unitOf, entry: chain.entry }), done: 'Proposal submitted',
   };
 }

@@ -84,7 +84,7 @@ const delegateVotes = (address) =>
 
 /** @param {Fields} vote */
 const voteLine = (vote) => [
-  paragraph([answered(vote.weights), ' on ', titled({ ...vote, id: vote.proposal })]),
+  paragraph([answered(vote), ' on ', titled({ ...vote, id: vote.proposal })]),
   vote.reason && small(userText(vote.reason)),
 ];
 

@@ -28,6 +28,7 @@ export function load({ recall, state }) {
     blocks: recall('blocks', () => list('blocks', {}, 20)),
     validators: recall('validators', learnValidators),
     voting: proposals('voting', 100), queued: proposals('queued', 20), newest: proposals(null, 10),
+    drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
     wallet: me && recall('wallet', () => loadTasks(me.address).catch(() => null)),
     staking: recall('staking', () => proven('staking', {}, check.staking)),
     treasury: recall('treasury', () => proven('treasury', {}, check.treasury)),
@@ -103,9 +104,10 @@ function common({ staking, treasury, validators }) {
 }
 
 export function view(page) {
-  const { voting, queued, newest, wallet } = page.data;
+  const { voting, queued, drafts, newest, wallet } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
-  const recent = newest.items.filter(({ status }) => !['voting', 'queued'].includes(status));
+  const recent = newest.items.filter(({ status }) =>
+    !['draft', 'voting', 'queued'].includes(status));
   return [
     heading([bdi(communityName()), !community.name && ' governance'],
       !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
@@ -116,6 +118,8 @@ export function view(page) {
       paragraph([link('propose', 'New proposal', 'button plain slim'),
         link('proposals', 'All proposals'),
         hasCommunity(chain) && link('delegates', 'Delegates')], 'row')]),
+    drafts.items.length > 0 && section('drafts', 'Drafts under discussion',
+      [proposalList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),
     queued.items.length > 0 && section('queued', 'Queued for execution',
       [proposalList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
     common(page.data),

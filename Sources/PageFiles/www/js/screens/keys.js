@@ -3,12 +3,14 @@
 import { addressBytes } from '../client/address.js';
 import { homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/authority.js';
 import { random, toHex } from '../client/bytes.js';
-import { asTyped } from '../client/format.js';
+import { defaultAllowance } from '../client/debate.js';
+import { asTyped, spanText } from '../client/format.js';
 import { renameKey } from '../client/keys.js';
 import { lanesOf, unusedLane } from '../client/lanes.js';
 import { hashOf } from '../client/light/rights.js';
 import { unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
+import { inputText } from '../client/numbers.js';
 import { keepPasskey, makePasskey, reach, signWithPasskey } from '../client/passkeys.js';
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
   from '../client/session.js';
@@ -59,12 +61,6 @@ async function signersFrom(values) {
     throw new Mistake('0.threshold', 'The threshold exceeds the total weight. Lower it.');
   }
   return { keys: ascending(keys, idOf), threshold: Number(values.threshold) };
-}
-
-function spanText(span) {
-  const [unit, length] = Object.entries({ d: 864e5, h: 36e5, s: 1e3, ms: 1 })
-    .find(([, each]) => span % each === 0);
-  return span / length + unit;
 }
 
 /** Each has its `fields`, what they have at `first`, and the `deed` that follows from them. */
@@ -139,9 +135,11 @@ const forms = {
     lead: 'A key with limited permissions, for a phone or a bot. You can revoke it at any time.',
     fields: [must('key', 'key', 'public key'), must('lasts', 'duration', 'expires after'),
       { name: 'daily', type: 'list', min: 0, max: 4,
-        description: `daily spending limits. The ${chain.symbol} limit includes fees and staking.`,
+        description: `daily spending limits. The ${chain.symbol} limit includes fees, comment
+          charges and staking.`,
         fields: [{ name: 'asset', type: 'asset' }, must('amount', 'amount')] }],
-    first: () => ({ lasts: '30d', daily: [{ amount: chain.decimals ? '0.1' : '1' }] }),
+    first: () => ({ lasts: '30d',
+      daily: [{ amount: inputText(defaultAllowance(), chain.decimals) }] }),
     async deed({ key: text, lasts, daily }, { account }, typed) {
       const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
       if (!may[0]) throw new Mistake('0.key', 'Select at least one permission below.');

@@ -1,37 +1,53 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
+import { rightsOf } from '../client/authority.js';
 import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
+import { REVISIONS_MAX, isRevisable } from '../client/debate.js';
 import { capital, date, duration, left, ratioPercent } from '../client/format.js';
 import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd }
   from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
+import { provenProposal } from '../client/proposals.js';
+import { isRanked, slatesIn } from '../client/ranking.js';
 import { chain, me, whoText } from '../client/session.js';
+import { signersOf } from '../client/signers.js';
 import { answers, verdict } from '../client/tally.js';
+import { Thread } from '../client/thread.js';
+import { discussion } from '../components/comments.js';
 import { proposalDetails } from '../components/details.js';
 import { documentList, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
+import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bdi, caution, goTo, heading, icon, instant, link, listed, numbered,
   paragraph, section, small, soft, terminal, times, userText, who } from '../components/parts.js';
-import { changes, depositLoss, earlyVoteText, outflowWarning, petitionSizes, phases,
+import { changes, depositLoss, earlyVoteText, leaderText, outflowWarning, petitionSizes, phases,
   reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
+import { rankedResults } from '../components/ranked-results.js';
+import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
 import { results } from '../components/results.js';
+import { revisionHistory } from '../components/revisions.js';
+import { signersShown } from '../components/rights.js';
 import { effects, particulars, refund } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
-export function load({ id, recall }) {
+export function load({ id, recall, state }) {
+  state.thread ??= new Thread();
   const path = `gov/proposals/${id}`;
   return recall('proposal', async () => {
     const data = await gather({
-      proposal: proven(path, {}, check.proposal), weight: me && get(`${path}/votes/${me.address}`),
+      proposal: provenProposal(id), weight: me && get(`${path}/votes/${me.address}`),
       staking: me && get('staking'),
       votes: list(`${path}/votes`, {}, 200, (question, query) =>
         proven(question, query, check.votes(id))),
     });
+    Object.assign(data, await state.thread.load(data.proposal));
+    data.slates = await Promise.all(
+      data.proposal.slates?.map(({ account }) => rightsOf(account)) ?? []);
     data.canReopen = isReopenable(data.proposal);
     data.warning = await contractWarning(data.proposal.actions);
     data.earlyVote = data.proposal.status === 'deposit' && await earlyVoteText(data.proposal);
@@ -47,7 +63,11 @@ export function load({ id, recall }) {
 const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
   html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
       <span>${phases[proposal.status].name}</span>
-      ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}`);
+      ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}
+      ${proposal.revisions?.count > 1
+    && html`<a href="#revisions">Revision ${proposal.revisions.count}</a>`}
+      ${proposal.comments
+    && html`<a href="#discussion">Comments: ${proposal.comments.count}</a>`}`);
 
 function tried({ dryRun, status, actions, conditions }) {
   if (!dryRun || (!actions.length && !conditions.length)) return '';
@@ -59,16 +79,39 @@ function tried({ dryRun, status, actions, conditions }) {
     : html`${icon('seal', 'good')} The dry run succeeded in ${place}, ${instant(dryRun.timeMs)}.`;
 }
 
-export function effect({ proposal, warning }) {
-  const { status, dryRun } = proposal;
-  const head = status === 'executed' ? 'Effects'
-    : ['deposit', 'voting', 'queued'].includes(status) ? 'If this passes' : 'If it had passed';
-  return section('effect', head, [warning, particulars(proposal), changes(dryRun),
-    small(tried(proposal)),
-    dryRun?.unknownRecipients.length > 0 && caution('care', 'Check these unused addresses.',
-      dryRun.unknownRecipients.map((address) => [who(address), ' '])),
-    proposalDetails(proposal)],
-  effects(proposal).map((line) => paragraph(line, 'fact')), 'asks');
+const dryRunReport = (proposal) => [changes(proposal.dryRun), small(tried(proposal)),
+  proposal.dryRun?.unknownRecipients.length > 0 && caution('care', 'Check these unused addresses.',
+    proposal.dryRun.unknownRecipients.map((address) => [who(address), ' ']))];
+
+function slate(account) {
+  const { address, authority, change, recovery } = account;
+  return [paragraph(sure(account, ['Current signers of ', who(address), ':'])),
+    signersShown(signersOf(authority)), (change || (recovery?.authority && !recovery.stopped))
+      && caution('care', 'This account has a pending key change or recovery.')];
+}
+
+const optionDetails = ({ proposal, slates = [] }) => ({ index, actions }) => {
+  const hasRun = proposal.status === 'executed';
+  // A loser's simulated balances would look like payments that were made.
+  if (hasRun && index !== proposal.winner) return null;
+  const dryRun = hasRun ? proposal.dryRun : proposal.optionDryRuns?.[index];
+  const own = slatesIn(actions);
+  return [dryRunReport({ ...proposal, actions, dryRun }),
+    slateWarning({ slates: proposal.slates?.filter(({ account }) => own.includes(account)) }),
+    slates.filter(({ address }) => own.includes(address)).map(slate)];
+};
+
+export function effect(data) {
+  const { proposal, warning } = data;
+  const { status, isReceipt, winner } = proposal;
+  const cards = optionCards(proposal, optionDetails(data));
+  const isLive = ['draft', 'deposit', 'voting', 'queued'].includes(status);
+  const head = status === 'executed' ? 'Effects' : isLive ? 'If this passes' : 'If it had passed';
+  return section('effect', cards ? 'Options' : head,
+    [warning, cards, particulars(proposal), !cards && dryRunReport(proposal),
+      isReceipt && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`),
+      proposalDetails(proposal)],
+    effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
 }
 
 function objectionText(proposal, canReopen) {
@@ -93,6 +136,10 @@ function next(proposal, canReopen) {
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
   switch (status) {
+    case 'draft': return [now('Discussion', 'Anyone can comment.'),
+      ...(isRevisable(proposal)
+        ? [later(proposal.discussion.revisableUntilMs, 'The text becomes final')] : []),
+      later(proposal.discussion.untilMs, 'Discussion ends', 'Voting requires a full deposit.')];
     case 'deposit': return proposal.deposit.missing === '0'
       ? [now('Waiting for voting to open', 'The deposit is complete.'),
         later(depositUntilMs, 'Expires', 'If the vote has not opened by then.')]
@@ -104,7 +151,8 @@ function next(proposal, canReopen) {
       later(closesAtMs, 'Voting ends', rules.endsEarly ? 'Or as soon as it passes.'
         : rules.confirm > 0 && `A change of outcome within ${duration(rules.confirm)} of the end
           extends the vote.`),
-      later(executesAtMs, actions.length ? 'Timelock ends; executes if passed'
+      later(executesAtMs, actions.length
+        ? `Timelock ends; ${tally.ranked ? 'any winner executes' : 'executes if passed'}`
         : 'The result is final', rules.delay ? objection : '')];
     case 'queued': return failure
       ? [now('Retrying execution', 'Anyone can also retry it manually.'),
@@ -115,11 +163,14 @@ function next(proposal, canReopen) {
 }
 
 function when({ proposal, canReopen }) {
-  const past = proposal.history.map(({ status, timeMs, reason, code }) => {
+  const past = proposal.history.map(({ status, timeMs, reason, code }, index, all) => {
     const { name, past: text = name, remark } = phases[status];
     if (status === 'queued' && code === 'gov.outflow_wait') {
       return ['past', instant(timeMs), 'Passed, payment delayed',
         'The payment must wait for the treasury’s outflow limit.'];
+    }
+    if (status === 'deposit' && all[index - 1]?.status === 'draft') {
+      return ['past', instant(timeMs), 'Discussion ended', remark];
     }
     if (code === 'gov.second_call') {
       return ['past', instant(timeMs), 'Second call began',
@@ -130,10 +181,12 @@ function when({ proposal, canReopen }) {
   return section('when', 'Timeline', times([...past, ...next(proposal, canReopen)]));
 }
 
-function voice(vote) {
-  const { voter, weights, reason, power } = vote;
-  return html`<span>${who(voter)} ${answered(weights)}</span>
-    ${reason ? paragraph(userText(reason)) : soft('No reason given')}
+function voice(vote, { options }) {
+  const { voter, reason, power } = vote;
+  const choice = sure(vote, answered({ ...vote, options }));
+  return html`<span>${who(voter)} ${!vote.ranks && choice}</span>
+    <div>${vote.ranks && paragraph(choice)}
+      ${reason ? paragraph(userText(reason)) : soft('No reason given')}</div>
     <span>${sure(vote, chain.staked(power))}</span>`;
 }
 
@@ -147,17 +200,22 @@ function waits({ deposit, depositUntilMs }, earlyVote) {
 }
 
 function story(proposal, canReopen, earlyVote) {
-  const { status, etaMs, failure, result, deposit } = proposal;
+  const { status, etaMs, failure, result } = proposal;
   switch (status) {
+    case 'draft': return [`Open for discussion until ${date(proposal.discussion.untilMs)}.`,
+      `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
+      ${chain.has(proposal.deposit.sum)} of ${chain.exact(proposal.deposit.required)} is deposited.
+      Only the proposer can deposit on a draft.`];
     case 'deposit': return waits(proposal, earlyVote);
     case 'queued': return failure ? [failure.error.message, `No action took effect. Execution
       is retried until ${date(failure.untilMs)}, and then fails permanently.`]
       : [`Executes in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
         object. ${petitionSizes(proposal, canReopen)}`];
-    case 'executed': return ['The proposal passed and was executed.'];
-    case 'rejected': return ['The proposal did not pass.', depositLoss(deposit)];
+    case 'executed': return [proposal.winner == null ? 'The proposal passed and was executed.'
+      : 'The winning option was executed.'];
+    case 'rejected': return ['The proposal did not pass.', depositLoss(proposal)];
     default: return [result?.reason.replace(`${result.code}: `, '') || 'It was not executed.',
-      depositLoss(deposit)];
+      depositLoss(proposal)];
   }
 }
 
@@ -174,15 +232,17 @@ function requirement(proposal, { failing, isReduced }) {
 }
 
 function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
-  const { status, totalPower } = proposal;
+  const { status, totalPower, tally: { ranked } } = proposal;
   const isVoting = status === 'voting';
-  const result = verdict(proposal, weight, isVoting && state.answer);
+  const answer = isVoting && !ranked && state.answer;
+  const result = verdict(proposal, weight, answer);
+  const explanation = isVoting && requirement(proposal, result);
   const [head, text] = isVoting
-    ? [result.fact, state.answer && 'Preview: this vote is not cast yet.']
+    ? [ranked ? leaderText(proposal) : result.fact, answer && 'Preview: this vote is not cast yet.']
     : story(proposal, canReopen, earlyVote);
   return section('passing', isVoting ? 'Results' : phases[status].name,
     status !== 'deposit' && totalPower
-      && results(proposal, result, isVoting && requirement(proposal, result)),
+      && (ranked ? rankedResults(proposal, explanation) : results(proposal, result, explanation)),
     [paragraph(head, 'lead'), soft(text)]);
 }
 
@@ -209,20 +269,29 @@ function bystander({ proposal, weight, staking }) {
   link('validators', 'Stake for future votes', 'button plain'));
 }
 
-const lent = ({ lent: parts }) => parts.length > 0 && [listed('lent', parts,
-  ({ representative, power, votes }) => html`<span><b>${who(representative)}</b>
-    ${votes ? html`voted ${answered(votes)}` : 'has not voted'} with</span>
+/** Prefers the proven ballot list to the account's unproven summary. */
+function castBy(account, reported, { votes, proposal: { options } }) {
+  const listedVote = votes.find(({ voter }) => voter === account);
+  return sure(listedVote, answered({ ...listedVote ?? reported, options }));
+}
+
+const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weight.lent,
+  ({ representative, power, votes, ranks }) => html`<span><b>${who(representative)}</b>
+    ${votes ? html`voted ${castBy(representative, { weights: votes, ranks }, data)}`
+    : 'has not voted'} with</span>
     <span>${chain.staked(power)}</span>`),
 small('Your own vote overrides your representatives.')];
+
+const ownVote = (data) => [weighs('Your voting power', sure(null, chain.staked(data.weight.power))),
+  data.weight.ballot ? paragraph(['You voted ', castBy(me.address, data.weight.ballot, data),
+    '. You can change it until voting ends.'], 'small') : lent(data)];
 
 function ballotForm(page) {
   const { data: { proposal, weight }, state, id } = page;
   const choose = ({ target }) => page.set({ answer: target.value });
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  return html`${weighs('Your voting power', sure(null, chain.staked(weight.power)))}
-    ${weight.ballot ? html`<p class="small">You voted ${answered(weight.ballot.weights)}. You can
-      change it until voting ends.</p>` : lent(weight)}
-    <form class="stack" @submit="${go}"><fieldset class="answers"><legend class="hear">Your
+  return html`<form class="stack" @submit="${go}">
+    <fieldset class="answers"><legend class="hear">Your
       vote</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
         name="answer" value="${answer}" required .checked="${state.answer === answer}"
         @change="${choose}"><span>${capital(answer)}</span>
@@ -238,32 +307,43 @@ function ballotForm(page) {
 /** What is possible in the other phases, each with a button that says what comes next. */
 function deeds({ proposal, ownDeposit, canReopen }) {
   const { id, status, failure, petitions, proposer, deposit } = proposal;
-  const petition = (kind, text) => petitions[kind].open && [text, 'petition',
+  const petition = (kind, text) => petitions[kind].open && [text, 'do/petition',
     `Signed by ${chain.has(petitions[kind].power)} of the required
     ${chain.lacks(petitions[kind].needed)}.`, { kind }];
+  const isOwnDraft = status === 'draft' && proposer === me?.address;
   return [
-    status === 'deposit' && deposit.missing !== '0' && ['Add to the deposit', 'deposit', refund],
-    status === 'queued' && failure && ['Retry execution', 'execute', 'You pay the gas fee.'],
+    isOwnDraft && isRevisable(proposal) && ['Revise draft', 'propose/revise',
+      `Until ${date(proposal.discussion.revisableUntilMs)}. Revisions left:
+      ${REVISIONS_MAX - proposal.revisions.count}.`],
+    (status === 'deposit' || isOwnDraft) && deposit.missing !== '0'
+      && ['Add to the deposit', 'do/deposit', refund],
+    status === 'queued' && failure && ['Retry execution', 'do/execute', 'You pay the gas fee.'],
     canReopen && petition('reopen', 'Petition to reopen the vote'),
     petition('cancel', 'Petition to cancel'),
     ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Claim deposit refund',
-      'claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(deposit) ?? ''}`],
-    status === 'deposit' && proposer === me?.address && ['Withdraw proposal', 'cancel',
+      'do/claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(proposal) ?? ''}`],
+    status === 'deposit' && proposer === me?.address && ['Withdraw proposal', 'do/cancel',
       deposit.missing === '0' ? 'You can claim your deposit if you withdraw before the vote opens.'
         : 'Your own deposit goes to the treasury.'],
+    isOwnDraft && ['Withdraw draft', 'do/cancel', 'A fifth of your deposit goes to the treasury.'],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
-    ${link(asked(`do/${path}`, { ...query, id }), text, 'button plain')}
+    ${link(asked(path, { ...query, id }), text, 'button plain')}
     ${small(remark)}</div>`);
 }
 
 function stand(page) {
   const { data, id } = page;
   if (data.proposal.status === 'voting') {
-    return [bystander(data) ?? ballotForm(page), data.proposal.proposer === me?.address
+    return [bystander(data) ?? [ownVote(data),
+      isRanked(data.proposal) ? rankingForm(page, remarks) : ballotForm(page)],
+    data.proposal.proposer === me?.address
       && !data.proposal.tally.secondCall?.started
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
   }
   const all = deeds(data);
+  if (data.proposal.status === 'draft') {
+    all.unshift(html`<a class="button" href="#discussion">Join the discussion</a>`);
+  }
   const idle = data.proposal.status === 'deposit' ? 'Come back when the vote opens.'
     : 'Voting is closed.';
   return html`<h2 class="small soft">Actions</h2>${all.length ? all
@@ -281,7 +361,9 @@ export function view(page) {
       ${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.staked(weight.power)}</a></p>`}</div>
-    <aside class="panel stick" id="ballot" aria-label="Actions">${stand(page)}</aside>
-    <div class="main">${when(data)}${votes.length > 0
-      && section('voices', 'Votes', listed('voices', votes, voice))}</div></div>`;
+    <aside class="panel ${proposal.tally.ranked ? '' : 'stick'}" id="ballot"
+      aria-label="Actions">${stand(page)}</aside>
+    <div class="main">${when(data)}${revisionHistory(page)}${discussion(page)}${votes.length > 0
+      && section('voices', 'Votes', listed('voices', votes, (vote) => voice(vote, proposal)))}
+    </div></div>`;
 }

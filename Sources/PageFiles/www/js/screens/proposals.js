@@ -23,7 +23,7 @@ export function load({ query, recall }) {
 function controls({ q = '', status = '' }) {
   const search = (typed) => goTo('proposals', withoutEmpty({ q: typed.get('q').trim(), status }));
   const filters = Object.entries({ '': { name: 'All' }, ...phases }).map(([id, { name }]) =>
-    html`<a aria-current="${id === status && 'true'}"
+    (id !== 'draft' || hasCommunity(chain)) && html`<a aria-current="${id === status && 'true'}"
       href="#/${asked('proposals', withoutEmpty({ q, status: id }))}">${name}</a>`);
   return html`<form class="row" role="search" @submit="${search}">
       <label for="q" class="hear">Search proposals</label>

@@ -2,13 +2,17 @@
 
 import { attach, isLoaded, requireLoaded } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
-import { grouped } from '../client/format.js';
-import { get, list } from '../client/node.js';
+import { isDraftable, isRevisable } from '../client/debate.js';
+import { duration, grouped } from '../client/format.js';
+import { get, list, pageProblem } from '../client/node.js';
+import { provenProposal } from '../client/proposals.js';
 import { hasCommunity, protocolVersion } from '../client/protocol.js';
-import { chain } from '../client/session.js';
+import { chain, isMine } from '../client/session.js';
+import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
+  from '../components/content-editor.js';
 import { html } from '../components/dom.js';
 import { filePicker } from '../components/file-picker.js';
-import { handOver, inputs, read, reading } from '../components/forms.js';
+import { Mistake, handOver, inputs, read, readScalar, reading } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,
   trouble } from '../components/parts.js';
@@ -19,22 +23,42 @@ import { spendActions, spendImport } from '../components/spend-import.js';
 const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
   Object.entries(await get('community')).map(([name, text]) => [`0.${name}`, text])) : {});
 
+const REVISION = { title: 'Revise your draft', help: 'A revision replaces all of its content.' };
+
+async function revisableDraft(id) {
+  const draft = await provenProposal(id);
+  if (!isMine(draft.proposer)) {
+    throw pageProblem('not_proposer', 'Only the proposer can revise a draft.',
+      'Suggest your change in a comment.');
+  }
+  if (isRevisable(draft)) return draft;
+  throw pageProblem('not_revisable', `Proposal ${id} cannot be revised.`,
+    'A draft allows 8 revisions, except in the last fifth of its discussion.');
+}
+
+async function initialForm({ id, query }, data) {
+  if (data.draft) return revisionForm(data.draft, data);
+  if (id === 'choice') return emptyChoice();
+  const typed = id === 'describe' ? await currentProfile() : { '0.name': query.get('name') };
+  return { typed, counts: {} };
+}
+
 export async function load(page) {
   if (page.data) return page.data;
   const [kinds, assets, now] = await Promise.all([get('gov/kinds'), list('assets'), get('chain')]);
   Object.assign(chain, now);
+  const data = { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
+    all: proposalTypes(kinds.items),
+    draft: page.id === 'revise' ? await revisableDraft(page.query.get('id')) : null };
   // What one writes stays as long as the window is open, also on the way back from the review.
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
   const name = page.query.get('name');
-  const isResumed = page.id && before.kind === page.id
+  const isResumed = page.id && before.kind === page.id && before.base === data.draft?.contentHash
     && (!name || before.typed['0.name'] === name);
-  const { typed, counts, documents = [], imported } = isResumed ? before
-    : { typed: page.id === 'describe' ? await currentProfile() : { '0.name': name }, counts: {} };
+  const form = isResumed ? before : await initialForm(page, data);
   // Binding the text area to `typed` would let a redraw overwrite what is being typed.
-  Object.assign(page.state,
-    { typed, counts, documents, imported, initialBody: typed.body ?? '' });
-  return { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
-    all: proposalTypes(kinds.items) };
+  Object.assign(page.state, { documents: [], ...form, initialBody: form.typed.body ?? '' });
+  return data;
 }
 
 function choose({ all }) {
@@ -51,23 +75,48 @@ function conditionsFrom(typed, { kinds, assets }) {
   return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
 }
 
-const review = ({ data, state }, kind) => reading((typed) => handOver('propose', {
-  kind: kind.kind,
+function discussionFrom(typed) {
+  const length = readScalar({ type: 'duration', fallback: 0 }, typed, 'discuss');
+  const shortest = chain.kind === 'dev' && chain.rules !== 'mainnet' ? 1_000 : 3_600_000;
+  if (!length || (length >= shortest && length <= 14 * 86_400_000)) return length;
+  throw new Mistake('discuss', `Enter ${duration(shortest)} to 14 days, or leave this empty.`);
+}
+
+const simpleContent = ({ data, state }, kind, typed) => ({
   actions: state.imported ? spendActions(state.imported.payments)
     : kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [],
-  title: typed.get('title').trim(), body: typed.get('body').trim(),
-  conditions: conditionsFrom(typed, data), documents: state.documents,
-}));
+  conditions: conditionsFrom(typed, data),
+});
+
+const review = (page, kind) => reading((typed) => {
+  const { data, data: { draft }, state: { outline, documents } } = page;
+  handOver('propose', {
+    ...draft ? { kind: `revise?id=${draft.id}`, proposal: draft.id, sender: draft.proposer }
+      : { kind: kind.kind },
+    ...outline ? readContent(outline, typed, data) : simpleContent(page, kind, typed),
+    title: typed.get('title').trim(), documents,
+    body: typed.get('body') === draft?.body ? draft.body : typed.get('body').trim(),
+    discuss: discussionFrom(typed), isMinimumDeposit: typed.get('deposit') === 'minimum',
+  });
+});
+
+const draftFields = ({ data, state: { typed } }) => [
+  !data.draft && field({ name: 'discuss', label: 'Discussion period', value: typed.discuss,
+    hint: 'Optional, such as 5d, up to 14d. The proposal starts as a draft that you can revise.' }),
+  select('deposit', data.draft ? 'Top up the deposit to' : 'Initial deposit',
+    [['full', 'The full amount'], ['minimum', 'The minimum (a fifth)']], typed.deposit),
+];
 
 /**
  * Keeps the form's contents across reloads and navigation, until the proposal is signed.
  * @param {{id: string, state: {counts: Record<string, number>, documents: object[]}}} page
  * @param {HTMLFormElement} form
  */
-function saveDraft({ id: kind, state: { counts, documents, imported } }, form) {
+function saveDraft({ id: kind, data, state: { counts, documents, imported, outline } }, form) {
   const typed = Object.fromEntries(new FormData(form));
+  const base = data.draft?.contentHash;
   sessionStorage.setItem('propose.form',
-    JSON.stringify({ kind, typed, counts, documents, imported }));
+    JSON.stringify({ kind, base, typed, counts, documents, imported, outline }));
 }
 
 function conditions({ data: { kinds } }, form) {
@@ -98,9 +147,13 @@ function attachments(page) {
 
 export function view(page) {
   const { id, state, data } = page;
-  const kind = data.all.find((each) => each.kind === id);
+  const kind = data.draft ? REVISION : data.all.find((each) => each.kind === id);
   if (!kind) return choose(data);
-  const form = { ...state, assets: data.assets, redraw: page.redraw };
+  const redraw = () => {
+    page.redraw();
+    saveDraft(page, document.getElementById('title').form);
+  };
+  const form = { ...state, assets: data.assets, redraw };
   // Some fields decide which others there are.
   const change = ({ target }) => {
     state.typed[target.name] = target.value;
@@ -117,10 +170,12 @@ export function view(page) {
     return review(page, kind)(typed, element);
   };
   return html`<div class="narrow stack">${heading(kind.title, kind.help,
-    link('propose', 'All proposal types'))}
+    data.draft ? link(`proposals/${data.draft.id}`, 'Back to the proposal')
+      : link('propose', 'All proposal types'))}
     <form class="stack" @submit="${submit}" @change="${change}"
       @input="${({ target }) => saveDraft(page, target.form)}">
-      ${!state.imported && inputs(kind.fields, '0', form)}
+      ${state.outline ? optionEditor(form, data)
+    : !state.imported && inputs(kind.fields, '0', form)}
       ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
@@ -132,7 +187,8 @@ export function view(page) {
         @toggle="${({ target }) => page.set({ isPreviewing: target.open })}">
         <summary>Preview</summary>
         ${state.isPreviewing && proposalText(state.body ?? state.initialBody)}</details>
-      ${attachments(page)}${conditions(page, form)}
+      ${attachments(page)}${state.outline ? conditionEditor(form, data) : conditions(page, form)}
+      ${hasCommunity(chain) && isDraftable(kind) && draftFields(page)}
       <button class="button">Review proposal</button></form>
     ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a
       ${chain.kind === 'dev' ? 'development' : 'test'} chain: voting periods are short.`)}</div>`;

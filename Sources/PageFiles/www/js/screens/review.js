@@ -19,6 +19,7 @@ import { caution, field, folded, goTo, heading, icon, inFull, link, note, number
   quoted, select, small, terminal, terms, trouble } from '../components/parts.js';
 import { eventText } from '../components/say.js';
 import * as deeds from './deeds.js';
+import { propose } from './submission.js';
 export const linkTo = (transaction, signatures) => `${location.href.split('#')[0]}#sign=${
   toBase64(utf8(fileText(chain.genesisHash, bytesOf(transaction), signatures)))}`;
 
@@ -28,7 +29,7 @@ const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVe
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
   if (page.data) return page.data;
-  const make = deeds[page.id];
+  const make = { ...deeds, propose }[page.id];
   if (!make) throw pageProblem('unknown', 'Unknown transaction type.', 'Check the link.');
   if (!me) return {};
   await refreshParameters();
@@ -90,8 +91,11 @@ async function act(page, typed) {
         location.href = linkTo(transaction, signatures);
       });
     }
-    sessionStorage.removeItem(page.id);
-    sessionStorage.removeItem(`${page.id}.form`);
+    // A transaction that fails in its block must not cost the user their text.
+    if (!page.data.isWhole || page.state.result.status === 'ok') {
+      sessionStorage.removeItem(page.id);
+      sessionStorage.removeItem(page.data.deed.formKey ?? `${page.id}.form`);
+    }
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     page.set({ step: null, problem, isSilent: false });
@@ -223,5 +227,6 @@ export function view(page) {
     ${transaction && allFields(wire.actions, deed.actions
       ?? [{ ...deed.action, reason: state.reason ?? '' }])}
     ${terminal(...commands)}
-    ${deed.file && folded('Proposal file', html`<code>${deed.file}</code>`)}</div>`;
+    ${deed.files?.map(([name, text]) =>
+    folded(`Proposal file: ${name}`, html`<code>${text}</code>`))}</div>`;
 }

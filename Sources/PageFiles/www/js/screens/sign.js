@@ -16,7 +16,7 @@ import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, likenesses, paymentsIn } from '../components/intents.js';
+import { intents, labelledRanking, likenesses, paymentsIn } from '../components/intents.js';
 import { outcomeNotice } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   paragraphs, save, small, terminal, terms, trouble, userText } from '../components/parts.js';
@@ -74,6 +74,7 @@ export async function load(page) {
     ...await standing(transaction), pace: await blockTime(),
     warning: await contractWarning(
       [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
+    rankings: (await Promise.all(actions.map(labelledRanking))).flat(),
     alike: await likenesses(sender, actions.flatMap(({ to }) => to ?? [])),
   })),
   sets: await setsOf(transaction, await rightsOf(sender), feePayer && await rightsOf(feePayer),
@@ -167,8 +168,9 @@ function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pac
  * @param {{events: {type: string, proposal?: number}[]}} result
  */
 function uploadReminder(actions, { events }) {
-  const submitted = events.find(({ type }) => type === 'proposalSubmitted');
-  return submitted && actions.some(({ type }) => type === 'proposeWithDocuments')
+  const submitted = events.find(({ type }) =>
+    ['proposalSubmitted', 'revisionPublished'].includes(type));
+  return submitted && actions.some(({ documents }) => documents?.length)
     && caution('care', 'Voters need the attachments.',
       link(`proposals/${submitted.proposal}`, 'Upload them on the proposal’s page'));
 }
@@ -188,7 +190,7 @@ export function view(page) {
   const payments = paymentsIn(actions);
   const summary = [['Sender', inFull(sender)],
     payments.length > 1 && ['Total', bold([totals(payments), ` in ${payments.length} payments`])],
-    ...intents(actions),
+    ...intents(actions), ...data.rankings ?? [],
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
   const details = allFields(wire.transaction, transaction);
   const nonSigners = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));

@@ -8,9 +8,10 @@ import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get } from '../client/node.js';
 import { parsePositiveAmount } from '../client/numbers.js';
+import { rankArgument } from '../client/ranking.js';
 import { chain, getMine, learnValidators, me, nativeOf } from '../client/session.js';
 import { answerText, mainAnswer } from '../client/tally.js';
-import { html } from '../components/dom.js';
+import { html, printable } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
 import { bdi, button, caution, field, form, goTo, heading, inFull, instant, link, lookalikeWarning,
   mono, note, numbered, paragraphs, quiet, section, select, small, soft, table, terminal, terms,
@@ -35,7 +36,7 @@ async function learnPast(validators, decided) {
   return new Map(await Promise.all(known.map(async ({ operator }) => {
     const { past, votes } = await pastOf(operator);
     return [operator, { past, answers: decided.map(({ id }) =>
-      votes.items.find(({ proposal }) => proposal === id)?.weights) }];
+      votes.items.find(({ proposal }) => proposal === id)) }];
   })));
 }
 
@@ -74,9 +75,14 @@ function strip(validator) {
   })}</svg><span class="${value < 0.95 ? 'care' : ''}">${percent(done, expected)}</span></span>`;
 }
 
-const record = (answers) => html`<ul class="record">${answers.map((weights) => {
-  const [tone, letter, text] = weights ? [mainAnswer(weights), mainAnswer(weights)[0].toUpperCase(),
-    answerText(weights)] : ['none', '–', 'did not vote'];
+function badge({ weights, ranks, options = [] } = {}) {
+  if (ranks) return ['', 'R', printable(`Ranked ${rankArgument(ranks, options)}`)];
+  return weights ? [mainAnswer(weights), mainAnswer(weights)[0].toUpperCase(), answerText(weights)]
+    : ['none', '–', 'did not vote'];
+}
+
+const record = (answers) => html`<ul class="record">${answers.map((vote) => {
+  const [tone, letter, text] = badge(vote);
   return html`<li class="${tone}" title="${text}"><span aria-hidden="true">${letter}</span><span
     class="hear">${text}</span></li>`;
 })}</ul>`;

@@ -1,16 +1,19 @@
 // Compares the numbers of an answer with the records that prove them. What no record proves is for
 // the page to mark.
 
-import { contentBytes, documentBytes, topicNames, upgradePlan } from '../actions.js';
+import { contentBytes, contentHash, documentBytes, topicNames, upgradePlan } from '../actions.js';
 import { addressBytes } from '../address.js';
-import { Reader, toHex } from '../bytes.js';
-import { optional, struct, u32, u64 } from '../codec.js';
+import { Reader, digest, isEqual, toHex } from '../bytes.js';
+import { encoded, optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
 import { countVote, petitionThreshold } from '../governance.js';
+import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
 import { chain, whoText } from '../session.js';
-import { answers, byAnswer } from '../tally.js';
+import { answers } from '../tally.js';
+import { signers } from '../wire.js';
 import { refuseUnless } from './blocks.js';
 import { readParameters, readValue } from './genesis.js';
+import { readProposal, readStoredCode, statuses } from './proposal-record.js';
 
 /** Something that a node says otherwise than the validators have signed it. */
 export class Lie extends Error {
@@ -26,6 +29,9 @@ export function same(what, said, signed, write = String) {
 }
 
 const exact = (amount) => chain.exact(amount);
+/** For values whose type and nesting matter. */
+const sameJSON = (what, said, signed) =>
+  same(what, JSON.stringify(said ?? null), JSON.stringify(signed ?? null));
 export const digits = (address) => toHex(addressBytes(address));
 /** A number as keys have it. */
 export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
@@ -169,48 +175,8 @@ export async function parameters({ items }, state) {
 
 // MARK: Proposals
 
-const statuses = ['deposit', 'voting', 'queued', 'executed', 'expired', 'rejected', 'vetoed',
-  'failed', 'cancelled'];
-
-const readTally = (reader) => byAnswer(() => reader.u64());
-
-function readStatus(reader) {
-  const phase = reader.count();
-  if (phase === 4) return statuses[reader.u8()];
-  if (phase !== 2) reader.u64();
-  return ['deposit', 'deposit', 'voting', 'queued'][phase];
-}
-
-const ratio = struct({ numerator: u32, denominator: u32 });
-const trackRules = struct({ deposit: u64, period: u64, confirm: u64, quorum: ratio, approve: ratio,
-  minYes: ratio, delay: u64, places: u64 });
-
-function readVote(reader) {
-  reader.raw(24);
-  const totalPower = reader.u64();
-  const rules = trackRules.read(reader);
-  // The track of a spend.
-  reader.optional(() => reader.u8());
-  const flags = reader.u8();
-  refuseUnless(flags < 16, 'This vote uses unsupported rules.');
-  const [end] = [reader.u64(), reader.u64()];
-  return { totalPower, rules, end, tally: readTally(reader), ballots: reader.u64(),
-    isPassing: Boolean(reader.u8()), allowsSecondCall: Boolean(flags & 2),
-    isSecondCall: Boolean(flags & 4), isEmergency: Boolean(flags & 8) };
-}
-
-const petitionTally = optional(struct({ reopen: u64, cancel: u64, reopenedFrom: optional(u64) }));
-
-const readProposal = partly((reader) => {
-  // Number, proposer, hash of the content, group, track, deposit.
-  reader.raw(8 + 32 + 32 + 2 + 27);
-  return { status: readStatus(reader), vote: reader.optional(readVote),
-    outcome: reader.optional(() => ({ tally: readTally(reader), totalPower: reader.u64() })),
-    petitions: petitionTally.read(reader), hasFailed: Boolean(reader.u8()) };
-});
-
 /** Lists leave the body out, which the record has. */
-async function content(proposal, state) {
+async function content(proposal, signed, state) {
   const bytes = await state.bytes(`050002${key(proposal.id)}`);
   const reader = new Reader(bytes);
   reader.raw(8 + 32);
@@ -223,6 +189,11 @@ async function content(proposal, state) {
     const record = await state.bytes(`050060${key(proposal.id)}`);
     same('the attachments are', toHex(documentBytes(proposal.documents)),
       toHex(record?.slice(0, -8) ?? []));
+  }
+  // Reveals omitted attachments. A proposal that ends without a vote loses them.
+  if (signed.vote || ['draft', 'deposit'].includes(signed.status)) {
+    same(`the content hash of proposal ${proposal.id} is`,
+      await contentHash({ ...proposal, body }), signed.contentHash);
   }
 }
 
@@ -240,14 +211,17 @@ const readChange = (reader) => {
 };
 
 /** What would change: the numbers that people decide by. */
-async function dryRun({ id, dryRun: run }, state) {
-  // Reasons for a failure have facts of many forms.
-  if (!run || run.error || run.falseGuard) return;
-  const signed = await state.read(`050020${key(id)}`, partly((reader) => {
-    reader.raw(24);
-    same(`the dry run of proposal ${id} is`, 'a success',
-      reader.u8() || reader.u8() ? 'a failure' : 'a success');
-    reader.list(addressOf);
+async function dryRun(id, run, recordKey, state) {
+  const signed = await state.read(recordKey, partly((reader) => {
+    same(`the dry run of proposal ${id} has the block and time`, [run.height, run.timeMs],
+      [reader.u64(), reader.u64()]);
+    reader.raw(8);
+    for (const reason of [run.error, run.falseGuard]) {
+      same(`the dry run of proposal ${id} is`, reason ? `a failure (${reason.code})` : 'a success',
+        reader.optional(() => `a failure (${readStoredCode(reader)})`) ?? 'a success');
+    }
+    same(`the unused addresses in proposal ${id} are`, run.unknownRecipients.map(digits),
+      reader.list(addressOf));
     reader.raw(32);
     return reader.list(readChange);
   }));
@@ -257,7 +231,8 @@ async function dryRun({ id, dryRun: run }, state) {
     if (change.type === 'proposal') {
       same(`proposal ${id} leads to`, [change.proposal, change.old, change.new], signed[index]);
     }
-    if (newAmount == null) return;
+    const isAmount = signed[index].length === 4;
+    if (newAmount == null && !isAmount) return;
     same(`proposal ${id} leads to`, [owner ? digits(owner) : '', asset, oldAmount, newAmount],
       signed[index], ([, number, , amount]) => (number ? `${amount} units` : exact(amount)));
   });
@@ -298,6 +273,54 @@ function petitions({ id, petitions: said }, { status, vote, petitions: signed, h
   }
 }
 
+/** Verifies the fields that a receipt keeps, and a draft's deadlines. */
+async function summary(answer, signed, state) {
+  const { id, deposit, discussion } = answer;
+  const name = `proposal ${id}`;
+  same(`the proposer of ${name} is`, digits(answer.proposer), signed.proposer);
+  sameJSON(`the content hash of ${name} is`, answer.contentHash, signed.contentHash);
+  same(`${name} is pruned:`, Boolean(answer.isReceipt), Boolean(signed.outcome));
+  if (signed.outcome) {
+    same(`${name} has content:`, Boolean(answer.title || answer.body || answer.actions.length
+      || answer.conditions.length || answer.options || answer.documents), false);
+  }
+  const { sum, required, refund } = signed.deposit;
+  const missing = BigInt(required) - BigInt(sum);
+  same(`the deposit of ${name} is`, [deposit.sum, deposit.required, deposit.missing,
+    deposit.refund], [sum, required, missing > 0n ? missing : 0, refund]);
+  sameJSON(`the winner of ${name} is`, answer.winner, signed.winner);
+  for (const kind of ['comments', 'revisions']) {
+    sameJSON(`the ${kind} of ${name} end at`,
+      ...[answer[kind], signed[kind]].map((end) => (end?.count ? [end.count, end.hash] : null)));
+  }
+  const stalled = signed.deadlines && await state.amount('000003');
+  sameJSON(`the draft deadlines of ${name} are`,
+    discussion && [discussion.revisableUntilMs, discussion.untilMs],
+    signed.deadlines?.map((time) => Number(time + stalled)));
+}
+
+/** Verifies the pairwise tally, each option's dry run, and whether a slate's signers changed. */
+async function ranked(answer, { vote }, state) {
+  const { id, tally: { ranked: said }, optionDryRuns, slates = [] } = answer;
+  const { matrix, leader } = vote?.ranked ?? {};
+  const name = `proposal ${id}`;
+  sameJSON(`the leader and qualified options of ${name} are`, said && [said.leader, said.qualified],
+    matrix && [leader, countRanked(vote, matrix).qualified]);
+  sameJSON(`the pairwise tally of ${name} is`, said?.matrix, matrix?.map((row) => row.map(String)));
+  for (const { index } of optionsOf(answer)) {
+    refuseUnless(optionDryRuns?.[index], 'The response omits an option’s dry run.');
+    await dryRun(id, optionDryRuns[index], `050078${key(id)}0${index}`, state);
+  }
+  sameJSON(`the slates of ${name} are`, slates.map((slate) => slate.account),
+    isRanked(answer) ? slatesIn(answer.actions) : []);
+  for (const { account: slate, signersChanged } of slates) {
+    const keys = await state.read(`010003${digits(slate)}`, partly(signers.read));
+    const hash = keys ? await digest('alt.signers.v1', encoded(signers, keys)) : new Uint8Array(32);
+    same(`the signers of ${whoText(slate)} changed:`, Boolean(signersChanged),
+      !isEqual(hash, await state.bytes(`050079${key(id)}${digits(slate)}`)));
+  }
+}
+
 export async function proposal(answer, state) {
   const { id, status, tally, totalPower, isReceipt, endsAtMs } = answer;
   const name = `proposal ${id}`;
@@ -317,8 +340,10 @@ export async function proposal(answer, state) {
   }
   outcome(answer, signed);
   petitions(answer, signed);
-  if (!isReceipt) await content(answer, state);
-  await dryRun(answer, state);
+  await summary(answer, signed, state);
+  if (!isReceipt) await content(answer, signed, state);
+  if (answer.dryRun) await dryRun(id, answer.dryRun, `050020${key(id)}`, state);
+  await ranked(answer, signed, state);
 }
 
 const all = (compare) => async ({ items }, state) => {
@@ -329,9 +354,14 @@ export const assets = all(asset);
 
 /** Of one proposal. */
 export const votes = (id) => async ({ items }, state) => {
-  for (const { voter, weights, power } of items) {
+  for (const { voter, weights, power, height, reason, ranks } of items) {
     const ballot = await state.read(`050004${key(id)}${digits(voter)}`, partly((reader) =>
-      ({ weights: answers.map(() => reader.u16()), power: reader.u64() + reader.u64() })));
+      ({ weights: answers.map(() => reader.u16()), power: reader.u64() + reader.u64(),
+        amounts: reader.raw(32), height: reader.u64(), reason: reader.text(),
+        ranks: reader.rest ? [...reader.blob()] : null })));
+    sameJSON(`${whoText(voter)} ranked`, ranks, ballot.ranks);
+    sameJSON(`${whoText(voter)} gave the reason`, reason, ballot.reason);
+    same(`${whoText(voter)} voted in block`, height, ballot.height);
     same(`${whoText(voter)} voted`, answers.map((each) => weights[each]), ballot.weights);
     same(`${whoText(voter)} voted with`, power, ballot.power, exact);
   }

@@ -26,6 +26,7 @@ export let found = {};
 let tell = () => {};
 /** Of answers and their items: `false` for what could not be checked, nothing for all others. */
 const verdicts = new WeakMap();
+const completed = new WeakSet();
 
 /** Another page is shown; `change` is called when something was found out late. */
 export function beginSeal(change) {
@@ -118,6 +119,7 @@ async function judge(answer, compare, page) {
     const { header, signed } = await blockOf(answer.proof);
     page.block = { height: header.height, ...signed };
     await compare(answer, new ProvenState(header.stateRoot, answer.proof.records), header);
+    completed.add(answer);
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
@@ -181,3 +183,14 @@ export async function unitOf(id) {
 
 /** @param {object | null} answer a response from `proven`, or one of its items */
 export const isVerified = (answer) => Boolean(verdicts.get(answer));
+
+/**
+ * Unlike `isVerified`, this is false while the check is still running.
+ * @param {object} answer
+ */
+export const isProven = (answer) => completed.has(answer);
+
+/** @param {Lie} error a contradiction of data that is already proven */
+export function reportLie(error) {
+  lie ??= { ...error, ...found.block };
+}

@@ -1,0 +1,118 @@
+// Loads comments and revisions, and verifies them against their proposal's hash chains. Entries are
+// rebuilt from the hashed bytes, so no field that the hash omits can pass for verified.
+
+import { contentHash, documents, optionList, writeContent } from '../actions.js';
+import { digest, hasCrypto, toHex, utf8 } from '../bytes.js';
+import { address, bytes, decoded, encoded, joined, optional, struct, u64 } from '../codec.js';
+import { Problem, get } from '../node.js';
+import { chain } from '../session.js';
+import { Lie, same } from './answers.js';
+import { isProven, reportLie } from './seal.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/**
+ * @typedef {object} Archive
+ * @property {Fields[]} items newest first; empty after a failure
+ * @property {number} count how many entries the proposal has
+ * @property {boolean} hasMore whether the node has older ones
+ * @property {string} [failure] why the entries could not be loaded or verified
+ */
+
+const PAGE_SIZE_MAX = 100;
+
+const commentHeader = struct({
+  proposal: u64,
+  number: u64,
+  previous: bytes,
+  author: address,
+  height: u64,
+  timeMs: u64,
+  contentHash: bytes,
+  replyTo: optional(u64),
+  textHash: bytes,
+});
+const revisionHeader = struct({
+  number: u64,
+  previous: bytes,
+  height: u64,
+  timeMs: u64,
+  contentHash: bytes,
+});
+const revisionRecord = joined(
+  revisionHeader,
+  writeContent,
+  struct({ documents, options: optionList }),
+);
+
+/** @type {(type: Function, value: Fields) => Fields} */
+const rebuilt = (type, value) => decoded(type, toHex(encoded(type, value)), chain.prefix);
+
+/** @type {Record<string, Record<'rebuild' | 'hash', (entry: Fields) => any>>} */
+const KINDS = {
+  comments: {
+    rebuild: (item) => ({
+      ...rebuilt(commentHeader, item),
+      text: item.text == null ? null : String(item.text),
+      stake: BigInt(item.stake),
+    }),
+    async hash(entry) {
+      const textHash =
+        entry.text === null ? entry.textHash : toHex(await digest('alt.text.v1', utf8(entry.text)));
+      return digest('alt.comment.v1', encoded(commentHeader, { ...entry, textHash }));
+    },
+  },
+  revisions: {
+    rebuild: (item) => rebuilt(revisionRecord, { ...item, id: item.proposal }),
+    async hash(entry) {
+      same(
+        `the content hash of revision ${entry.number} is`,
+        await contentHash(entry),
+        entry.contentHash,
+      );
+      return digest('alt.revision.v1', encoded(revisionHeader, entry));
+    },
+  },
+};
+
+/** @type {(proposal: Fields, kind: string, limit: number) => Promise<Archive>} */
+async function walk(proposal, kind, limit) {
+  const { count = 0, hash } = proposal[kind] ?? {};
+  /** @type {Fields[]} */
+  const items = [];
+  let hasMore = count > 0;
+  while (hasMore && items.length < limit) {
+    // The cursor excludes entries that are newer than the proof.
+    const page = await get(`gov/proposals/${proposal.id}/${kind}`, {
+      cursor: count - items.length + 1,
+      limit: Math.min(PAGE_SIZE_MAX, limit - items.length),
+    });
+    for (const entry of page.items.map(KINDS[kind].rebuild)) {
+      if (hasCrypto) {
+        same(
+          `number ${count - items.length} of the ${kind} has the hash`,
+          toHex(await KINDS[kind].hash(entry)),
+          items.at(-1)?.previous ?? hash,
+        );
+      }
+      items.push(entry);
+    }
+    hasMore = Boolean(page.next) && page.items.length > 0 && items.length < count;
+  }
+  return { items, count, hasMore };
+}
+
+/**
+ * Never throws, so that a broken archive does not hide the proposal.
+ * @type {(proposal: Fields, kind: 'comments' | 'revisions', limit: number) => Promise<Archive>}
+ */
+export const loadArchive = (proposal, kind, limit) =>
+  walk(proposal, kind, limit).catch((error) => {
+    if (error instanceof Lie && isProven(proposal)) reportLie(error);
+    const cause = error instanceof Problem ? error.message : 'Their format is unsupported.';
+    const failure =
+      error instanceof Lie
+        ? `Verification failed: this node omitted, altered or reordered ${kind}.`
+        : `Could not load the ${kind}. ${cause}`;
+    return { items: [], count: proposal[kind].count, hasMore: false, failure };
+  });

@@ -1,0 +1,110 @@
+// The options of a ranked proposal, wherever it is read, signed or voted on.
+
+import { exactDuration } from '../client/format.js';
+import { isRanked, optionsOf, rankGroups, winnerOf } from '../client/ranking.js';
+import { chain } from '../client/session.js';
+import {
+  bold,
+  caution,
+  icon,
+  listed,
+  paragraph,
+  paragraphs,
+  rankingText,
+  userText,
+  who,
+} from './parts.js';
+import { effects, particulars, series } from './say.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** @typedef {import('../client/ranking.js').Option} Option */
+
+/** @type {(value: any, name: string) => string} */
+function settingText(value, name) {
+  if (typeof value === 'object') return `${value.numerator}/${value.denominator}`;
+  const unit = chain.entry(name)?.unit;
+  if (unit === 'baseUnits') return chain.exact(value);
+  return (unit === 'ms' && exactDuration(value)) || String(value);
+}
+
+/**
+ * Replaces the node's display texts, which no hash covers.
+ * @param {Fields} action
+ */
+function withOwnTexts(action) {
+  const { type, name, value, expected } = action;
+  if (type !== 'setParameter') return action;
+  return {
+    ...action,
+    text: settingText(value, name),
+    expectedText: expected != null && settingText(expected, name),
+  };
+}
+
+/** @param {Fields[]} actions */
+export const actionSentences = (actions) =>
+  actions.length
+    ? [paragraphs(effects({ actions: actions.map(withOwnTexts) })), particulars({ actions })]
+    : paragraph('Nothing executes.');
+
+/**
+ * @param {Fields} proposal
+ * @param {(option: Option) => unknown} [details] follows each option's actions
+ */
+export function optionCards(proposal, details) {
+  if (!isRanked(proposal)) return null;
+  const [options, winner] = [optionsOf(proposal), winnerOf(proposal)];
+  const counts = options.map(({ actionCount }) => Number(actionCount));
+  if (counts.reduce((sum, count) => sum + count) !== proposal.actions.length) {
+    return caution(
+      'bad',
+      'This proposal is invalid.',
+      `Its options claim ${counts.join(' + ')} of these actions:`,
+      actionSentences(proposal.actions),
+    );
+  }
+  /** @param {Option} option */
+  const card = (option) => {
+    const label = userText(option.label);
+    const verb = winner != null || proposal.result ? 'had won' : 'wins';
+    const title =
+      option.index === winner
+        ? [label, ' won ', icon('check', 'good')]
+        : ['If ', label, ` ${verb}`];
+    return [
+      paragraph(bold([`${option.index + 1}. `, title])),
+      actionSentences(option.actions),
+      details?.(option),
+    ];
+  };
+  return listed('options', options, card);
+}
+
+/** @param {Fields} proposal */
+export const slateWarning = ({ slates = [] }) =>
+  slates.map(
+    (/** @type {Fields} */ { account, signersChanged }) =>
+      signersChanged &&
+      caution('care', 'A slate’s signers have changed.', [
+        who(account),
+        ' had other signers when this text was submitted.',
+      ]),
+  );
+
+/**
+ * Review rows that say what a complete ranking accepts and rejects.
+ * @type {(ranks: number[], options: {label: string}[]) => unknown[][]}
+ */
+export function rankingRows(ranks, options) {
+  const order = rankGroups(ranks).flat();
+  const none = order.indexOf(options.length);
+  /** @param {number[]} indexes */
+  const names = (indexes) =>
+    indexes.length ? series(indexes.map((index) => userText(options[index].label))) : 'No option';
+  return [
+    ['Ranking', rankingText(ranks, options)],
+    ['You accept', names(order.slice(0, none))],
+    ['You reject', names(order.slice(none + 1))],
+  ];
+}

@@ -1,0 +1,205 @@
+// The review of a new proposal or a revision.
+
+import { requireLoaded } from '../client/attachments.js';
+import { REVISIONS_MAX, depositTopUp } from '../client/debate.js';
+import { proposalFile } from '../client/draft.js';
+import {
+  date,
+  duration,
+  exactDuration,
+  grouped,
+  ratioPercent,
+  spanText,
+} from '../client/format.js';
+import { mayGetSecondCall } from '../client/governance.js';
+import { learnCode, unitOf } from '../client/light/seal.js';
+import { isRanked, optionsOf } from '../client/ranking.js';
+import { chain, me } from '../client/session.js';
+import { plan } from '../client/transaction.js';
+import { draftOf } from '../components/forms.js';
+import { proposalText } from '../components/markdown.js';
+import { optionCards } from '../components/options.js';
+import { bold, note, paragraphs, quoted, userText } from '../components/parts.js';
+import { changes, earlyVoteText, outflowWarning } from '../components/proposals.js';
+import { contractWarning } from '../components/recipients.js';
+import { effects, particulars, refund } from '../components/say.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** @type {(draft: Fields, deposit: string) => Fields} */
+function submission(draft, deposit) {
+  const action = { options: [], discuss: 0, ...draft, deposit };
+  if (draft.proposal) return { ...action, type: 'reviseProposal' };
+  if (draft.discuss || isRanked(draft)) return { ...action, type: 'propose' };
+  return { ...action, type: draft.documents?.length ? 'proposeWithDocuments' : 'submitProposal' };
+}
+
+/**
+ * Only the ledger knows the track and the deposit, so they come from a dry run.
+ * @param {Fields} draft
+ */
+async function tried(draft) {
+  /** @param {string} deposit */
+  const trial = async (deposit) => {
+    const { simulation } = await plan(draft.sender ?? me.address, [submission(draft, deposit)]);
+    const {
+      proposals: [proposal],
+      warnings = [],
+    } = simulation;
+    return { proposal, warnings, deposited: BigInt(proposal.deposit.sum) - BigInt(deposit) };
+  };
+  return trial(draft.proposal ? '0' : '1').catch((problem) => {
+    if (problem.code !== 'gov.deposit_too_low') throw problem;
+    return trial(problem.facts.minimum.value);
+  });
+}
+
+/** @param {import('../client/governance.js').Rules} rules */
+const thresholdText = ({ quorum, approve, minYes }) =>
+  `${ratioPercent(quorum)} of eligible stake must take part, and more than ${ratioPercent(approve)}
+  of the non-abstaining votes must be Yes.${
+    minYes.numerator > 0 ? ` Yes also needs ${ratioPercent(minYes)} of eligible stake.` : ''
+  }`;
+
+/** @type {(track: string, actions: Fields[]) => string} */
+function trackReason(track, actions) {
+  if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
+    return ': with fewer validator seats, less stake can halt or control the chain';
+  }
+  if (actions.some(({ type }) => type === 'setParameter')) return ', which governs this parameter';
+  return actions.some(({ type }) =>
+    ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting'].includes(type),
+  )
+    ? `. The amount’s share of the treasury sets the track: spend-S up to 0.1%, spend-M up to 1%,
+      spend-L up to 10%, and constitution above that`
+    : '';
+}
+
+/** @type {(proposal: Fields) => unknown[]} */
+function votingRows(proposal) {
+  const { rules, track, actions } = proposal;
+  const timelock = rules.delay > 0 && `, followed by a timelock of ${duration(rules.delay)}`;
+  const doubled = rules.delay > 0 ? ' and a doubled timelock' : '';
+  const source = isRanked(proposal)
+    ? 'Ranking an option above None counts as Yes. The strictest rules of any option apply to all'
+    : `These are the rules of the “${track}” track${trackReason(track, actions)}`;
+  return [
+    [
+      'Voting period',
+      [bold(duration(rules.period)), timelock, '.'],
+      `${thresholdText(rules)} ${source}.`,
+    ],
+    mayGetSecondCall(chain, { track, actions }) && [
+      'Low turnout',
+      `A vote with clear support may get a second call: one more period, with a reduced
+      quorum${doubled}.`,
+    ],
+  ];
+}
+
+/** @param {Fields} proposal */
+function editingRow({ discussion, revisions }) {
+  if (!discussion) {
+    return [
+      'Not editable',
+      `The text is final. You can withdraw the proposal until its first voting period
+      ends. If the vote has opened, you then lose the deposit.`,
+    ];
+  }
+  return [
+    'Revisions left',
+    `${REVISIONS_MAX - revisions.count}, until ${date(discussion.revisableUntilMs)}`,
+    'Every revision stays public. Withdrawing the draft costs a fifth of its deposit.',
+  ];
+}
+
+/**
+ * The CLI reads each option's actions, and the shared conditions, from a file of its own.
+ * @param {Fields} draft
+ */
+function choiceCommand(draft) {
+  const { title, body, conditions } = draft;
+  /** @type {Record<string, Fields>} */
+  const contents = {};
+  const flags = optionsOf(draft).map(({ label, index, actions }) => {
+    if (!actions.length && !conditions.length) return `--option=${label}`;
+    contents[`option${index + 1}.json`] = { title: label, actions, conditions };
+    return `--option=${label}=option${index + 1}.json`;
+  });
+  return { words: ['choice', title, ...flags, body && `--body=${body}`], contents };
+}
+
+/** @type {(draft: Fields, deposit: bigint) => Promise<{command: string, files: string[][]}>} */
+async function commandLine(draft, deposit) {
+  const { documents = [], discuss, proposal, isMinimumDeposit } = draft;
+  const { words, contents } = isRanked(draft)
+    ? choiceCommand(draft)
+    : { words: ['custom', '--file', 'proposal.json'], contents: { 'proposal.json': draft } };
+  words.push(
+    ...documents.map((/** @type {Fields} */ { name }) => `--attach=${name}`),
+    discuss && `--discuss=${spanText(discuss)}`,
+    proposal && `--revises=${proposal}`,
+    (proposal || isMinimumDeposit) && `--deposit=${chain.typed(deposit)}`,
+  );
+  const files = await Promise.all(
+    Object.entries(contents).map(async ([name, content]) => [
+      name,
+      await proposalFile(content, { unitOf, entry: chain.entry }),
+    ]),
+  );
+  return { command: `gov propose ${words.filter(Boolean).map(quoted).join(' ')}`, files };
+}
+
+export async function propose() {
+  const draft = draftOf('propose');
+  const { title, body, documents = [], proposal: id, discuss, sender } = draft;
+  requireLoaded(documents);
+  const { proposal, warnings, deposited } = await tried(draft);
+  await Promise.all(proposal.actions.map(learnCode));
+  const required = BigInt(proposal.deposit.required);
+  const deposit = depositTopUp(required, deposited, draft.isMinimumDeposit);
+  const share =
+    deposit !== required &&
+    `, for a total of ${chain.exact(deposited + deposit)}.
+    Voting requires ${chain.exact(required)}.`;
+  const earlyVote = await earlyVoteText(proposal);
+  const files = documents.map((/** @type {Fields} */ { name, length }) => [
+    userText(name),
+    `, ${grouped(length)} bytes`,
+  ]);
+  const cards = optionCards(proposal, ({ index }) => changes(proposal.optionDryRuns?.[index]));
+  return {
+    back: [`propose/${draft.kind}`, 'Back to the form'],
+    next: id ? [`proposals/${id}`, 'See the proposal'] : ['proposals', 'See all proposals'],
+    title: id ? `Revise draft ${id}` : 'Submit proposal',
+    lead: userText(title),
+    sender,
+    warning: [
+      outflowWarning(proposal),
+      await contractWarning(proposal.actions),
+      warnings.map((/** @type {string} */ text) => note('care', 'alert', text)),
+    ],
+    terms: [
+      [
+        cards ? 'Options' : 'If it passes',
+        [paragraphs(effects(proposal)), cards, particulars(proposal), changes(proposal.dryRun)],
+      ],
+      body && ['Description', proposalText(body)],
+      files.length > 0 && [
+        'Attachments',
+        paragraphs(files),
+        `They are uploaded once the proposal is final. If others must sign too, upload them
+        yourself on the proposal’s page.`,
+      ],
+      discuss && ['Discussion', bold(exactDuration(discuss)), 'Voting can open only afterwards.'],
+      earlyVote && ['Delayed start', earlyVote],
+      ...votingRows(proposal),
+      [id ? 'Deposit top-up' : 'Deposit', [bold(chain.exact(deposit)), share], refund],
+    ],
+    after: [editingRow(proposal)],
+    action: submission(draft, String(deposit)),
+    documents: documents.filter((/** @type {Fields} */ each) => !each.isPublished),
+    ...(await commandLine(draft, deposit)),
+    done: id ? 'Draft revised' : 'Proposal submitted',
+  };
+}
