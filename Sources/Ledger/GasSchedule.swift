@@ -91,7 +91,7 @@ public enum GasSchedule {
         case .setProfile, .comment: 10_000
         case .castRanking: 30_000
         case .propose(let submission, _), .revise(_, let submission):
-            cost(of: .submitProposal(submission.draft)) + 20_000 * UInt64(submission.options.count)
+            cost(of: .submitProposal(submission.draft)) + 25_000 * UInt64(submission.options.count)
         }
     }
 

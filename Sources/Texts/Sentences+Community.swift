@@ -90,7 +90,7 @@ extension Sentences {
             - Check the options and their action counts.
         gov.option_label
             The label of option {number} is invalid or a duplicate.
-            - Use up to 64 bytes without `,`, `=` or outer spaces. `none` and `rest` are reserved.
+            - Use up to 64 bytes without `,`, `=` or outer spaces, and not none, rest or #1 to #8.
         gov.not_ranked
             Proposal {proposal} has no options to rank.
             - Vote yes, no, abstain or veto.

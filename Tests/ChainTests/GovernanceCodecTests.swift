@@ -151,8 +151,8 @@ import Testing
     }
 
     @Test func `unknown tags are refused`() {
-        #expect(throws: DecodeError.self) { try ProposalPhase(decoding: [5]) }
-        #expect(throws: DecodeError.self) { try ProposalStatus(decoding: [9]) }
+        #expect(throws: DecodeError.self) { try ProposalPhase(decoding: [6]) }
+        #expect(throws: DecodeError.self) { try ProposalStatus(decoding: [10]) }
         #expect(throws: DecodeError.self) { try Track(decoding: [9]) }
         #expect(throws: DecodeError.self) { try DepositRefund(decoding: [4]) }
         #expect(throws: DecodeError.self) { try ChainKind(decoding: [0]) }

@@ -30,9 +30,17 @@ enum Sample {
         return JSON.array(try items.map { try json(type, $0) }).compact
     }
 
+    private static let plainProposal = """
+        {"options": null, "optionDryRuns": null, "slates": null, "winner": null, "discussion": null,
+         "comments": null, "revisions": null, "tally": {"ranked": null}}
+        """
+
     private static func json(_ type: any Codable.Type, _ changes: JSON) throws -> JSON {
         let least = try type.init(from: FieldReader(book: nil, form: changes["type"]?.text))
-        return merge(changes, into: JSON(sent: least))
+        // The reader fills optional fields, which would make every proposal a ranked draft.
+        let plain = try JSON(parsing: plainProposal)
+        let sample = JSON(sent: least)
+        return merge(changes, into: least is ProposalJSON ? merge(plain, into: sample) : sample)
     }
 
     private static func merge(_ changes: JSON, into json: JSON) -> JSON {

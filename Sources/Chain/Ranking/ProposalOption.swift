@@ -4,6 +4,7 @@ import Codec
 public struct ProposalOption: CanonicalCodable, Hashable, Sendable {
     public static let counts = 2...8
     public static let labelBytesMax = 64
+    private static let reserved = ["none", "rest"] + (1...counts.upperBound).map { "#\($0)" }
 
     public let label: String
     /// Each option owns this many of the proposal's decisions, after those of earlier options.
@@ -34,7 +35,7 @@ public struct ProposalOption: CanonicalCodable, Hashable, Sendable {
         let (bytes, space) = (foldedLabel, UInt8(ascii: " "))
         return isPlainText(label, bytesMax: Self.labelBytesMax)
             && !bytes.contains(where: ",=".utf8.contains) && bytes.first != space
-            && bytes.last != space && !["none", "rest"].contains { $0.utf8.elementsEqual(bytes) }
+            && bytes.last != space && !Self.reserved.contains { $0.utf8.elementsEqual(bytes) }
     }
 }
 

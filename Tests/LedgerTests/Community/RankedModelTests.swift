@@ -63,8 +63,9 @@ private struct ElectionModel {
     @Test(arguments: 1...14 as ClosedRange<UInt64>)
     func `the running count equals a recount, and only its winner executes`(seed: UInt64) throws {
         let (net, dice, people) = (try Mainnet(age: 0), Dice(seed: seed), Community.accounts)
-        let lends = Dictionary(uniqueKeysWithValues: (2..<9).map { ($0, dice.below($0)) })
-        for holder in 2..<9 {
+        // These holders use distinct pools: shares of one pool are summed before rounding.
+        let lends = Dictionary(uniqueKeysWithValues: (2..<8).map { ($0, dice.below($0)) })
+        for holder in 2..<8 {
             let list = [Representative(account: people[lends[holder] ?? 0], weight: 10_000)]
             try net.send(
                 .representation(RepresentationAction(group: .treasury, representatives: list)),

@@ -116,7 +116,7 @@ import Testing
             return try net.attempt(
                 .propose(ProposalSubmission(draft, options: options), discussion: 0), by: alice)
         }
-        for label in ["", "A", "None", "rest", "b,c", "b=c", " b", "b\n"] {
+        for label in ["", "A", "None", "rest", "#1", "b,c", "b=c", " b", "b\n"] {
             #expect(try submit([ProposalOption("a"), ProposalOption(label)]) == "gov.option_label")
         }
         #expect(try submit([ProposalOption("a")]) == "gov.options")

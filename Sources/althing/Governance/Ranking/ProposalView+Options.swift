@@ -44,7 +44,7 @@ extension ProposalView {
             return rows.map { $0.name.padding(to: 10) + $0.value }
                 + (slate.signersChanged
                     ? [
-                        "WARNING   its current or scheduled signers have changed since the submission"
+                        "WARNING   its current or scheduled signers changed after submission"
                     ] : [])
         }
     }

@@ -13,10 +13,12 @@ extension ProposeCommand {
                 Voters can always choose `none`.
 
                 Examples:
-                  althing gov propose choice "Which logo?" --option raven --option oak --from alice
+                  althing gov propose choice "Which logo?" --option raven --option oak \\
+                    --from alice
                   althing gov propose spend bob 40alt --from alice --dry-run -o json > a.json
                   althing gov propose spend carol 60alt --from alice --dry-run -o json > b.json
-                  althing gov propose choice Audit --option a=a.json --option b=b.json --from alice
+                  althing gov propose choice Audit --option a=a.json --option b=b.json \\
+                    --from alice
                 """)
 
         @Argument(help: "The question.")
@@ -39,7 +41,7 @@ extension ProposeCommand {
                 }
                 throw ValidationError(
                     "option \(number) needs a unique label of up to 64 bytes, without commas or "
-                        + "outer spaces; `none` and `rest` are reserved")
+                        + "outer spaces; `none`, `rest` and #1 to #8 are reserved")
             }
         }
 

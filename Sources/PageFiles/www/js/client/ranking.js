@@ -41,7 +41,7 @@ export function labelProblem(label, earlier) {
   if (!label || utf8(label).length > LABEL_BYTES_MAX)
     return `Enter a label of 1 to ${LABEL_BYTES_MAX} bytes.`;
   if (/[,=\p{Cc}]/u.test(label)) return 'Remove commas, equals signs and control characters.';
-  if (['none', 'rest'].includes(folded(label))) return 'This label is reserved. Choose another.';
+  if (/^(none|rest|#[1-8])$/.test(folded(label))) return 'This label is reserved. Choose another.';
   return earlier.map(folded).includes(folded(label)) ? 'Another option has this label.' : null;
 }
 
