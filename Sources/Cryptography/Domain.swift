@@ -55,9 +55,6 @@ public enum Domain: String, CaseIterable, Sendable {
     case documentLeaf = "alt.docleaf.v1"
     case documentNode = "alt.docroot.v1"
     case documentSet = "alt.docset.v1"
-    case comment = "alt.comment.v1"
-    case commentText = "alt.text.v1"
-    case proposalRevision = "alt.revision.v1"
 
     // Contracts.
     case code = "alt.code.v1"
@@ -72,6 +69,11 @@ public enum Domain: String, CaseIterable, Sendable {
 
     // The checksum of a secret that a password seals.
     case sealedKey = "alt.sealed.v1"
+
+    // Debate.
+    case comment = "alt.comment.v1"
+    case commentText = "alt.text.v1"
+    case proposalRevision = "alt.revision.v1"
 
     // A block hashes under these many thousands of times.
     private static let ofStateKeys = stateKey.computedWords
