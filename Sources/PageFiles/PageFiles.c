@@ -98,6 +98,9 @@ static const struct PageFile files[] = {
     {"js/client/light/proposal-record.js", (const unsigned char[]){
 #embed "www/js/client/light/proposal-record.js" suffix(, 0)
     }},
+    {"js/client/light/rights-record.js", (const unsigned char[]){
+#embed "www/js/client/light/rights-record.js" suffix(, 0)
+    }},
     {"js/client/light/rights.js", (const unsigned char[]){
 #embed "www/js/client/light/rights.js" suffix(, 0)
     }},

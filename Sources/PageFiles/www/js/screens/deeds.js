@@ -360,12 +360,13 @@ const claimDeposit = about('claimDeposit', (proposal) => ({
   warning: depositLoss(proposal) && caution('care', depositLoss(proposal)),
 }));
 
-export const cancel = about('cancelProposal', ({ id, status, deposit: { sum } }) => ({
+export const cancel = about('cancelProposal', ({ id, status, revisions, deposit: { sum } }) => ({
   title: 'Withdraw your proposal', terms: [['Effect', 'The proposal is cancelled.']],
   after: [['Your deposit', status === 'draft'
     ? `A fifth of your ${chain.exact(sum)} goes to the treasury. You can claim the rest.`
     : `goes to the treasury, unless the deposit is complete and the
-    vote has not opened`], status === 'voting' && protocolVersion(chain) >= 3
+    vote has not opened${revisions ? '; then a fifth does, because it began as a draft' : ''}`],
+  status === 'voting' && protocolVersion(chain) >= 3
     && ['Other deposits', `are ${settledByTally}`]],
   command: `gov cancel ${id}`, done: 'Proposal withdrawn',
 }));

@@ -3,17 +3,17 @@
 
 import { contentBytes, contentHash, documentBytes, topicNames, upgradePlan } from '../actions.js';
 import { addressBytes } from '../address.js';
-import { Reader, digest, isEqual, toHex } from '../bytes.js';
-import { encoded, optional, struct } from '../codec.js';
+import { Reader, isEqual, toHex } from '../bytes.js';
+import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
 import { countVote, petitionThreshold } from '../governance.js';
 import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
 import { chain, whoText } from '../session.js';
 import { answers } from '../tally.js';
-import { signers } from '../wire.js';
 import { refuseUnless } from './blocks.js';
 import { readParameters, readValue } from './genesis.js';
 import { readProposal, readStoredCode, statuses } from './proposal-record.js';
+import { slateHash } from './rights-record.js';
 
 /** Something that a node says otherwise than the validators have signed it. */
 export class Lie extends Error {
@@ -314,8 +314,7 @@ async function ranked(answer, { vote }, state) {
   sameJSON(`the slates of ${name} are`, slates.map((slate) => slate.account),
     isRanked(answer) ? slatesIn(answer.actions) : []);
   for (const { account: slate, signersChanged } of slates) {
-    const keys = await state.read(`010003${digits(slate)}`, partly(signers.read));
-    const hash = keys ? await digest('alt.signers.v1', encoded(signers, keys)) : new Uint8Array(32);
+    const hash = await slateHash(digits(slate), await state.bytes(`010003${digits(slate)}`));
     same(`the signers of ${whoText(slate)} changed:`, Boolean(signersChanged),
       !isEqual(hash, await state.bytes(`050079${key(id)}${digits(slate)}`)));
   }

@@ -2,24 +2,16 @@
 
 import { addressBytes, addressOfKey } from '../address.js';
 import { digest, fromHex, toHex } from '../bytes.js';
-import { address, both, bytes, decoded, encoded, list, oneOf, optional, struct, u16, u64, u8 }
-  from '../codec.js';
+import { bytes, decoded, encoded, list, oneOf, optional, struct, u16, u64 } from '../codec.js';
 import { chain, whoText } from '../session.js';
 import { idOf, signersOf } from '../signers.js';
 import { authority, session, signers } from '../wire.js';
 import { Lie, account as balances } from './answers.js';
+import { agreed, change, rights, votes } from './rights-record.js';
 
 const account = struct({ sequence: u64, authority: oneOf({
   key: [[0], { publicKey: bytes }], module: [[2], { id: u16 }], rights: [[3], {}],
 }) });
-const change = optional(struct({ ...authority, at: u64 }));
-const votes = list(struct({ guardian: address, signersHash: bytes, until: u64 }));
-const agreed = optional(struct({ signers, at: u64, stopped: u8 }));
-const versioned = struct({ version: u64, isGuarded: u8 });
-/** Absent until the account's first change under protocol version 3. */
-const suffix = both((writer, value) => value && versioned(writer, value),
-  (reader) => (reader.rest ? versioned.read(reader) : null));
-const rights = struct({ ...authority, change, votes, agreed, suffix });
 const granted = struct(session);
 const used = struct({ ...session, day: u64, spent: session.daily });
 

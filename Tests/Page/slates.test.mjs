@@ -1,0 +1,29 @@
+// The light client must hash a slate's signers as the ledger does, or it accuses honest nodes.
+
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import test from 'node:test';
+import { module } from './app.mjs';
+
+const { fromHex, toHex } = await module('client/bytes');
+const { slateHash } = await module('client/light/rights-record');
+
+const hash = (tag, hex) =>
+  createHash('sha256').update(tag.padEnd(16, '\0')).update(hex, 'hex').digest('hex');
+const [first, other] = ['11', '22'].map((byte) => `0100${byte.repeat(32)}0100000001000000`);
+const owner = hash('alt.address.v1', '11'.repeat(32));
+const time = '0900000000000000';
+
+for (const [name, record, sets] of [
+  ['no record', null, null],
+  ['only its first key', `${first}00000000`, null],
+  ['a replaced key', `${other}00000000`, other],
+  ['a scheduled key', `${first}0001${other}00${time}0000`, first + other],
+  ['a running recovery', `${first}00000001${other}${time}00`, first + other],
+  ['a stopped recovery', `${first}00000001${other}${time}01`, null],
+]) {
+  test(`the hash of a slate with ${name}`, async () => {
+    const found = await slateHash(owner, record && fromHex(record));
+    assert.equal(toHex(found), sets ? hash('alt.signers.v1', sets) : '00'.repeat(32));
+  });
+}
