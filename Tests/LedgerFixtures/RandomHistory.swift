@@ -56,6 +56,7 @@ struct RandomHistory {
     private mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
         let seat = UInt16(dice.below(chain.instance.validators.count))
         switch step {
+        case .act(.executeProposal) where dice.oneIn(8): try overspendAndRetry(dice)
         case .act(let kind): try append(draw(dice) { $0.action(kind) })
         case .propose(let kind):
             try append(draw(dice) { ($0.account(), .submitProposal($0.draft(kind))) })
@@ -64,6 +65,25 @@ struct RandomHistory {
         case .doubleSign: try append(evidence: dice.oneIn(3) ? chain.doubleSigning(by: seat) : [])
         case .toggleDowntime: chain.absentSeat = chain.absentSeat == nil ? seat : nil
         }
+    }
+
+    /// Random steps almost never cure a failed execution. Here the treasury can pay only one of two
+    /// spends, until the recipient returns the first.
+    private mutating func overspendAndRetry(_ dice: Dice) throws(AuditFailure) {
+        let (member, treasury) = (dice.pick(Community.members), ModuleAccounts.treasury)
+        let amount = Amount(Queries.balance(of: treasury, over: chain.state).value / 3 * 2)
+        let payment = TreasuryPayment(recipient: member, asset: .native, amount: amount)
+        let spend = [Decision.spend(TreasurySpend(payments: [payment]))]
+        let deposit = try? GovernanceQueries.classify(spend, over: chain.state).requiredDeposit
+        let submit = Action.submitProposal(
+            ProposalDraft(title: "t", body: "", decisions: spend, deposit: deposit ?? .zero))
+        try append([chain.signed(chain.transaction([submit, submit], from: member))])
+        try append()
+        try append(ballots(dice))
+        for ticks: UInt64 in [50, 90, 1] { try append(ticks: ticks) }
+        let refund = Action.transfer(to: treasury, asset: .native, amount: amount)
+        let retry = Action.executeProposal(GovernanceQueries.lastProposal(over: chain.state))
+        try append([chain.signed(chain.transaction([refund, retry, refund], from: member))])
     }
 
     private func draw(_ dice: Dice, _ move: (Generator) -> Generator.Move) -> [SignedTransaction] {

@@ -39,7 +39,7 @@ import Testing
         // Only accounts may store code.
         unexecuted.remove(.storeCode)
         var neverFailed = unsuccessful
-        for seed in 1...300 as ClosedRange<UInt64> {
+        for seed in 1...100 as ClosedRange<UInt64> {
             var history = RandomHistory(revision, kind: seed % 4 == 0 ? .main : .development)
             #expect(throws: Never.self, "seed \(seed)") {
                 try history.run(RandomHistory.program(seed: seed, steps: 800))
