@@ -72,10 +72,10 @@ extension Sentences {
             - Wait until its discussion ends before you sponsor it or name it in a condition.
         gov.not_revisable
             Proposal {proposal} is not a draft, or is in the last fifth of its discussion.
-            - To change it, withdraw it and submit a new proposal.
+            - Submit a new proposal. Withdrawing this one with `gov cancel` can cost your deposit.
         gov.too_many_revisions
             Proposal {proposal} has already been revised 8 times.
-            - To change it, withdraw it and submit a new proposal.
+            - Submit a new proposal. Withdrawing this one with `gov cancel` can cost your deposit.
         gov.comment_empty
             The comment is empty.
             - Write 1 to 4,096 bytes of text.

@@ -330,19 +330,19 @@ public enum Sentences {
             - See the list of proposals.
         gov.not_in_deposit
             Nobody can add to the deposit of proposal {proposal} now: {status}.
-            - See the proposal's history.
+            - `gov show` shows the proposal's dates and history.
         gov.not_voting status=voting
             The vote on proposal {proposal} is over.
-            - See the proposal's history.
+            - `gov show` shows the proposal's dates and history.
         gov.not_voting
             Nobody can vote on proposal {proposal} now: {status}.
-            - See the proposal's history.
+            - `gov show` shows the proposal's dates and history.
         gov.not_proposer
             Only the proposer can cancel or revise proposal {proposal}.
             - Ask the proposer, or vote against it.
         gov.too_late_to_cancel
             Proposal {proposal} can no longer be cancelled: {status}.
-            - See the proposal's history.
+            - `gov show` shows the proposal's dates and history.
         gov.content_differs
             The signed content hash does not match proposal {proposal}.
             - It may have been revised. Read it, then sign again.
@@ -354,8 +354,8 @@ public enum Sentences {
             - Shorten the reason.
         gov.no_power
             The account {account} has no voting power: it had no stake at height {snapshot}, and
-            nobody delegates votes to it.
-            - Stake bonded after the snapshot only counts for later proposals.
+            no votes were delegated to it then.
+            - Stake and vote delegations count only in votes that open after their warm-up.
         gov.too_many_representatives
             {count} representatives are named; at most 4 are allowed.
             - Name fewer representatives.
@@ -397,11 +397,11 @@ public enum Sentences {
             - Pause for at most 7 days.
         gov.not_queued
             Proposal {proposal} is not queued for execution: {status}.
-            - See the proposal's history.
+            - `gov show` shows the proposal's dates and history.
         gov.not_executable
             Proposal {proposal} cannot be retried: its execution has not failed, or the retry period
             is over.
-            - See the proposal's history.
+            - `gov show` shows the proposal's dates and history.
         gov.not_paused
             The module {module} is not paused.
             - See what is paused.

@@ -168,3 +168,9 @@ class ThreadTests(unittest.TestCase):
         refused = run("gov", "comment", proposal, "x" * 1025, *session, code=1)
         self.assertIn("account.daily_limit", refused.stderr)
         quiet("gov", "comment", proposal, "x" * 1024, *session)
+
+    def test_option_files_without_labels_do_not_become_a_poll(self):
+        options = ("--option", "a.json", "--option", "b.json", "--from", "alice")
+        self.assertIn(
+            "LABEL=FILE", run("gov", "propose", "choice", "Who", *options, code=64).stderr
+        )

@@ -94,7 +94,9 @@ struct GovernanceCommand: ParsableCommand {
 
         func validate() throws {
             guard (choice == nil) != (rank == nil) else {
-                throw ValidationError("pass either a <choice> such as yes or no, or --rank")
+                throw ValidationError(
+                    "pass either a <choice> such as yes or no, or --rank; "
+                        + "quote a ranking that has spaces")
             }
             // As the ledger counts them: a flag is two.
             let length = reason.unicodeScalars.count
@@ -289,7 +291,8 @@ enum BallotText {
             guard pair.count <= 2, let option = pair.first, options.contains(option) else {
                 throw invalid(
                     "`\(part)` is not a vote option: use yes, no, abstain or veto",
-                    hint: didYouMean(pair.first ?? "", in: options))
+                    hint: didYouMean(pair.first ?? "", in: options)
+                        ?? "for a ranked proposal, use --rank")
             }
             guard points[option] == nil else { throw invalid("`\(option)` appears twice") }
             points[option] = pair.count == 1 ? 10_000 : try basisPoints(pair[1])

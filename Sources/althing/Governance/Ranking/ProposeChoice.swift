@@ -33,6 +33,11 @@ extension ProposeCommand {
             guard options.title == nil else {
                 throw ValidationError("pass the question or --title, not both")
             }
+            if let file = choices.first(where: { !$0.contains("=") && $0.hasSuffix(".json") }) {
+                throw ValidationError(
+                    "`\(printable(file))` needs a label; write --option LABEL=FILE"
+                )
+            }
             do {
                 try choices.map { ProposalOption(Self.label(of: $0)) }.check(actionCount: 0)
             } catch {
