@@ -56,7 +56,8 @@ struct RandomHistory {
     private mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
         let seat = UInt16(dice.below(chain.instance.validators.count))
         switch step {
-        case .act(.executeProposal) where dice.oneIn(8): try overspendAndRetry(dice)
+        case .act(.executeProposal) where chain.genesis.revision.limitsEveryAsset && dice.oneIn(8):
+            try overspendAndRetry(dice)
         case .act(let kind): try append(draw(dice) { $0.action(kind) })
         case .propose(let kind):
             try append(draw(dice) { ($0.account(), .submitProposal($0.draft(kind))) })
@@ -67,23 +68,26 @@ struct RandomHistory {
         }
     }
 
-    /// Random steps almost never cure a failed execution. Here the treasury can pay only one of two
-    /// spends, until the recipient returns the first.
+    /// Random steps almost never cure a failed execution. Here the outflow limit of a new token
+    /// admits only one of two spends, until the treasury receives more of it.
     private mutating func overspendAndRetry(_ dice: Dice) throws(AuditFailure) {
         let (member, treasury) = (dice.pick(Community.members), ModuleAccounts.treasury)
-        let amount = Amount(Queries.balance(of: treasury, over: chain.state).value / 3 * 2)
-        let payment = TreasuryPayment(recipient: member, asset: .native, amount: amount)
+        let create = TokenAction.create(
+            name: "Chips", Asset(symbol: "chip", decimals: 0), minter: nil, supply: Amount(900))
+        try append([chain.signed(chain.transaction([.token(create)], from: member))])
+        let asset: AssetID = State(over: chain.state).read(.assets(.lastAsset)) ?? .native
+        let gift = Action.transfer(to: treasury, asset: asset, amount: Amount(300))
+        let payment = TreasuryPayment(recipient: member, asset: asset, amount: Amount(100))
         let spend = [Decision.spend(TreasurySpend(payments: [payment]))]
         let deposit = try? GovernanceQueries.classify(spend, over: chain.state).requiredDeposit
         let submit = Action.submitProposal(
             ProposalDraft(title: "t", body: "", decisions: spend, deposit: deposit ?? .zero))
-        try append([chain.signed(chain.transaction([submit, submit], from: member))])
+        try append([chain.signed(chain.transaction([gift, submit, submit], from: member))])
         try append()
         try append(ballots(dice))
         for ticks: UInt64 in [50, 90, 1] { try append(ticks: ticks) }
-        let refund = Action.transfer(to: treasury, asset: .native, amount: amount)
         let retry = Action.executeProposal(GovernanceQueries.lastProposal(over: chain.state))
-        try append([chain.signed(chain.transaction([refund, retry, refund], from: member))])
+        try append([chain.signed(chain.transaction([gift, gift, retry], from: member))])
     }
 
     private func draw(_ dice: Dice, _ move: (Generator) -> Generator.Move) -> [SignedTransaction] {
