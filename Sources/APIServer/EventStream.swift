@@ -81,7 +81,7 @@ extension Handlers {
 
     private func stream(_ request: Request, _ context: APIContext) async throws -> Response {
         let query = request.query
-        let topics = try Handlers.topics(query.text("topics"))
+        let topics = try Subscription(query.text("topics"), EventFilter(query, self))
         let end = Cursor(endOf: await head())
         // Who names a place that is not there yet gets what comes next.
         let cursor = min(try Handlers.lastSeen(request) ?? query.cursor() ?? end, end)
@@ -113,19 +113,6 @@ extension Handlers {
         return cursor
     }
 
-    private static func topics(_ text: String?) throws(Problem) -> Set<StreamTopic> {
-        guard let text else { return [.block] }
-        var topics: Set<StreamTopic> = []
-        for name in text.split(separator: ",") {
-            guard let topic = StreamTopic(rawValue: String(name)) else {
-                let names = StreamTopic.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badParameter("topics", "The topics are \(names).")
-            }
-            topics.insert(topic)
-        }
-        return topics
-    }
-
     /// Blocks that are looked through in silence: few enough that no proxy takes the stream for
     /// dead.
     private static let silentBlocksMax = 100
@@ -137,7 +124,7 @@ extension Handlers {
     /// place that is long past.
     @concurrent
     private func tell(
-        _ topics: Set<StreamTopic>, from start: StreamPosition,
+        _ topics: Subscription, from start: StreamPosition,
         to writer: inout any ResponseBodyWriter
     ) async throws {
         let hearsViews = topics.contains(.view)
@@ -168,7 +155,7 @@ extension Handlers {
     /// - Returns: whether anything was written.
     @concurrent
     private func catchUp(
-        _ position: inout StreamPosition, _ topics: Set<StreamTopic>,
+        _ position: inout StreamPosition, _ topics: Subscription,
         to writer: inout any ResponseBodyWriter
     ) async throws -> Bool {
         var hasSpoken = false
@@ -203,7 +190,7 @@ extension Handlers {
     }
 
     private func append(
-        _ block: FinalizedBlock, after cursor: Cursor, _ topics: Set<StreamTopic>,
+        _ block: FinalizedBlock, after cursor: Cursor, _ topics: Subscription,
         _ dates: DeadlineDates, to buffer: inout ByteBuffer
     ) {
         for item in block.items where item.cursor > cursor {
@@ -220,12 +207,14 @@ extension Handlers {
                         block.receipts[index],
                         at: TransactionPlace(height: block.height, index: index)))
             case .event(let event, let transaction):
-                guard let topic = event.topic, topics.contains(topic) else { continue }
+                guard let topic = topics.topic(of: event),
+                    let json = topics.filter.json(of: event, dates)
+                else { continue }
                 let place = EventPlaceJSON(
                     cursor: item.cursor, height: block.height, transaction: transaction)
                 buffer.writeMessage(
-                    id: item.cursor, event: topic.rawValue,
-                    PlacedEventJSON(place, EventJSON(event, node.chain, dates)))
+                    id: item.cursor, event: topic,
+                    PlacedEventJSON(place, json))
             }
         }
     }

@@ -10,7 +10,7 @@ import Sockets
 ///
 /// It reads immutable snapshots through `NodeAccess` and takes nothing but transactions and chunks
 /// of documents. It knows nothing of consensus, peers or keys, has no verb for administrators,
-/// sends no CORS header, and answers only for hosts it was told of. Everything that a client sends
+/// and answers only the hosts and web origins that it was told of. Everything that a client sends
 /// has a bound before it is read. What finalized blocks say arrives through `FinalityFeed`.
 ///
 /// An open stream, a slow reader or a half-sent body never keeps the process from stopping: at
@@ -28,6 +28,7 @@ public struct Server: Service {
         public var metricsNamespace: String
         /// Whose `X-Forwarded-For` is believed.
         public var proxies = TrustedProxies.standard
+        public var origins = CrossOrigins()
         /// What an address may ask after a pause, and a second: on this machine, from others.
         public var loopbackBurst = 10_000
         public var loopbackPerSecond = 10_000
@@ -92,7 +93,7 @@ public struct Server: Service {
             node: node, feed: feed, connections: connections,
             gate: Gate(
                 hosts: HostRule(names: configuration.allowedHosts + [configuration.host]),
-                proxies: configuration.proxies, limiter: limiter),
+                proxies: configuration.proxies, limiter: limiter, origins: configuration.origins),
             metricsNamespace: configuration.metricsNamespace, bodyTime: configuration.bodyTime)
     }
 

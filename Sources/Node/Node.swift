@@ -265,6 +265,7 @@ public final class Node: Service {
             allowedHosts: configuration.apiHosts,
             metricsNamespace: configuration.metricsNamespace)
         server.proxies = TrustedProxies(configuration.apiProxies) ?? .standard
+        server.origins = CrossOrigins(configuration.corsOrigins) ?? CrossOrigins()
         let wanted = server.connectionsMax
         server.connectionsMax = files.connectionsOfAPI(
             wanted: wanted, peers: configuration.networkLimits)

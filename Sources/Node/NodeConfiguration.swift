@@ -29,6 +29,8 @@ public struct NodeConfiguration: Equatable, Sendable {
     public var api = Endpoint(host: "127.0.0.1", port: 7_070)
     /// Host names besides loopback under which the API may be asked.
     public var apiHosts: [String] = []
+    /// As `CrossOrigins` reads them.
+    public var corsOrigins: [String] = []
     /// The proxies whose word is taken for who asks the API, as `TrustedProxies` reads them.
     public var apiProxies: [String] = [TrustedProxies.thisMachine]
     /// What the names of all metrics begin with: dashboards that were made for another program may
@@ -130,7 +132,8 @@ extension NodeConfiguration {
     /// The keys in the order in which they are shown.
     public static let keys =
         ["node.moniker", "p2p.listen", "p2p.peers"] + DiscoverySettings.keys + [
-            hostKey, subnetKey, "api.listen", "api.hosts", "api.proxies", metricsKey, "log.level",
+            hostKey, subnetKey, "api.listen", "api.hosts", "api.proxies", "api.corsOrigins",
+            metricsKey, "log.level",
             "log.format", watchKey, knownKey, readyKey, clockKey, conditionsKey,
         ] + DiskSettings.keys + [DocumentSettings.roomKey]
 
@@ -178,6 +181,7 @@ extension NodeConfiguration {
         case NodeConfiguration.hostKey: String(connectionsPerHost)
         case NodeConfiguration.subnetKey: String(connectionsPerSubnet)
         case "api.listen": api.description
+        case "api.corsOrigins": corsOrigins.joined(separator: ",")
         case "api.hosts": apiHosts.joined(separator: ",")
         case "api.proxies": apiProxies.joined(separator: ",")
         case NodeConfiguration.metricsKey: metricsNamespace
@@ -214,8 +218,8 @@ extension NodeConfiguration {
         case NodeConfiguration.hostKey: return setCount(\.connectionsPerHost, key, to: text)
         case NodeConfiguration.subnetKey: return setCount(\.connectionsPerSubnet, key, to: text)
         case "api.listen": return setListener(\.api, key, to: text)
-        case "api.hosts":
-            apiHosts = items
+        case "api.hosts": apiHosts = items
+        case "api.corsOrigins": return setOrigins(items, key)
         case "api.proxies": return setProxies(items, key)
         case NodeConfiguration.metricsKey:
             guard text.wholeMatch(of: /[a-zA-Z_][a-zA-Z0-9_]{0,63}/) != nil else {
@@ -262,6 +266,15 @@ extension NodeConfiguration {
         case DocumentSettings.roomKey: return documents.setRoom(to: text)
         default: return discovery.set(key, to: text, items: items)
         }
+        return nil
+    }
+
+    private mutating func setOrigins(_ items: [String], _ key: String) -> String? {
+        guard CrossOrigins(items) != nil else {
+            return "\(key): expected * or origins such as https://app.example.org, without a path "
+                + "or default port"
+        }
+        corsOrigins = items
         return nil
     }
 
@@ -346,6 +359,7 @@ extension NodeConfiguration {
     /// The keys whose values are lists.
     private static let lists = [
         "p2p.peers", DiscoverySettings.knownKey, DiscoverySettings.privateKey, "api.hosts",
+        "api.corsOrigins",
         "api.proxies", knownKey,
     ]
 
@@ -427,6 +441,8 @@ extension NodeConfiguration {
             # limits: addresses, networks such as 10.0.0.0/8, or local for this machine. Each
             # proxy must set the header itself. An empty list trusts none.
             proxies = \(list(apiProxies))
+            # Web origins that may call the API, such as https://app.example.org, or * for all.
+            corsOrigins = \(list(corsOrigins))
 
             \(disk.toml)
 

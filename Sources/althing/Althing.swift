@@ -22,7 +22,9 @@ import Terminal
                 ]),
             CommandGroup(
                 name: "Founder",
-                subcommands: [GenesisCommands.self, InviteCommand.self, AssetCommand.self]),
+                subcommands: [
+                    GenesisCommands.self, InviteCommand.self, AssetCommand.self, NotifyCommand.self,
+                ]),
             CommandGroup(
                 name: "Operator",
                 subcommands: [

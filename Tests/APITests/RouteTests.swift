@@ -90,14 +90,23 @@ struct RouteTests {
     @Test func `a schema of several forms has one for each, told apart by its type`() {
         let book = SchemaBook()
         _ = book.schema(of: ConditionJSON.self)
-        #expect(
-            book.components["Condition"] == [
-                "oneOf": [
-                    form("treasuryAtLeast", ["amount": digits, "asset": number]),
-                    form("heightAtMost", ["height": number]),
-                    form("executed", ["proposal": number]),
-                ]
-            ])
+        let forms = [
+            ("treasuryAtLeast", "TreasuryAtLeast", ["amount": digits, "asset": number]),
+            ("heightAtMost", "HeightAtMost", ["height": number]),
+            ("executed", "Executed", ["proposal": number]),
+        ]
+        for (type, name, fields) in forms {
+            #expect(book.components["Condition." + name] == form(type, fields))
+        }
+        let targets = forms.map { ($0.0, AnyJSON.text("#/components/schemas/Condition." + $0.1)) }
+        let union: AnyJSON = [
+            "oneOf": .list(targets.map { ["$ref": $0.1] }),
+            "discriminator": [
+                "propertyName": "type",
+                "mapping": .object(Dictionary(uniqueKeysWithValues: targets)),
+            ],
+        ]
+        #expect(book.components["Condition"] == union)
     }
 
     private let digits: AnyJSON = ["type": "string", "pattern": "^[0-9]+$"]

@@ -197,6 +197,12 @@ public indirect enum EventJSON: Codable, Sendable {
         case revisionPublished, optionWon
         case unknown = "*"
     }
+
+    /// Every `type` that an event can have.
+    public static let types = Set(CodingKeys.names).subtracting([CodingKeys.unknown.rawValue])
+
+    /// The `type` field, which is the name of the case.
+    public var type: String { Mirror(reflecting: self).children.first?.label ?? "" }
 }
 
 extension Decoder {

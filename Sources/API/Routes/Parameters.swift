@@ -116,5 +116,11 @@ extension Parameter {
         "topics",
         "Comma-separated topics: "
             + StreamTopic.allCases.map { "`\($0.rawValue)`" }.joined(separator: ", ")
-            + ". The default is blocks.", format: "topics")
+            + ", and `event` for all events. The default is `block`, or `event` with a filter.",
+        format: "topics")
+    static let eventFilters = [
+        text("type", "Only events of these comma-separated types.", format: "event-types"),
+        text("account", "Only events that concern this account.", format: "address"),
+        text("contract", "Only the calls and events of this contract.", format: "address"),
+    ]
 }

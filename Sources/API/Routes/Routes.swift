@@ -27,17 +27,24 @@ public enum Routes {
         "/v1/chain", "Genesis constants and current parameters.")
     public static let blocks = Route<Page<BlockHeadJSON>>(
         "/v1/blocks", "Blocks, newest first.", Parameter.page())
+    public static let blockRange = Route<Page<BlockContentsJSON>>(
+        "/v1/blocks/range", "Blocks with their transactions and receipts, oldest first.",
+        [
+            .number("from", "First height (default: the oldest that the node has)."),
+            .number("to", "Last height (default: the latest)."),
+        ] + Parameter.page(), problems: [.blockPruned])
     public static let block = Route<BlockJSON>(
         "/v1/blocks/:id", "One block.",
         [.text("id", "Height, hash or `latest`.", format: "block")],
         problems: [.blockNotFound, .blockPruned])
     public static let events = Route<EventPageJSON>(
         "/v1/events", "Events, oldest first.",
-        [.since] + Parameter.page("place"), problems: [.eventsPruned])
+        [.since] + Parameter.eventFilters + Parameter.page("place"), problems: [.eventsPruned])
     /// Each event has a form of its own, by its topic.
     public static let stream = Route<AnyJSON>(
         "/v1/stream", "Live updates as server-sent events.",
-        [.topics, .since, .behind, .text("cursor", "The same as `since`.", format: "place")],
+        [.topics, .since, .behind, .text("cursor", "The same as `since`.", format: "place")]
+            + Parameter.eventFilters,
         mediaType: "text/event-stream", problems: [.tooManyStreams])
     public static let search = Route<SearchJSON>(
         "/v1/search", "Search by name, number, hash or address, best match first.",
@@ -135,6 +142,10 @@ public enum Routes {
         "/v1/assets", "All assets.", Parameter.page())
     public static let asset = Route<AssetViewJSON>.ofState(
         "/v1/assets/:asset", "One asset.", [.text("asset", "Asset ID or symbol.")],
+        problems: [.assetNotFound])
+    public static let holders = Route<Page<HolderJSON>>.ofState(
+        "/v1/assets/:asset/holders", "The accounts that hold or stake an asset.",
+        [.text("asset", "Asset ID or symbol.")] + Parameter.page("address"),
         problems: [.assetNotFound])
     public static let streams = Route<Page<StreamJSON>>.ofState(
         "/v1/streams", "Treasury payment streams.",
@@ -240,6 +251,12 @@ public enum Routes {
     public static let dryRun = Route<DryRunJSON>.ofState(
         "/v1/gov/proposals/:id/dryrun", "A proposal's simulated state changes.",
         [.proposal, .now, .option], problems: [.proposalNotFound, .dryRunNotFound])
+    public static let feed = Route<String>(
+        "/v1/gov/feed.atom", "Recent proposal updates as an Atom feed.",
+        mediaType: "application/atom+xml")
+    public static let calendar = Route<String>(
+        "/v1/gov/calendar.ics", "Upcoming proposal deadlines as a calendar.",
+        mediaType: "text/calendar")
     public static let comments = Route<Page<CommentJSON>>(
         "/v1/gov/proposals/:id/comments", "The comments that the node has, newest first.",
         [.proposal] + Parameter.page(), problems: [.proposalNotFound])

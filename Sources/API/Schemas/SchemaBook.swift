@@ -18,34 +18,51 @@ public final class SchemaBook {
 
     func schema(of type: any Decodable.Type) -> AnyJSON {
         if let type = type as? any SelfDescribing.Type { return type.schema(in: self) }
-        let name = SchemaBook.name(of: type)
+        let name = (type as? any NamedSchema.Type)?.schemaName ?? SchemaBook.name(of: type)
         // What is made of other types has no name that a description may use.
-        guard !name.contains("<") else { return object(type) }
-        return component(name) { object(type) }
+        guard !name.contains("<") else { return object(type, named: nil) }
+        return component(name) { object(type, named: name) }
     }
 
     /// Refers to a schema by its name, which is written once.
     func component(_ name: String, _ schema: () -> AnyJSON) -> AnyJSON {
-        let name = describesRequest ? "Written" + name : name
-        if components[name] == nil {
+        let key = key(of: name)
+        if components[key] == nil {
             // A type may have a list of its own kind within.
-            components[name] = .null
-            components[name] = schema()
+            components[key] = .null
+            components[key] = schema()
         }
-        return ["$ref": .text("#/components/schemas/\(name)")]
+        return ["$ref": reference(to: name)]
+    }
+
+    private func key(of name: String) -> String { describesRequest ? "Written" + name : name }
+
+    private func reference(to name: String) -> AnyJSON {
+        .text("#/components/schemas/" + key(of: name))
     }
 
     /// `DryRunChange` for `API.DryRunChangeJSON`.
-    private static func name(of type: any Decodable.Type) -> String {
+    static func name(of type: any Decodable.Type) -> String {
         String(reflecting: type).split(separator: ".").dropFirst()
             .map { $0.hasSuffix("JSON") ? $0.dropLast(4) : $0 }
             .joined(separator: ".")
     }
 
-    private func object(_ type: any Decodable.Type) -> AnyJSON {
+    /// Each variant of a union gets a name, such as `Action.Transfer`, for code generators.
+    private func object(_ type: any Decodable.Type, named name: String?) -> AnyJSON {
         let first = read(type, form: nil)
         guard !first.forms.isEmpty else { return first.schema }
-        return ["oneOf": .list(first.forms.map { read(type, form: $0).schema })]
+        guard let name else { preconditionFailure("a union has a name: \(type)") }
+        var mapping: [String: AnyJSON] = [:]
+        let variants = first.forms.map { form in
+            let variant = "\(name).\(form.prefix(1).uppercased())\(form.dropFirst())"
+            mapping[form] = reference(to: variant)
+            return component(variant) { read(type, form: form).schema }
+        }
+        return [
+            "oneOf": .list(variants),
+            "discriminator": ["propertyName": .text(first.tag), "mapping": .object(mapping)],
+        ]
     }
 
     private func read(_ type: any Decodable.Type, form: String?) -> FieldReader {
@@ -66,6 +83,8 @@ final class FieldReader: Decoder {
     private let form: String?
     /// The names of all forms, if the type has several.
     private(set) var forms: [String] = []
+    /// The field that names the form.
+    private(set) var tag = ""
     private var properties: [String: AnyJSON] = [:]
     private var required: [String] = []
 
@@ -87,7 +106,7 @@ final class FieldReader: Decoder {
 
     /// The name of the form that the value has.
     func form(of names: [String], tag: String) -> String {
-        forms = names
+        (forms, self.tag) = (names, tag)
         let name = form ?? names.first ?? ""
         properties[tag] = ["const": .text(name)]
         required.append(tag)
@@ -157,4 +176,16 @@ private final class FieldContainer<Key: CodingKey>: KeyedDecodingContainerProtoc
 
     func superDecoder() -> any Decoder { reader }
     func superDecoder(forKey key: Key) -> any Decoder { reader }
+}
+
+/// A generic type that needs a name in the description.
+protocol NamedSchema {
+    static var schemaName: String { get }
+}
+
+/// `EventPlaceEvent` for an event with its place.
+extension Joined: NamedSchema {
+    static var schemaName: String {
+        SchemaBook.name(of: First.self) + SchemaBook.name(of: Second.self)
+    }
 }

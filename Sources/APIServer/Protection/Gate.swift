@@ -18,12 +18,17 @@ struct RequestCounts: Sendable {
 final class Gate: Sendable {
     private let hosts: HostRule
     private let proxies: TrustedProxies
+    private let origins: CrossOrigins
     private let clock = ContinuousClock()
     private let start: ContinuousClock.Instant
     private let limiter: Mutex<RateLimiter>
     private let counts = Mutex(RequestCounts())
 
-    init(hosts: HostRule, proxies: TrustedProxies, limiter: RateLimiter) {
+    init(
+        hosts: HostRule, proxies: TrustedProxies, limiter: RateLimiter,
+        origins: CrossOrigins = .init()
+    ) {
+        self.origins = origins
         self.hosts = hosts
         self.proxies = proxies
         self.limiter = Mutex(limiter)
@@ -46,7 +51,10 @@ final class Gate: Sendable {
         var response: Response
         do {
             try admit(request, context)
-            response = try await router.respond(to: request, context)
+            response =
+                if let preflight = origins.preflight(request) { preflight } else {
+                    try await router.respond(to: request, context)
+                }
         } catch let problem as Problem {
             response = answer(problem, context)
         }
@@ -54,6 +62,7 @@ final class Gate: Sendable {
             // Caches may keep some answers by themselves: "not found" is one.
             response.headers[.cacheControl] = "no-store"
         }
+        origins.addHeaders(for: request, to: &response.headers)
         let statusClass = min(max(response.status.code / 100, 0), 5)
         counts.withLock { $0.byClass[statusClass] += 1 }
         return response

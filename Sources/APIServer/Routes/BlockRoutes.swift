@@ -8,7 +8,8 @@ extension Handlers {
     func addBlockRoutes(to table: inout RouteTable) {
         table.answer(Routes.blocks) { request, _ in try await blocks(request) }
         table.keep(Routes.block) { _, context in try await block(context) }
-        table.answer(Routes.events) { request, _ in try await events(request) }
+        table.answer(Routes.events) { try await events($0, $1) }
+        table.answer(Routes.blockRange) { try await range($0, $1) }
     }
 
     /// A block from memory or from the store.
@@ -38,17 +39,42 @@ extension Handlers {
         return Page(items: items, next: isMore ? height.description : nil)
     }
 
+    /// About one full block, in units of `FinalizedBlock.work`. A page ends once it is reached.
+    private static let workPerPage = 8_192
+
+    private func charge(_ work: Int, to context: APIContext) {
+        gate.charge(Int64(work / 1_024), to: context.client)
+    }
+
+    private func range(_ request: Request, _ context: APIContext) async throws -> Page<
+        BlockContentsJSON
+    > {
+        let query = request.query
+        let size = try query.pageSize()
+        let (from, to) = (try query.integer("from"), try query.integer("to"))
+        let start = try query.numberCursor() ?? from
+        let oldest = await node.oldestHeight()
+        var height = max(start.map { Height($0) } ?? oldest, Height(1))
+        let last = min(Height(to ?? .max), await head())
+        var (items, work) = ([BlockContentsJSON](), 0)
+        while height <= last, items.count < size, work < Self.workPerPage {
+            guard let block = await finalizedBlock(height) else {
+                throw Problem.pruned(height, oldest: await node.oldestHeight())
+            }
+            items.append(BlockContentsJSON(block, node.chain, await dates(of: block)))
+            work += block.work
+            height = height.advanced(by: 1)
+        }
+        charge(work, to: context)
+        return Page(items: items, next: height <= last ? height.description : nil)
+    }
+
     private func block(_ context: APIContext) async throws -> (BlockJSON, Keeping) {
         let id = context.parameter("id")
         let height = try await height(of: id)
         guard let block = await finalizedBlock(height) else {
             let oldest = await node.oldestHeight()
-            if height > .genesis, height < oldest {
-                throw Problem(
-                    .blockPruned, "Block \(height) has been pruned.",
-                    hint: "This node has blocks from \(oldest) onward. Use an archive node.",
-                    details: ["oldestHeight": oldest.description])
-            }
+            if height > .genesis, height < oldest { throw Problem.pruned(height, oldest: oldest) }
             throw Problem(.blockNotFound, "There is no finalized block \(height).")
         }
         let power = await finalizingPower(of: block)
@@ -87,7 +113,7 @@ extension Handlers {
     /// Blocks that one request looks through; most have no events on a quiet chain.
     private static let blocksPerPage: UInt64 = 256
 
-    private func events(_ request: Request) async throws -> EventPageJSON {
+    private func events(_ request: Request, _ context: APIContext) async throws -> EventPageJSON {
         let query = request.query
         let size = try query.pageSize()
         let head = await head()
@@ -101,17 +127,24 @@ extension Handlers {
                 details: ["oldestHeight": oldest.description])
         }
         var items: [PlacedEventJSON] = []
-        var seen = since
+        let filter = try EventFilter(query, self)
+        var (seen, work) = (since, 0)
+        defer { if !filter.isEmpty { charge(work, to: context) } }
         var height = max(since.height, oldest)
         let last = min(head, height.advanced(by: Handlers.blocksPerPage - 1))
-        while height <= last, items.count < size, let block = await finalizedBlock(height) {
+        while height <= last, items.count < size, work < Self.workPerPage,
+            let block = await finalizedBlock(height)
+        {
+            work += block.work
             let dates = await dates(of: block)
             for item in block.items where item.cursor > since && items.count < size {
                 seen = item.cursor
-                guard case .event(let event, let transaction) = item.content else { continue }
+                guard case .event(let event, let transaction) = item.content,
+                    let json = filter.json(of: event, dates)
+                else { continue }
                 let place = EventPlaceJSON(
                     cursor: item.cursor, height: height, transaction: transaction)
-                items.append(PlacedEventJSON(place, EventJSON(event, node.chain, dates)))
+                items.append(PlacedEventJSON(place, json))
             }
             if items.count < size {
                 seen = max(seen, Cursor(endOf: height))
@@ -123,7 +156,32 @@ extension Handlers {
     }
 }
 
+extension Problem {
+    fileprivate static func pruned(_ height: Height, oldest: Height) -> Problem {
+        Problem(
+            .blockPruned, "Block \(height) has been pruned.",
+            hint: "This node has blocks from \(oldest) onward. Use an archive node.",
+            details: ["oldestHeight": oldest.description])
+    }
+}
+
+extension FinalizedBlock {
+    /// The cost of rendering the block: one unit for each event and for 128 bytes of transactions.
+    fileprivate var work: Int {
+        block.body.transactions.reduce(0) { $0 + $1.encodedByteCount } / 128
+            + receipts.reduce(events.count) { $0 + $1.events.count }
+    }
+}
+
 extension Query {
+    func integer(_ name: String) throws(Problem) -> UInt64? {
+        guard let text = text(name) else { return nil }
+        guard let number = UInt64(decimal: text) else {
+            throw .badParameter(name, "`\(name)` must be a whole number.")
+        }
+        return number
+    }
+
     /// Where a reader of events stands.
     func cursor() throws(Problem) -> Cursor? {
         // A pager adds `cursor` and leaves `since` in the query.

@@ -23,6 +23,7 @@ extension Handlers {
         }
         addProgressRoutes(to: &table)
         addDebateRoutes(to: &table)
+        addFeedRoutes(to: &table)
         table.answer(Routes.deposits) { request, context in
             let state = await node.state()
             let id = try proposal(context, over: state).proposal.id
@@ -55,7 +56,8 @@ extension Handlers {
         let state = await node.state()
         let view = try proposal(context, over: state)
         let id = view.proposal.id
-        let option = try request.query.option() ?? Int(view.proposal.winner ?? 0)
+        let option = Int(
+            clamping: try request.query.integer("option") ?? UInt64(view.proposal.winner ?? 0))
         var run = view.dryRun(of: option)
         if isNow {
             let block = BlockContext(after: status, at: status.timestamp, over: state)
@@ -150,15 +152,5 @@ extension Handlers {
         return Page(
             items: found.map { BallotJSON($0.voter, $0.ballot, node.chain) },
             next: next?.text(prefix: node.chain.addressPrefix))
-    }
-}
-
-extension Query {
-    fileprivate func option() throws(Problem) -> Int? {
-        guard let text = text("option") else { return nil }
-        guard let index = UInt64(decimal: text) else {
-            throw .badParameter("option", "The option must be an index, counted from 0.")
-        }
-        return Int(clamping: index)
     }
 }

@@ -22,17 +22,17 @@ extension Handlers {
         }
         table.answer(Routes.assets) { request, _ in try await assets(request) }
         table.answer(Routes.asset) { _, context in
-            let text = context.parameter("asset")
+            AssetViewJSON(try context.asset(over: await node.state()), node.chain)
+        }
+        table.answer(Routes.holders) { request, context in
             let state = await node.state()
-            let view =
-                UInt64(decimal: text).map { Queries.assetView(AssetID($0), over: state) }
-                ?? Queries.asset(symbol: text, over: state)
-            guard let view else {
-                throw Problem(
-                    .assetNotFound, "There is no such asset.",
-                    hint: "Use an asset ID or symbol from /v1/assets.")
-            }
-            return AssetViewJSON(view, node.chain)
+            let (found, next) = Queries.holders(
+                of: try context.asset(over: state).id,
+                after: try address("cursor", in: request.query),
+                limit: try request.query.pageSize(), over: state)
+            return Page(
+                items: found.map { HolderJSON($0, node.chain) },
+                next: next?.text(prefix: node.chain.addressPrefix))
         }
         table.answer(Routes.upgrade) { _, _ in
             let state = await node.state()
@@ -77,5 +77,20 @@ extension Handlers {
             Queries.assets(after: $0, limit: $1, over: state)
         }
         return Page(items: found.map { AssetViewJSON($0, node.chain) }, next: next?.description)
+    }
+}
+
+extension APIContext {
+    fileprivate func asset(over state: some StateReader) throws(Problem) -> AssetView {
+        let text = parameter("asset")
+        let view =
+            UInt64(decimal: text).map { Queries.assetView(AssetID($0), over: state) }
+            ?? Queries.asset(symbol: text, over: state)
+        guard let view else {
+            throw Problem(
+                .assetNotFound, "There is no such asset.",
+                hint: "Use an asset ID or symbol from /v1/assets.")
+        }
+        return view
     }
 }

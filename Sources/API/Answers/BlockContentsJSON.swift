@@ -1,0 +1,19 @@
+import Chain
+
+/// Everything that an indexer needs from one block.
+public struct BlockContentsJSON: Codable, Sendable {
+    public let block: BlockHeadJSON
+    /// With their receipts. A failed transaction can have events too.
+    public let transactions: [TransactionJSON]
+    /// Those outside any transaction, such as rewards and proposal executions.
+    public let events: [EventJSON]
+
+    public init(_ final: FinalizedBlock, _ chain: ChainDescription, _ dates: DeadlineDates) {
+        block = BlockHeadJSON(BlockHead(final.block))
+        transactions = zip(final.block.body.transactions, final.receipts).enumerated().map {
+            TransactionJSON(
+                $1.0, $1.1, at: TransactionPlace(height: final.height, index: $0), chain, dates)
+        }
+        events = final.events.map { EventJSON($0, chain, dates) }
+    }
+}

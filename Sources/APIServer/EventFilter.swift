@@ -1,0 +1,47 @@
+import API
+import Chain
+import Cryptography
+
+/// The events that a request asks for. An event must match every filter that is given.
+struct EventFilter: Sendable {
+    private let types: Set<String>?
+    private let account: Address?
+    private let contract: Address?
+    private let chain: ChainDescription
+
+    init(_ query: Query, _ api: Handlers) throws(Problem) {
+        let names = query.text("type")?.split(separator: ",", omittingEmptySubsequences: false)
+        types = names.map { Set($0.map(String.init)) }
+        if let unknown = types?.subtracting(EventJSON.types).min() {
+            throw .badParameter(
+                "type", "`\(unknown.prefix(64))` is not an event type; /v1/openapi.json lists them."
+            )
+        }
+        account = try api.address("account", in: query)
+        contract = try api.address("contract", in: query)
+        chain = api.node.chain
+    }
+
+    var isEmpty: Bool { types == nil && account == nil && contract == nil }
+
+    /// Nil for an event that does not match.
+    func json(of event: Event, _ dates: DeadlineDates) -> EventJSON? {
+        if let account, !event.accounts.contains(account) { return nil }
+        if let contract, event.subjectContract != contract { return nil }
+        let json = EventJSON(event, chain, dates)
+        return types?.contains(json.type) == false ? nil : json
+    }
+}
+
+extension Event {
+    fileprivate var subjectContract: Address? {
+        guard case .contract(let event) = self else { return nil }
+        return switch event {
+        case .stored: nil
+        case .created(let contract, _, _), .called(let contract, _, _, _),
+            .emitted(let contract, _, _), .migrated(let contract, _),
+            .keeperChanged(let contract, _), .paused(let contract, _), .resumed(let contract):
+            contract
+        }
+    }
+}

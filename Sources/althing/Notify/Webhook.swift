@@ -1,0 +1,65 @@
+import AlthingClient
+import Foundation
+import FoundationNetworking
+import Terminal
+
+/// Delivers notices. A webhook's URL is a secret, so messages name only its host.
+struct Webhook {
+    private static let pauseSecondsMax = 600.0
+
+    let url: URL
+    private let format: WebhookFormat
+    private let attemptsMax: Int
+    private let http = NodeTransport(timeout: .seconds(30))
+
+    var host: String { url.host ?? "" }
+
+    init(_ address: String, format: WebhookFormat?, attemptsMax: Int) throws {
+        guard let url = URL(web: address.trimmingCharacters(in: .whitespacesAndNewlines)) else {
+            throw CommandError(
+                "webhook.address", "the webhook must be an http or https URL", exit: .usage)
+        }
+        self.url = url
+        self.format = format ?? WebhookFormat(host: url.host ?? "")
+        self.attemptsMax = attemptsMax
+    }
+
+    /// Returns once the receiver has accepted the notice.
+    func post(_ notice: ChainNotice) async throws {
+        // Without `wait`, Discord reports success even for a message that it drops.
+        let wait = [URLQueryItem(name: "wait", value: "true")]
+        var request = URLRequest(url: format == .discord ? url.appending(queryItems: wait) : url)
+        request.post(format.payload(notice), as: "application/json")
+        request.setValue("althing-notify", forHTTPHeaderField: "User-Agent")
+        var backoff = 1.0
+        for attempt in 1...attemptsMax {
+            let head = try? await http.fetch(request).head
+            if let head, (200..<300).contains(head.status) {
+                return try await Task.sleep(for: format.pause)
+            }
+            let cause =
+                head.map { "\(host) responded with status \($0.status)" } ?? "cannot reach \(host)"
+            let mayRecover =
+                head.map { [408, 429].contains($0.status) || $0.status >= 500 } ?? true
+            guard mayRecover, attempt < attemptsMax else {
+                throw CommandError(
+                    "webhook.failed", cause,
+                    hint: "check the URL and --format; the next run posts this notification again")
+            }
+            let requested = head?.headers["retry-after"].flatMap(Double.init) ?? 0
+            let seconds = min(Double.maximum(requested, backoff), Self.pauseSecondsMax).rounded(.up)
+            Console.note("warning: \(cause); retrying in \(Int(seconds))s")
+            try await Task.sleep(for: .seconds(seconds))
+            backoff = min(2 * backoff, 60)
+        }
+    }
+}
+
+extension URL {
+    init?(web text: String) {
+        guard let url = URL(string: text), ["http", "https"].contains(url.scheme),
+            url.host?.isEmpty == false
+        else { return nil }
+        self = url
+    }
+}
