@@ -10,9 +10,9 @@ export function useNode(url) {
 
 /** An answer that is no success (RFC 9457), or none at all: then the code is `node.unreachable`. */
 export class Problem extends Error {
-  constructor({ code, detail, title, hint, facts }, status = 0) {
+  constructor({ code, detail, title, hint, facts, details }, status = 0) {
     super(detail || title || 'The node is not responding. Check your connection.');
-    Object.assign(this, { code: code ?? 'node.unreachable', hint, facts, status });
+    Object.assign(this, { code: code ?? 'node.unreachable', hint, facts, details, status });
   }
 }
 

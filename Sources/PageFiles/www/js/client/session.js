@@ -33,8 +33,8 @@ export let lookalikes = new Set();
 /** Names of the accounts that everybody may use on a development chain. */
 export const common = new Map();
 
-const chainOf = (answer, treasury) => ({
-  ...answer, treasury, prefix: treasury.slice(0, treasury.lastIndexOf('1')),
+const chainOf = (answer) => ({
+  ...answer,
   symbol: answer.asset.symbol.toUpperCase(), decimals: answer.asset.decimals,
   entry: (name) => chain.parameters.find((parameter) => parameter.name === name),
   parameter: (name) => chain.entry(name)?.value,
@@ -49,6 +49,11 @@ const chainOf = (answer, treasury) => ({
   },
 });
 
+/** @param {object} description in the form of `/v1/chain` */
+export function useChain(description) {
+  chain = chainOf(description);
+}
+
 /** A vote or a protocol upgrade may have changed the parameters since this tab was opened. */
 export async function refreshParameters() {
   chain.parameters = (await get('chain')).parameters;
@@ -57,7 +62,7 @@ export async function refreshParameters() {
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
   if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
-  chain = chainOf(answer, address);
+  useChain({ ...answer, treasury: address, prefix: address.slice(0, address.lastIndexOf('1')) });
   await Promise.all([learnValidators(), openAccounts(), chain.kind === 'dev' && learnCommon(),
     hasCommunity(chain)
       && get('community').then((profile) => Object.assign(community, profile), () => {})]);

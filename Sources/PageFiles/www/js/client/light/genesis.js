@@ -1,7 +1,7 @@
 // The validators that a chain begins with, out of its genesis.
 
 import { addressOfKey } from '../address.js';
-import { toHex } from '../bytes.js';
+import { Reader, toHex } from '../bytes.js';
 import { decode, hashOf } from './blocks.js';
 
 const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
@@ -31,12 +31,24 @@ function readEntry(reader) {
   return { operatorKey, key, power };
 }
 
+const readHead = (reader) => ({
+  chainID: reader.text(), time: Number(reader.u64()), prefix: reader.text(),
+  asset: { symbol: reader.text(), decimals: reader.u8() },
+});
+
+/**
+ * The properties of a chain that never change.
+ * @param {Uint8Array} bytes its genesis
+ */
+export async function readIdentity(bytes) {
+  const reader = new Reader(bytes);
+  const { chainID, prefix, asset } = readHead(reader);
+  const kind = /** @type {const} */ (['main', 'test', 'dev', 'dev'])[reader.u8() - 1];
+  return { chainID, prefix, asset, kind, genesisHash: await hashOf('alt.genesis.v1', bytes) };
+}
+
 function read(reader) {
-  const chainID = reader.text();
-  const time = Number(reader.u64());
-  reader.text();
-  reader.text();
-  reader.u8();
+  const { chainID, time } = readHead(reader);
   const parameters = readParameters(reader);
   const accounts = reader.list(readAccount);
   readAmounts(reader);

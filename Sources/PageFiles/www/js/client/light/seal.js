@@ -53,7 +53,11 @@ async function open() {
 /** Begins anew with what somebody vouches for whom the reader trusts. */
 export async function trust(checkpoint) {
   const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
-  const state = await fromCheckpoint(checkpoint, proof, chain.chainID);
+  startFrom(await fromCheckpoint(checkpoint, proof, chain.chainID));
+}
+
+/** @param {object} state a root of trust, from `fromGenesis` or `fromCheckpoint` */
+export function startFrom(state) {
   blocks.clear();
   keep(state);
 }
@@ -73,8 +77,7 @@ export async function adoptCheckpoint(checkpoint) {
   await last;
   const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
   if (kept && !(kept.genesisHash === state.genesisHash && hasLapsed(kept, Date.now()))) return;
-  blocks.clear();
-  keep(state);
+  startFrom(state);
 }
 
 async function confirm(proof) {
@@ -99,12 +102,14 @@ async function confirm(proof) {
 const blocks = new Map();
 let last = Promise.resolve();
 
-function blockOf(proof) {
-  const name = proof.header + proof.finalization;
+/** Verifies that the block of a proof is final. */
+export function blockOf(proof) {
+  const name = `${proof.header} ${proof.finalization}`;
   if (!blocks.has(name)) {
     if (blocks.size > 8) blocks.clear();
     const block = last.then(() => confirm(proof));
-    last = block.catch(() => {});
+    // A network error must not make the block unverifiable.
+    last = block.catch(() => { blocks.delete(name); });
     blocks.set(name, block);
   }
   return blocks.get(name);

@@ -1,0 +1,138 @@
+// Local chains, and a proxy that alters their responses.
+
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+
+const { ALTHING, REPOSITORY, PORTS, HOME, PATH } = process.env;
+let nextPort = Number(PORTS);
+const newAddress = () => `127.0.0.1:${nextPort++}`;
+const cleanups = [];
+export const stopAll = () => Promise.all(cleanups.map((stop) => stop()));
+
+export async function until(condition, describe = () => `${condition}`) {
+  for (const deadline = Date.now() + 60_000; !(await condition()); await sleep(100)) {
+    assert.ok(Date.now() < deadline, `Timed out: ${describe()}`);
+  }
+}
+
+export function launch(command, words, env) {
+  const child = spawn(command, words, { env: { HOME, PATH, ...env } });
+  const closed = once(child, 'close');
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (data) => {
+      output += data;
+    });
+  }
+  const stop = (signal = 'SIGKILL') => {
+    child.kill(signal);
+    return closed;
+  };
+  cleanups.push(stop);
+  const waitFor = async (text) => {
+    await until(
+      () => output.includes(text) || child.exitCode !== null,
+      () => output,
+    );
+    assert.ok(output.includes(text), output);
+    return output;
+  };
+  return { stop, waitFor };
+}
+
+export async function startNode(home, ...options) {
+  const node = launch(ALTHING, ['node', 'start', '--home', home, ...options]);
+  await node.waitFor('API listening');
+  return node;
+}
+
+function newChain(home) {
+  const api = newAddress();
+  const url = `http://${api}`;
+  const env = { HOME, PATH, ALTHING_HOME: `${HOME}/${home}`, ALTHING_NODE: url };
+  const cli = async (line, ...more) => {
+    const words = [...line.split(/\s+/), ...more, '-q'];
+    return (await promisify(execFile)(ALTHING, words, { env })).stdout.trim();
+  };
+  const get = async (path) => (await fetch(`${url}/v1/${path}`)).json();
+  return { api, url, cli, get };
+}
+
+async function started(chain) {
+  await until(async () => (await chain.get('status')).height > 0);
+  return { ...chain, genesisHash: (await chain.get('status')).genesisHash };
+}
+
+/** One validator, on protocol version 2. */
+export async function devChain() {
+  const chain = newChain('dev');
+  await chain.cli(
+    `init --home dev --api-address ${chain.api} --peer-address ${newAddress()} --genesis`,
+    `${REPOSITORY}/Genesis/devnet.json`,
+  );
+  return started({ ...chain, node: await startNode('dev') });
+}
+
+/** Four validators, whose operators v1 to v4 hold 5,000 HBR each. */
+export async function mainChain(corsOrigin) {
+  const chain = newChain('operators');
+  const { cli } = chain;
+  const names = ['v1', 'v2', 'v3', 'v4'];
+  await cli(`genesis new --chain-id harbour --kind main --prefix hbr --symbol hbr
+    --treasury 9000000hbr --set consensus.epochLength=16 --set consensus.blockInterval=50ms`);
+  for (const name of names) {
+    const [peer, api] = [newAddress(), name === 'v1' ? chain.api : newAddress()];
+    await cli(`keys import ${name} --unencrypted --seed ${name[1].repeat(64)}`);
+    await cli(`init --home ${name} --peer-address ${peer} --api-address ${api}`);
+    await cli(`genesis entry --home ${name} --keys operators --operator ${name} --moniker ${name}
+      --self-bond 10000hbr --endpoint ${peer} --output ${name}.json`);
+    await cli(`genesis add-account ${name} 5000hbr`);
+    await cli(`genesis add-validator ${name}.json`);
+  }
+  const options = ['--genesis', 'genesis.json', '--genesis-hash', await cli('genesis hash')];
+  options.push('--set', `api.corsOrigins=${corsOrigin}`);
+  await Promise.all(names.map((name) => startNode(name, ...options)));
+  return started(chain);
+}
+
+export async function serve(handle) {
+  const url = new URL(`http://${newAddress()}`);
+  const server = createServer(handle).listen(url.port, url.hostname);
+  await once(server, 'listening');
+  cleanups.push(() => server.close().closeAllConnections());
+  return url.origin;
+}
+
+/**
+ * Serves a chain under a path prefix. `edits[path]` alters a JSON response in place, and `streams`
+ * holds the body or error status of each successive event stream.
+ */
+export async function mockNode(chain) {
+  const mock = { genesisHash: chain.genesisHash, edits: {}, streams: [], cursors: [], sent: [] };
+  const origin = await serve(async (request, response) => {
+    const url = new URL(chain.url + request.url.slice('/prefix'.length));
+    const path = url.pathname.slice('/v1/'.length);
+    if (path === 'stream') {
+      mock.cursors.push(url.searchParams.get('since'));
+      const stream = mock.streams.shift() ?? 400;
+      response.writeHead(Number(stream) || 200, { 'content-type': 'text/event-stream' });
+      return response.end(String(stream));
+    }
+    const { method } = request;
+    const body = method === 'POST' ? await buffer(request) : undefined;
+    if (path === 'txs') mock.sent.push(body.toString('hex'));
+    const headers = { 'content-type': 'application/octet-stream' };
+    const upstream = await fetch(url, { method, body, headers });
+    response.statusCode = upstream.status;
+    if (!mock.edits[path]) return response.end(await buffer(upstream.body));
+    const json = await upstream.json();
+    await mock.edits[path](json, response);
+    response.end(JSON.stringify(json));
+  });
+  return Object.assign(mock, { url: `${origin}/prefix` });
+}

@@ -1,0 +1,71 @@
+// The SDK's error type and argument checks.
+
+export class AlthingError extends Error {
+  name = 'AlthingError';
+
+  /**
+   * @param {string} code
+   * @param {string} message
+   * @param {object} [fields]
+   */
+  constructor(code, message, fields) {
+    super(message);
+    Object.assign(this, fields);
+    this.code = code;
+  }
+}
+
+/**
+ * Converts a node's problem, or any failure to process a response.
+ * @param {any} error
+ */
+export function fromNode(error) {
+  if (error instanceof AlthingError) return error;
+  const { code, message, hint, status, details, facts } = error;
+  return typeof code === 'string' && status !== undefined
+    ? new AlthingError(code, message, { hint, status, details, facts })
+    : new AlthingError('node.bad_response', 'The response is malformed.', { cause: error });
+}
+
+/** @type {(error: unknown) => never} */
+export function rethrow(error) {
+  throw fromNode(error);
+}
+
+/** @type {(condition: unknown, message: string, code?: string) => asserts condition} */
+export function ensure(condition, message, code = 'input.invalid') {
+  if (!condition) throw new AlthingError(code, message);
+}
+
+/**
+ * Reports any failure of `read` as invalid input.
+ * @type {<T>(name: string, read: () => T) => T}
+ */
+export function parsed(name, read) {
+  try {
+    return read();
+  } catch (error) {
+    const { message } = /** @type {Error} */ (error);
+    throw new AlthingError('input.invalid', `Invalid ${name}: ${message}`);
+  }
+}
+
+/**
+ * A misspelled option could silently disable a limit or a filter.
+ * @type {(options: object, names: string[]) => void}
+ */
+export function checkOptions(options, names) {
+  const hint = `Use an object with ${names.join(', ')}.`;
+  ensure(options && typeof options === 'object', `The options are missing or invalid. ${hint}`);
+  for (const name of Object.keys(options)) ensure(names.includes(name), `Unknown ${name}. ${hint}`);
+}
+
+/** @type {(name: string, value: unknown, bits?: number) => bigint} */
+export function unsigned(name, value, bits = 64) {
+  const isExact = ['bigint', 'string'].includes(typeof value) || Number.isSafeInteger(value);
+  ensure(
+    isExact && /^\d{1,20}$/.test(`${value}`) && BigInt(`${value}`) < 2n ** BigInt(bits),
+    `${name} must be an unsigned ${bits}-bit integer.`,
+  );
+  return BigInt(`${value}`);
+}
