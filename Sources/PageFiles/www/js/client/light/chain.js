@@ -5,7 +5,7 @@
 import { fromHex } from '../bytes.js';
 import { decode, hashOfHeader, hashOfSet, instanceOf, readFinalization, readHeader, readSet,
   refuseUnless, signersOf } from './blocks.js';
-import { readGenesis } from './genesis.js';
+import { readGenesis, readIdentity } from './genesis.js';
 
 /** Blocks may be so much ahead of a clock, in milliseconds. */
 const drift = 10_000;
@@ -17,11 +17,19 @@ const standardUnbonding = 21 * 86_400_000;
 export const unbondingOf = (parameters) => Number(parameters.get(unbondingNumber)
   ?? standardUnbonding);
 
+/**
+ * Whether a trusted chain is a devnet. Release 0.2 stored no kind, but only a devnet can have an
+ * unbonding period below one day.
+ * @param {{kind?: string, unbonding: number}} known
+ */
+export const isDevnet = ({ kind, unbonding }) => (kind ? kind === 'dev' : unbonding < 86_400_000);
+
 /** @param bytes what `/v1/genesis` answers. */
 export async function fromGenesis(bytes) {
   const { chainID, hash, time, parameters, validators } = await readGenesis(bytes);
+  const { kind } = await readIdentity(bytes);
   return {
-    chainID, genesisHash: hash, origin: null, height: 0, time, isForgeable: false,
+    chainID, kind, genesisHash: hash, origin: null, height: 0, time, isForgeable: false,
     unbonding: unbondingOf(parameters), epochs: [],
     next: { epoch: 0, base: hash, setHash: await hashOfSet(validators) },
   };

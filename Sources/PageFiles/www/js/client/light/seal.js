@@ -6,9 +6,9 @@ import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
-import { check, follow, fromCheckpoint, fromGenesis, hasLapsed, isAhead, persistable, unbondingOf }
-  from './chain.js';
-import { readParameters } from './genesis.js';
+import { check, follow, fromCheckpoint, fromGenesis, hasLapsed, isAhead, isDevnet, persistable,
+  unbondingOf } from './chain.js';
+import { readIdentity, readParameters } from './genesis.js';
 import { ProvenState } from './state.js';
 
 /** What is known of the chain. */
@@ -40,10 +40,22 @@ function keep(state, epoch) {
   localStorage.setItem('chain', JSON.stringify(persistable(state, epoch)));
 }
 
+/**
+ * Checkpoints and state stored by release 0.2 have no kind, so they get every check. If the node
+ * claims a devnet, this pins the kind of the trusted genesis.
+ * @param {{kind?: string, genesisHash: string}} state
+ */
+async function withKind(state) {
+  if (state.kind || chain.kind !== 'dev') return state;
+  const { kind, genesisHash } = await readIdentity(await getBytes('genesis'));
+  refuseUnless(genesisHash === state.genesisHash, 'The genesis does not match its hash.');
+  return { ...state, kind };
+}
+
 async function open() {
   const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
   if (kept?.genesisHash === chain.genesisHash) return kept;
-  refuseUnless(!kept || chain.kind === 'dev',
+  refuseUnless(!kept || (isDevnet(kept) && chain.kind === 'dev'),
     'This node’s chain differs from the one that this browser trusts.');
   const state = await fromGenesis(await getBytes('genesis'));
   refuseUnless(state.genesisHash === chain.genesisHash, 'The genesis does not match its hash.');
@@ -53,7 +65,7 @@ async function open() {
 /** Begins anew with what somebody vouches for whom the reader trusts. */
 export async function trust(checkpoint) {
   const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
-  startFrom(await fromCheckpoint(checkpoint, proof, chain.chainID));
+  startFrom(await withKind(await fromCheckpoint(checkpoint, proof, chain.chainID)));
 }
 
 /** @param {object} state a root of trust, from `fromGenesis` or `fromCheckpoint` */
@@ -81,13 +93,13 @@ export async function adoptCheckpoint(checkpoint) {
 }
 
 async function confirm(proof) {
-  let state = known ?? await open();
+  let state = await withKind(known ?? await open());
   for (let hasMore = true; hasMore && isAhead(state, proof);) {
     const epochs = await getBytes(`epochs/${state.next.epoch}/proof`, { limit: 100 });
     ({ known: state, hasMore } = await follow(state, epochs));
   }
   // The time of a development chain moves as one likes.
-  const block = await check(state, proof, chain.kind === 'dev' ? Infinity : Date.now());
+  const block = await check(state, proof, state.kind === 'dev' ? Infinity : Date.now());
   refuseUnless(block.header.time > state.time - 60_000,
     `The node returned stale data from ${date(block.header.time)}.`);
   const records = new ProvenState(block.header.stateRoot, proof.records);
