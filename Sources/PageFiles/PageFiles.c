@@ -167,6 +167,12 @@ static const struct PageFile files[] = {
     {"js/client/staking.js", (const unsigned char[]){
 #embed "www/js/client/staking.js" suffix(, 0)
     }},
+    {"js/client/statement-csv.js", (const unsigned char[]){
+#embed "www/js/client/statement-csv.js" suffix(, 0)
+    }},
+    {"js/client/statements.js", (const unsigned char[]){
+#embed "www/js/client/statements.js" suffix(, 0)
+    }},
     {"js/client/streams.js", (const unsigned char[]){
 #embed "www/js/client/streams.js" suffix(, 0)
     }},
@@ -179,11 +185,17 @@ static const struct PageFile files[] = {
     {"js/client/transaction.js", (const unsigned char[]){
 #embed "www/js/client/transaction.js" suffix(, 0)
     }},
+    {"js/client/treasury.js", (const unsigned char[]){
+#embed "www/js/client/treasury.js" suffix(, 0)
+    }},
     {"js/client/wire.js", (const unsigned char[]){
 #embed "www/js/client/wire.js" suffix(, 0)
     }},
     {"js/client/wordlist.js", (const unsigned char[]){
 #embed "www/js/client/wordlist.js" suffix(, 0)
+    }},
+    {"js/components/cash-flow.js", (const unsigned char[]){
+#embed "www/js/components/cash-flow.js" suffix(, 0)
     }},
     {"js/components/comment-form.js", (const unsigned char[]){
 #embed "www/js/components/comment-form.js" suffix(, 0)
@@ -268,6 +280,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/spend-import.js", (const unsigned char[]){
 #embed "www/js/components/spend-import.js" suffix(, 0)
+    }},
+    {"js/components/statements.js", (const unsigned char[]){
+#embed "www/js/components/statements.js" suffix(, 0)
     }},
     {"js/components/stream-actions.js", (const unsigned char[]){
 #embed "www/js/components/stream-actions.js" suffix(, 0)
@@ -370,6 +385,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/sign.js", (const unsigned char[]){
 #embed "www/js/screens/sign.js" suffix(, 0)
+    }},
+    {"js/screens/statement.js", (const unsigned char[]){
+#embed "www/js/screens/statement.js" suffix(, 0)
     }},
     {"js/screens/streams.js", (const unsigned char[]){
 #embed "www/js/screens/streams.js" suffix(, 0)

@@ -1,15 +1,16 @@
-// A real node's responses, recorded by debate.py, and the light client's checks on them.
+// A real node's responses, recorded by debate.py and records.py, and the light client's checks.
 
 import { readFileSync } from 'node:fs';
 import { module } from './app.mjs';
 
 const check = await module('client/light/answers');
 const { ProvenState } = await module('client/light/state');
-const text = readFileSync(new URL('debate-vectors.json', import.meta.url), 'utf8');
+const read = (name) => JSON.parse(readFileSync(new URL(`${name}-vectors.json`, import.meta.url)));
+const vectors = { ...read('debate'), ...read('archive') };
 
 /** A fresh copy of a response, with `changes` applied by dotted path. */
 export function recorded(name, changes = {}) {
-  const response = JSON.parse(text)[name];
+  const response = structuredClone(vectors[name]);
   for (const [path, value] of Object.entries(changes)) {
     const keys = path.split('.');
     keys.slice(0, -1).reduce((part, key) => part[key], response)[keys.at(-1)] = value;
@@ -18,9 +19,9 @@ export function recorded(name, changes = {}) {
 }
 
 /** Compares a response with its records. light.test.mjs covers their Merkle proofs. */
-export function verify(response) {
+export function verify(response, compare = response.items ? check.votes(2) : check.proposal) {
   const records = Object.entries(response.records).map(([key, value]) => ({ key, value }));
   const state = new ProvenState('', records);
   for (const record of state.records.values()) record.isRight = true;
-  return (response.items ? check.votes(2) : check.proposal)(response, state);
+  return compare(response, state);
 }

@@ -63,15 +63,16 @@ def wait_for_block(node, height):
 
 
 class Devnet:
-    """A devnet with mainnet rules, which require at least four validators."""
+    """A devnet. Mainnet rules require at least four validators."""
 
-    def __init__(self, folder, settings):
+    def __init__(self, folder, settings, rules="mainnet"):
+        self.rules = ["--rules", rules, "--validators", 4 if rules == "mainnet" else 1]
         self.settings = [word for setting in settings for word in ("--set", setting)]
         self.home = folder / ".althing/devnet"
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder)}
 
     def __enter__(self):
-        answer = self.run("devnet", "up", "--ports", PORTS, "--rules", "mainnet",
+        answer = self.run("devnet", "up", "--ports", PORTS, *self.rules,
                           "--home", self.home, *self.settings, "-o", "json")
         self.node = json.loads(answer.splitlines()[-1])["node"]
         self.environment |= {"ALTHING_NODE": self.node, "ALTHING_HOME": str(self.home)}
@@ -551,16 +552,16 @@ def come_by_name(browser, net, folder):
 
 
 @contextlib.contextmanager
-def visit(folder, *settings):
+def visit(folder, *settings, rules="mainnet"):
     """A new browser in front of a new network; what it shows at a failure is kept."""
-    with (Devnet(folder, settings) as net, Proxy(net.node, PORTS + 180) as page,
+    with (Devnet(folder, settings, rules) as net, Proxy(net.node, PORTS + 180) as page,
           Browser() as browser):
         net.page = page.address
         browser.allowed.add(page.host)
         try:
             # Pages ask for the newest block, and one of them shows the second.
             wait_for_block(net.node, 2)
-            assert ask(net.node, "chain")["rules"] == "mainnet"
+            assert ask(net.node, "chain").get("rules", "dev") == rules
             yield browser, net
         except BaseException:
             browser.driver.save_screenshot(os.environ.get("SCREENSHOT", "/tmp/althing-page.png"))

@@ -17,7 +17,7 @@ import { seal, warning } from './components/verification.js';
 const pages = {
   '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
-  keys: [null, 'keys'], bulk: [null, 'bulk'],
+  keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',

@@ -132,3 +132,11 @@ export function mayGetSecondCall(chain, { track, actions }) {
     return !NEEDS_FULL_QUORUM.includes(type);
   });
 }
+
+/**
+ * Whether the node has a part of a proposal. Older nodes keep no archive.
+ * @param {{isReceipt?: boolean, archive?: {missing: string[]}}} proposal
+ * @param {'text' | 'timeline' | 'effects' | 'ballots'} part
+ */
+export const hasPart = ({ isReceipt, archive }, part) =>
+  !isReceipt || Boolean(archive && !archive.missing.includes(part));

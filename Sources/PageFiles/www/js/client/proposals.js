@@ -3,7 +3,7 @@
 import * as check from './light/answers.js';
 import { refuseUnless } from './light/blocks.js';
 import { proven } from './light/seal.js';
-import { get } from './node.js';
+import { get, list } from './node.js';
 import { me, nameOf } from './session.js';
 
 /** @typedef {Record<string, any>} Proposal */
@@ -29,6 +29,15 @@ export const provenProposal = (id) =>
       refuseUnless(answer.body != null, 'The response omits the description.');
       return check.proposal(answer, state);
     },
+  );
+
+/**
+ * A pruned proposal's ballots come from the node's archive, which has no proofs.
+ * @type {(proposal: Proposal, limit: number) => Promise<Record<string, any>[]>}
+ */
+export const listBallots = ({ id, isReceipt }, limit) =>
+  list(`gov/proposals/${id}/votes`, {}, limit, (path, query) =>
+    isReceipt ? get(path, query) : proven(path, query, check.votes(id)),
   );
 
 /** @param {string} text */

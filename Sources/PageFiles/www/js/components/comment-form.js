@@ -33,7 +33,7 @@ export function startReply(page, replyTo) {
 /** @param {Fields} page */
 export function commentForm(page) {
   const { id, contentHash, isReceipt } = page.data.proposal;
-  if (isReceipt) return soft('Comments are closed, because this proposal has been pruned.');
+  if (isReceipt) return soft('Comments are closed, because this proposal is archived.');
   if (!me) return paragraph([link('wallet', 'Set up a wallet'), ' to comment.']);
   const { text, replyTo, startedOn } = unsent(page);
   const size = utf8(text.trim()).length;

@@ -4,6 +4,7 @@
 import { content, documents, optionList } from '../client/actions.js';
 import { Reader } from '../client/bytes.js';
 import { encoded, struct } from '../client/codec.js';
+import { hasPart } from '../client/governance.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
 import { caution, folded, mono, small } from './parts.js';
@@ -44,7 +45,7 @@ export function allFields(type, value) {
 
 /** @param {Record<string, any>} proposal */
 export function proposalDetails(proposal) {
-  if (proposal.isReceipt) return '';
+  if (!hasPart(proposal, 'text')) return '';
   try {
     const fields = {
       ...content,

@@ -1,8 +1,6 @@
 // The options of a ranked proposal, wherever it is read, signed or voted on.
 
-import { exactDuration } from '../client/format.js';
 import { isRanked, optionsOf, rankGroups, winnerOf } from '../client/ranking.js';
-import { chain } from '../client/session.js';
 import {
   bold,
   caution,
@@ -14,33 +12,11 @@ import {
   userText,
   who,
 } from './parts.js';
-import { effects, particulars, series } from './say.js';
+import { effects, particulars, series, withOwnTexts } from './say.js';
 
 /** @typedef {Record<string, any>} Fields */
 
 /** @typedef {import('../client/ranking.js').Option} Option */
-
-/** @type {(value: any, name: string) => string} */
-function settingText(value, name) {
-  if (typeof value === 'object') return `${value.numerator}/${value.denominator}`;
-  const unit = chain.entry(name)?.unit;
-  if (unit === 'baseUnits') return chain.exact(value);
-  return (unit === 'ms' && exactDuration(value)) || String(value);
-}
-
-/**
- * Replaces the node's display texts, which no hash covers.
- * @param {Fields} action
- */
-function withOwnTexts(action) {
-  const { type, name, value, expected } = action;
-  if (type !== 'setParameter') return action;
-  return {
-    ...action,
-    text: settingText(value, name),
-    expectedText: expected != null && settingText(expected, name),
-  };
-}
 
 /** @param {Fields[]} actions */
 export const actionSentences = (actions) =>

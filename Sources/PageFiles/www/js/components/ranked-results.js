@@ -13,6 +13,12 @@ import { sure } from './verification.js';
 
 /** @typedef {ReturnType<typeof rankedResult>} Result */
 
+/**
+ * A receipt proves the winner, but not the pairwise tally.
+ * @param {Fields} proposal
+ */
+const source = (proposal) => (proposal.isReceipt ? null : proposal);
+
 /** @type {(proposal: Fields, result: Result, index: number) => unknown} */
 function supportRow(proposal, { matrix, qualified, leader }, index) {
   const none = matrix.length - 1;
@@ -22,9 +28,10 @@ function supportRow(proposal, { matrix, qualified, leader }, index) {
   const status = qualified.includes(index)
     ? [icon('check'), ' ', index === leader ? bold(first) : 'Qualified']
     : [icon('ring'), ` Not qualified (${failing?.name.toLowerCase()})`];
+  const support = `Accepted by ${chain.staked(yes)}, rejected by ${chain.staked(no)}`;
   return html`<p class="threshold"><b>${index + 1}. ${userText(proposal.options[index].label)}</b>
-    <span>${sure(proposal, status)}</span></p>${voteBar(votes, lines)}
-    ${small(sure(proposal, `Accepted by ${chain.staked(yes)}, rejected by ${chain.staked(no)}`))}`;
+    <span>${sure(source(proposal), status)}</span></p>${voteBar(votes, lines)}
+    ${small(sure(source(proposal), support))}`;
 }
 
 /** @type {(proposal: Fields, result: Result) => unknown} */
@@ -37,7 +44,7 @@ function headToHead(proposal, { matrix }) {
     const share = percent(power, matrix[0][none] + matrix[none][0]);
     const text =
       power > matrix[column][row] ? html`<b>${share}<span class="hear">, wins</span></b>` : share;
-    return html`<td title="${chain.exact(power)}">${sure(proposal, text)}</td>`;
+    return html`<td title="${chain.exact(power)}">${sure(source(proposal), text)}</td>`;
   };
   const all = [...matrix.keys()];
   const heads = all.map((index) => html`<th scope="col">${index < none ? index + 1 : 'None'}</th>`);

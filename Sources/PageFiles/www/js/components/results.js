@@ -1,10 +1,11 @@
 // A vote's results: the Yes/No bar, the quorum and the other thresholds.
 
 import { capital, part, percent } from '../client/format.js';
+import { hasPart } from '../client/governance.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
 import { bar, folded, icon, paragraphs } from './parts.js';
-import { sure } from './verification.js';
+import { archived, sure } from './verification.js';
 
 /** @typedef {Record<string, bigint>} Votes */
 /** @typedef {Record<string, any>} Threshold one of the `lines` of `verdict` */
@@ -25,10 +26,12 @@ export const voteBar = (votes, [, approval]) =>
     approval?.needed,
   );
 
-/** @param {Threshold} threshold */
-const thresholdRow = ({ name, share, of, threshold, isMet, state }) =>
-  html`<p class="threshold"><span><b>${name}:</b> ${share} of ${of}, ${threshold}</span>
-    <span>${icon(isMet ? 'check' : 'ring')} ${isMet ? 'Met' : state}</span></p>`;
+/** @type {(proposal: Record<string, any>, threshold: Threshold) => unknown} */
+const thresholdRow = (proposal, { name, share, of, threshold, isMet, state }) =>
+  html`<p class="threshold"><span><b>${name}:</b> ${share} of ${of},
+      ${archived(proposal, threshold)}</span>
+    <span>${icon(isMet ? 'check' : 'ring')}
+      ${archived(proposal, isMet ? 'Met' : state)}</span></p>`;
 
 /**
  * @param {Record<string, any>} proposal
@@ -37,8 +40,8 @@ const thresholdRow = ({ name, share, of, threshold, isMet, state }) =>
  */
 export function results(proposal, { votes, lines }, explanation) {
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
-  const thresholds = proposal.isReceipt ? [] : lines;
-  const [quorum, ...others] = thresholds.map(thresholdRow);
+  const thresholds = hasPart(proposal, 'timeline') ? lines : [];
+  const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
   const shares = [...SIDES, 'abstain'].map(
     (option) => html`<div class="${option}"><dt>${capital(option)}
       ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>

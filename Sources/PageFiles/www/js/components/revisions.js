@@ -2,6 +2,7 @@
 
 import { diff, textDiff } from '../client/diff.js';
 import { date, grouped } from '../client/format.js';
+import { hasPart } from '../client/governance.js';
 import { isRanked, optionsOf } from '../client/ranking.js';
 import { proposalDetails } from './details.js';
 import { html } from './dom.js';
@@ -141,8 +142,8 @@ function comparison({ data, state, set }) {
 /** @param {Fields} page */
 export function revisionHistory(page) {
   const { proposal, revisions } = page.data;
-  // A sole revision repeats the proposal, unless that has been pruned.
-  if (revisions.count < (proposal.isReceipt ? 1 : 2)) return null;
+  // A sole revision repeats the proposal, unless the node lacks its text.
+  if (revisions.count < (hasPart(proposal, 'text') ? 2 : 1)) return null;
   return section(
     'revisions',
     'Revisions',

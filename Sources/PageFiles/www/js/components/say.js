@@ -4,6 +4,7 @@
 import { argumentsIn, contractText } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
+import { hasPart } from '../client/governance.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
 import { isRanked, winnerOf } from '../client/ranking.js';
 import { chain, short } from '../client/session.js';
@@ -97,7 +98,7 @@ const writers = {
     amountOf(amount, asset), ' for ', userText(label),
     Number(after) > 0 && `, not before ${afterExecution(after)}`]),
   option: (index) => index + 1,
-  taken: native, depositMax: native,
+  taken: native, depositMax: native, treasury: native,
   proposal: (id) => numbered('proposal', id),
   stream: (id) => numbered('stream', id),
   kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'cancel'),
@@ -271,6 +272,28 @@ const decisions = {
   resumeContract: 'The contract {contract} is resumed.',
 };
 
+/** @type {(value: any, name: string) => string} */
+function settingText(value, name) {
+  if (typeof value === 'object') return `${value.numerator}/${value.denominator}`;
+  const unit = chain.entry(name)?.unit;
+  if (unit === 'baseUnits') return chain.exact(value);
+  return (unit === 'ms' && exactDuration(value)) || String(value);
+}
+
+/**
+ * Replaces the node's display texts, which no hash covers.
+ * @param {Record<string, any>} action
+ */
+export function withOwnTexts(action) {
+  const { type, name, value, expected } = action;
+  if (type !== 'setParameter') return action;
+  return {
+    ...action,
+    text: settingText(value, name),
+    expectedText: expected != null && settingText(expected, name),
+  };
+}
+
 function choiceText(proposal) {
   const labels = proposal.options.map(({ label }) => userText(label));
   const winner = labels[winnerOf(proposal)];
@@ -280,9 +303,9 @@ function choiceText(proposal) {
 
 /** @param {Record<string, any>} proposal */
 export function effects(proposal) {
-  const { actions, isReceipt } = proposal;
+  const actions = proposal.isReceipt ? proposal.actions.map(withOwnTexts) : proposal.actions;
   if (isRanked(proposal)) return [choiceText(proposal)];
-  if (isReceipt) return ['The chain no longer stores this proposal’s text or actions.'];
+  if (!hasPart(proposal, 'text')) return ['This node lacks this proposal’s text and actions.'];
   if (!actions.length) return ['This is a poll. It has no on-chain effect.'];
   // A long payment list is split over several actions, but voters decide on its total.
   if (actions.every(({ type }) => type === 'spend')) {
@@ -305,6 +328,9 @@ const sentences = {
   rewardsClaimed: '{account} claimed {amount} of rewards from {validator}',
   unbonded: '{account} received {amount} of unbonded stake from {validator}',
   slashed: '{amount} of the stake with {validator} was slashed',
+  slashReleased: 'The treasury received {treasury} of the slashed stake of {validator}',
+  inflated: 'The treasury received {treasury} from the inflation and fees of epoch {epoch}',
+  rewardsPaid: 'The rewards of epoch {epoch} paid stakers {amount} and the treasury {treasury}',
   proposalSubmitted: '{proposer} submitted {proposal}',
   deposited: '{account} deposited {amount} for {proposal}',
   depositClaimed: '{account} claimed a deposit refund of {amount} for {proposal}',

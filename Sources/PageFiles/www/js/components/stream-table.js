@@ -8,6 +8,9 @@ import { sure } from './verification.js';
 
 /** @typedef {import('../client/streams.js').Stream} Stream */
 
+/** @param {Stream} stream */
+export const unpaid = ({ total, claimed }) => BigInt(total) - BigInt(claimed);
+
 /** @param {Stream[]} streams */
 export const streamTable = (streams) =>
   table(
@@ -16,6 +19,7 @@ export const streamTable = (streams) =>
       ['For', ({ recipient }) => who(recipient)],
       ['Total amount', (each) => sure(each, amountOf(each.total, each.asset)), 'n'],
       ['Paid', ({ claimed, total }) => percent(claimed, total), 'n'],
+      ['Unpaid', (each) => sure(each, amountOf(unpaid(each), each.asset)), 'n'],
     ],
     streams,
   );

@@ -1,10 +1,11 @@
 // Shows what the light client has verified, and marks every value that it has not.
 
 import { hasCrypto } from '../client/bytes.js';
+import { hasPart } from '../client/governance.js';
 import { found, isProven, isVerified, known, lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
-import { caution, icon, small } from './parts.js';
+import { bold, caution, icon, note, paragraphs, small } from './parts.js';
 
 /**
  * @param {object | null} answer the response that the value comes from; null if unprovable
@@ -16,6 +17,12 @@ export function sure(answer, number) {
   return html`<span class="unsure" title="Unverified">${number}<span
     class="hear"> (unverified)</span></span>`;
 }
+
+/**
+ * Marks a value that can no longer be proven once its proposal is pruned.
+ * @type {(proposal: {isReceipt?: boolean}, value: unknown) => unknown}
+ */
+export const archived = ({ isReceipt }, value) => (isReceipt ? sure(null, value) : value);
 
 /** The footer's summary for the current screen. */
 export function seal() {
@@ -70,4 +77,33 @@ export function archiveStatus(proposal, { items, count, hasMore, failure }, noun
     '.',
     !isComplete && !hasMore && ' Another node may have the rest.',
   ]);
+}
+
+/** @type {Record<string, string>} */
+const PART_NAMES = { text: 'text and actions', documents: 'attachments' };
+
+/** @param {string[]} parts */
+const partNames = (parts) => parts.map((each) => PART_NAMES[each] ?? each).join(', ');
+
+/**
+ * Says which parts of a pruned proposal are verified, unverifiable and missing.
+ * @param {Record<string, any>} proposal
+ */
+export function archiveNotice(proposal) {
+  if (!proposal.isReceipt) return null;
+  const unhashed = /** @type {const} */ (['timeline', 'effects', 'ballots']);
+  const { missing = ['text', ...unhashed], unverified = [] } = proposal.archive ?? {};
+  const subject = hasPart(proposal, 'text') ? 'Its text, actions and result are' : 'Its result is';
+  const unprovable = unhashed.filter((each) => hasPart(proposal, each));
+  const advice = proposal.totalPower
+    ? 'Another node may have them.'
+    : 'Nodes archive only proposals that came to a vote.';
+  const lines = paragraphs([
+    [bold('Archived proposal.'), ` ${subject} ${isProven(proposal) ? '' : 'not '}verified.`],
+    unprovable.length > 0 &&
+      `Unverified, because the chain keeps no hash: ${partNames(unprovable)}.`,
+    unverified.length > 0 && `This node copied from a peer, unchecked: ${partNames(unverified)}.`,
+    missing.length > 0 && `Missing or incomplete on this node: ${partNames(missing)}. ${advice}`,
+  ]);
+  return missing.length ? note('care', 'alert', lines) : note('', 'clock', lines);
 }

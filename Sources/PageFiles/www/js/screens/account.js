@@ -23,6 +23,7 @@ import { titled } from '../components/proposals.js';
 import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
   from '../components/rights.js';
 import { amountOf, happened, series, topics } from '../components/say.js';
+import { loadRewards, rewardHistory } from '../components/statements.js';
 import { streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
@@ -36,7 +37,7 @@ function claimList(claims) {
       <p>${amount ? amountOf(amount, asset) : 'Deposit refund'}</p>${act('Claim', path, text)}`));
 }
 
-export function load({ id, query, recall }) {
+export function load({ id, query, recall, data }) {
   const path = `accounts/${id}`;
   const kind = query.get('kind') ?? 'all';
   const account = rightsOf(id);
@@ -55,6 +56,8 @@ export function load({ id, query, recall }) {
       provenList('streams', { recipient: id }, 100, checkStream), 'gov'),
     votes: get(`${path}/votes`, { limit: 10 }),
     history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,
+    rewards: kind === 'rewards' && id !== chain.treasury
+      && (data?.rewards || loadRewards(id, query.get('until'))),
   });
 }
 
@@ -76,7 +79,8 @@ function possessions({ account, stake }, mine) {
     ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
     ['Staking rewards', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
-      ? link('do/collect', 'Claim rewards') : 'Excludes reinvested rewards'],
+      ? link('do/collect', 'Claim rewards')
+      : ['Excludes ', link(`accounts/${account.address}?kind=rewards`, 'compounded rewards')]],
   ])}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
     quiet(`assets/${each.asset}`, sure(account, inUnits(each.amount, each))))),
   small(others.length > 98 && 'This list may be incomplete.'))}`;
@@ -177,14 +181,17 @@ function keys({ account, staking, set }, mine) {
   ])))]);
 }
 
-function past({ history, kind }, address) {
+function past({ history, kind, rewards }, address) {
   const { items, completeFrom } = history;
   const path = `accounts/${address}`;
-  return section('history', 'History', [items.length ? entries(items) : soft('No activity yet.'),
-  more(path, history, 'Older', { kind })],
+  return section('history', 'History', [
+    rewards && [rewardHistory(address, rewards), html`<h3>Claims</h3>`],
+    items.length ? entries(items) : soft(rewards ? 'No claims yet.' : 'No activity yet.'),
+    more(path, history, 'Older', { kind })],
   html`<p class="filters">${Object.entries(kinds).map(([id, name]) =>
     html`<a aria-current="${id === kind && 'true'}" href="#/${path}?kind=${id}">${name}</a>`)}</p>
-    ${small(`History starts at block ${completeFrom} and is not verified.`)}`);
+    ${small([`History starts at block ${completeFrom} and is not verified. `,
+    link(`statements/${address}`, 'Statement and CSV export')])}`);
 }
 
 export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
@@ -207,6 +214,8 @@ export function view(page, warning) {
   const { account, staking, set } = data;
   const { authority: { module }, guardians, sessions = [] } = account;
   const mine = address === me?.address;
+  // A filter link opens the screen at its top, so the history that was asked for comes first.
+  const isFiltered = page.query.has('kind');
   const hasKey = [...set.keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
   return html`${[account, ...data.watched].map((each) => alerts(each, staking))}
     ${heading(bdi(nameOf(address) ?? 'Unnamed account'), '',
@@ -220,12 +229,13 @@ export function view(page, warning) {
         controls this account. ${link('keys/change', 'Add a second key')} or
         ${link('keys/guardians', 'set guardians')}.</p>`}
       ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
-    ${warning}${possessions(data, mine)}${claimList(data.claims)}
+    ${warning}${possessions(data, mine)}${isFiltered && past(data, address)}
+    ${claimList(data.claims)}
     ${data.streams.length > 0 && section('streams', 'Streams', streamTable(data.streams))}
     ${data.profile && membership(address, data.profile, mine)}
     ${aftermath(data, address)}${stakes(data, mine)}
     ${representatives(data, mine)}${!module && keys(data, mine)}
-    ${ballots('Votes', data.votes)}${past(data, address)}
+    ${ballots('Votes', data.votes)}${!isFiltered && past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}
     ${!isMine(address) && naming(address, page)}`;
 }

@@ -5,12 +5,10 @@ import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { REVISIONS_MAX, isRevisable } from '../client/debate.js';
 import { capital, date, duration, left, ratioPercent } from '../client/format.js';
-import { eligibleVotes, expectsSecondCall, isReopenable, outflowWaitEnd }
+import { eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd }
   from '../client/governance.js';
-import * as check from '../client/light/answers.js';
-import { proven } from '../client/light/seal.js';
-import { gather, get, list } from '../client/node.js';
-import { provenProposal } from '../client/proposals.js';
+import { gather, get } from '../client/node.js';
+import { listBallots, provenProposal } from '../client/proposals.js';
 import { isRanked, slatesIn } from '../client/ranking.js';
 import { chain, me, whoText } from '../client/session.js';
 import { signersOf } from '../client/signers.js';
@@ -22,8 +20,9 @@ import { documentList, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards, slateWarning } from '../components/options.js';
-import { answered, asked, bdi, caution, goTo, heading, icon, instant, link, listed, numbered,
-  paragraph, section, small, soft, terminal, times, userText, who } from '../components/parts.js';
+import { answered, asked, bdi, button, caution, goTo, heading, icon, instant, link, listed,
+  numbered, paragraph, section, small, soft, terminal, times, userText, who }
+  from '../components/parts.js';
 import { changes, depositLoss, earlyVoteText, leaderText, outflowWarning, petitionSizes, phases,
   reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
 import { rankedResults } from '../components/ranked-results.js';
@@ -33,20 +32,23 @@ import { results } from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
 import { effects, particulars, refund } from '../components/say.js';
-import { sure } from '../components/verification.js';
+import { archiveNotice, sure } from '../components/verification.js';
+
+const BALLOTS_PER_PAGE = 200;
 
 export function load({ id, recall, state }) {
   state.thread ??= new Thread();
+  state.ballotsMax ??= BALLOTS_PER_PAGE;
   const path = `gov/proposals/${id}`;
-  return recall('proposal', async () => {
+  return recall(`proposal${state.ballotsMax}`, async () => {
+    const [proposal, { ballotsMax }] = [provenProposal(id), state];
     const data = await gather({
-      proposal: provenProposal(id), weight: me && get(`${path}/votes/${me.address}`),
+      proposal, ballotsMax, weight: me && get(`${path}/votes/${me.address}`),
       staking: me && get('staking'),
-      votes: list(`${path}/votes`, {}, 200, (question, query) =>
-        proven(question, query, check.votes(id))),
+      votes: proposal.then((each) => listBallots(each, ballotsMax)),
     });
     Object.assign(data, await state.thread.load(data.proposal));
-    data.slates = await Promise.all(
+    data.slates = data.proposal.isReceipt ? [] : await Promise.all(
       data.proposal.slates?.map(({ account }) => rightsOf(account)) ?? []);
     data.canReopen = isReopenable(data.proposal);
     data.warning = await contractWarning(data.proposal.actions);
@@ -69,17 +71,23 @@ const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
       ${proposal.comments
     && html`<a href="#discussion">Comments: ${proposal.comments.count}</a>`}`);
 
-function tried({ dryRun, status, actions, conditions }) {
+function tried({ dryRun, status, actions, conditions, isReceipt }) {
   if (!dryRun || (!actions.length && !conditions.length)) return '';
   const place = numbered('block', dryRun.height);
   if (status === 'executed') return html`${icon('check', 'good')} Executed in ${place}.`;
   const reason = dryRun.error ?? dryRun.falseGuard;
   return reason ? html`${icon('alert', 'care')} The dry run failed in ${place}:
     ${reason.message}`
-    : html`${icon('seal', 'good')} The dry run succeeded in ${place}, ${instant(dryRun.timeMs)}.`;
+    : html`${!isReceipt && icon('seal', 'good')} The dry run succeeded in ${place},
+      ${instant(dryRun.timeMs)}.`;
 }
 
-const dryRunReport = (proposal) => [changes(proposal.dryRun), small(tried(proposal)),
+const unproven = ({ isReceipt }, what) =>
+  isReceipt && small(sure(null, `${what} from this node’s archive`));
+
+const dryRunReport = (proposal) => [
+  proposal.dryRun?.changes.length > 0 && unproven(proposal, 'Changes'),
+  changes(proposal.dryRun), small(tried(proposal)),
   proposal.dryRun?.unknownRecipients.length > 0 && caution('care', 'Check these unused addresses.',
     proposal.dryRun.unknownRecipients.map((address) => [who(address), ' ']))];
 
@@ -96,20 +104,21 @@ const optionDetails = ({ proposal, slates = [] }) => ({ index, actions }) => {
   if (hasRun && index !== proposal.winner) return null;
   const dryRun = hasRun ? proposal.dryRun : proposal.optionDryRuns?.[index];
   const own = slatesIn(actions);
+  const reported = proposal.slates?.filter(({ account }) => own.includes(account));
   return [dryRunReport({ ...proposal, actions, dryRun }),
-    slateWarning({ slates: proposal.slates?.filter(({ account }) => own.includes(account)) }),
+    !proposal.isReceipt && slateWarning({ slates: reported }),
     slates.filter(({ address }) => own.includes(address)).map(slate)];
 };
 
 export function effect(data) {
   const { proposal, warning } = data;
-  const { status, isReceipt, winner } = proposal;
+  const { status, winner } = proposal;
   const cards = optionCards(proposal, optionDetails(data));
   const isLive = ['draft', 'deposit', 'voting', 'queued'].includes(status);
   const head = status === 'executed' ? 'Effects' : isLive ? 'If this passes' : 'If it had passed';
   return section('effect', cards ? 'Options' : head,
     [warning, cards, particulars(proposal), !cards && dryRunReport(proposal),
-      isReceipt && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`),
+      !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`),
       proposalDetails(proposal)],
     effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
 }
@@ -178,7 +187,8 @@ function when({ proposal, canReopen }) {
     }
     return ['past', instant(timeMs), text, code ? reason.replace(`${code}: `, '') : remark];
   });
-  return section('when', 'Timeline', times([...past, ...next(proposal, canReopen)]));
+  return section('when', 'Timeline', times([...past, ...next(proposal, canReopen)]),
+    past.length > 1 && unproven(proposal, 'Steps'));
 }
 
 function voice(vote, { options }) {
@@ -188,6 +198,18 @@ function voice(vote, { options }) {
     <div>${vote.ranks && paragraph(choice)}
       ${reason ? paragraph(userText(reason)) : soft('No reason given')}</div>
     <span>${sure(vote, chain.staked(power))}</span>`;
+}
+
+function ballots({ data: { proposal, votes, ballotsMax }, state, reload }) {
+  const isIncomplete = proposal.totalPower && !hasPart(proposal, 'ballots');
+  const extend = () => {
+    state.ballotsMax = ballotsMax + BALLOTS_PER_PAGE;
+    reload();
+  };
+  return (votes.length > 0 || isIncomplete) && section('voices', 'Votes',
+    [listed('voices', votes, (vote) => voice(vote, proposal)),
+      votes.length >= ballotsMax && button('More votes', extend)],
+    isIncomplete && small(`This node lacks ${votes.length ? 'some of ' : ''}the ballots.`));
 }
 
 function waits({ deposit, depositUntilMs }, earlyVote) {
@@ -242,7 +264,8 @@ function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
     : story(proposal, canReopen, earlyVote);
   return section('passing', isVoting ? 'Results' : phases[status].name,
     status !== 'deposit' && totalPower
-      && (ranked ? rankedResults(proposal, explanation) : results(proposal, result, explanation)),
+      && (ranked && isRanked(proposal) ? rankedResults(proposal, explanation)
+        : results(proposal, result, explanation)),
     [paragraph(head, 'lead'), soft(text)]);
 }
 
@@ -353,17 +376,17 @@ function stand(page) {
 
 export function view(page) {
   const { data } = page;
-  const { weight, votes, proposal } = data;
+  const { weight, proposal } = data;
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
-    <div class="main">${top(data)}${secondCallNotice(proposal)}${outflowWarning(proposal)}
+    <div class="main">${top(data)}${archiveNotice(proposal)}
+      ${secondCallNotice(proposal)}${outflowWarning(proposal)}
       ${effect(data)}${proposal.body && proposalText(proposal.body)}${documentList(page)}
       ${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.staked(weight.power)}</a></p>`}</div>
     <aside class="panel ${proposal.tally.ranked ? '' : 'stick'}" id="ballot"
       aria-label="Actions">${stand(page)}</aside>
-    <div class="main">${when(data)}${revisionHistory(page)}${discussion(page)}${votes.length > 0
-      && section('voices', 'Votes', listed('voices', votes, (vote) => voice(vote, proposal)))}
+    <div class="main">${when(data)}${revisionHistory(page)}${discussion(page)}${ballots(page)}
     </div></div>`;
 }

@@ -4,7 +4,8 @@ import { searchProposals } from '../client/proposals.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { asked, goTo, heading, link, more, paragraph } from '../components/parts.js';
+import { asked, copy, goTo, heading, link, mono, more, paragraph, section, terms }
+  from '../components/parts.js';
 import { phases, proposalList } from '../components/proposals.js';
 
 const withoutEmpty = (query) =>
@@ -33,15 +34,30 @@ function controls({ q = '', status = '' }) {
     <div class="filters" role="group" aria-label="Filter by status">${filters}</div>`;
 }
 
+function subscription(name, path, remark) {
+  const { href } = new URL(`v1/gov/${path}`, location.href);
+  return [html`<a href="${href}">${name}</a>`,
+    paragraph([mono(href), copy(href, html`Copy URL<span class="hear">: ${name}</span>`)], 'row'),
+    remark];
+}
+
+const subscriptions = () => section('subscribe', 'Subscribe', terms([
+  subscription('Atom feed', 'feed.atom',
+    'Add this URL to a feed reader to hear of new proposals, votes and results.'),
+  subscription('Calendar', 'calendar.ics',
+    'Subscribe to this URL in your calendar app to see deadlines. An imported file never updates.'),
+]));
+
 export function view({ data, query }) {
   const filter = filterOf(query);
   const empty = filter.q || filter.status ? 'No matching proposals.' : 'No proposals yet.';
   return html`${heading('Proposals', 'Stakers vote, and approved proposals execute automatically.',
     '', paragraph([link('propose', 'New proposal', 'button'),
-      hasCommunity(chain) && link('delegates', 'Delegates')], 'row'))}
+      hasCommunity(chain) && link('delegates', 'Delegates'),
+      html`<a href="#subscribe">Subscribe</a>`], 'row'))}
     <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>${controls(filter)}
       ${data.items.length ? proposalList(data.items)
     : paragraph(data.next ? 'No matches so far.' : empty)}
       ${more('proposals', data, filter.q ? 'Search older proposals' : 'Older proposals', filter)}
-    </section>`;
+    </section>${subscriptions()}`;
 }

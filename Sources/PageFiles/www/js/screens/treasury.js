@@ -1,36 +1,246 @@
-// What holders own together, and where it goes.
+// The treasury's balances, cash flow, commitments and outflow limits.
 
-import { inUnits } from '../client/format.js';
+import { chainNow } from '../client/clock.js';
+import { date, inUnits, rounded } from '../client/format.js';
+import { hasPart, outflowWaitEnd } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, provenList } from '../client/light/community.js';
-import { proven } from '../client/light/seal.js';
-import { gather, list } from '../client/node.js';
+import { isVerified, proven, unitOf } from '../client/light/seal.js';
+import { gather, get, list } from '../client/node.js';
+import { listProposals } from '../client/proposals.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
+import { utcDay } from '../client/statements.js';
+import { streamKind } from '../client/streams.js';
+import { cashFlow, outflowsOf, remainingLimit, sumByAsset } from '../client/treasury.js';
+import { cashFlowCharts } from '../components/cash-flow.js';
 import { html } from '../components/dom.js';
-import { bold, heading, instant, link, paragraph, section, table, terminal, terms }
-  from '../components/parts.js';
+import {
+  asked,
+  bold,
+  heading,
+  instant,
+  link,
+  paragraph,
+  section,
+  small,
+  soft,
+  table,
+  terminal,
+  terms,
+  trouble,
+} from '../components/parts.js';
 import { titled } from '../components/proposals.js';
-import { streamTable } from '../components/stream-table.js';
+import { amountOf, series } from '../components/say.js';
+import { streamTable, unpaid } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
-export const load = ({ recall }) => gather({
-  treasury: proven('treasury', {}, check.treasury),
-  streams: provenList('streams', {}, 20, checkStream),
-  paid: recall('proposals', () => list('gov/proposals', { status: 'executed' }, 100), 'gov')
-    .then((all) => all.filter(({ group }) => group === 'treasury')),
-});
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../client/streams.js').Stream} Stream */
+/** @typedef {import('../client/numbers.js').Unit} Unit */
 
-export const view = ({ data: { treasury, streams, paid } }) => html`
-  ${heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.')}
-  ${terms(treasury.balances.map((each) =>
-    [each.symbol.toUpperCase(), bold(sure(treasury, inUnits(each.amount, each)))]))}
-  <p class="row">${link('propose/spend', 'Propose a payment', 'button plain')}
-    ${hasCommunity(chain) && ['budget', 'grant'].map((kind) =>
-    link(`propose/${kind}`, `Propose a ${kind}`, 'button plain'))}</p>
-  ${streams.length ? section('streams', 'Payment streams',
-    [streamTable(streams), paragraph(link('streams', 'All streams'))]) : ''}
-  ${paid.length ? section('paid', 'Executed proposals', table([
-    ['Proposal', titled],
-    ['Date', ({ result }) => (result ? instant(result.timeMs) : '')]], paid)) : ''}
-  ${terminal('query treasury')}`;
+/** By their length in days. */
+const PERIODS = new Map([
+  [30, '30 days'],
+  [365, '1 year'],
+  [3_653, '10 years'],
+]);
+const STREAMS_MAX = 500;
+const STREAMS_SHOWN = 20;
+
+/** @type {Record<string, string>} */
+const LIMIT_NAMES = {
+  'spend-M': 'Small and medium spends',
+  'spend-L': 'Small, medium and large spends',
+  constitution: 'Constitution track',
+};
+
+/**
+ * An older node lacks some routes, which must not hide the rest of the screen.
+ * @type {(request: Promise<unknown>) => Promise<Fields>}
+ */
+const settled = (request) =>
+  request.then(
+    (items) => ({ items }),
+    (problem) => ({ problem }),
+  );
+
+/** @type {(problem: Fields, what: string) => unknown} */
+const unavailable = (problem, what) =>
+  problem.status === 404 ? soft(`This node does not report ${what}.`) : trouble(problem);
+
+/** @param {Fields} page */
+export function load({ query, recall }) {
+  const asset = Number(query.get('asset')) || 0;
+  const days = [...PERIODS.keys()].find((each) => `${each}` === query.get('days')) ?? 365;
+  return gather({
+    filter: { asset, days },
+    unit: unitOf(asset),
+    treasury: proven('treasury', {}, check.treasury),
+    history: recall('history', () => settled(list('treasury/days', { asset }, days + 1))),
+    limits: recall(
+      'limits',
+      () => settled(get('treasury/limits', { asset }).then(({ items }) => items)),
+      'gov',
+    ),
+    streams: recall('streams', () => provenList('streams', {}, STREAMS_MAX, checkStream)),
+    queued: recall('queued', () => listProposals({ status: 'queued', limit: 100 }), 'gov'),
+    executed: recall('executed', () => list('gov/proposals', { status: 'executed' }, 100), 'gov'),
+  });
+}
+
+/** @type {(filter: Fields, name: string, label: string, choices: unknown[][]) => unknown} */
+function filterLinks(filter, name, label, choices) {
+  const links = choices.map(
+    ([value, text]) => html`<a aria-current="${value === filter[name] && 'true'}"
+      href="#/${asked('treasury', { ...filter, [name]: value })}">${text}</a>`,
+  );
+  return html`<div class="filters" role="group" aria-label="${label}">${links}</div>`;
+}
+
+/** @param {Fields} data */
+function charts({ history: { items, problem }, filter, unit, treasury }) {
+  if (problem) return unavailable(problem, 'the treasury’s history');
+  const flow = cashFlow(items, filter.days, chainNow());
+  const assets = treasury.balances.map((/** @type {Fields} */ each) => [
+    each.asset,
+    each.symbol.toUpperCase(),
+  ]);
+  const reason = flow?.startMs === items.at(-1)?.dayMs ? ', when this node’s records start' : '';
+  return [
+    filterLinks(filter, 'days', 'Period', [...PERIODS]),
+    assets.length > 1 && filterLinks(filter, 'asset', 'Asset', assets),
+    flow ? cashFlowCharts(flow, unit) : soft('This node has recorded no movements.'),
+    small([
+      flow && `Since ${utcDay(flow.startMs)} (UTC)${reason}. `,
+      link(`statements/treasury?asset=${filter.asset}`, 'Statement and CSV export'),
+    ]),
+  ];
+}
+
+/** @param {Fields[]} sums */
+const amounts = (sums) =>
+  sums.length
+    ? html`<span>${series(sums.map(({ amount, asset }) => amountOf(amount, asset)))}</span>`
+    : 'None';
+
+/** @param {Fields} proposal */
+function dueText({ failure, etaMs, history }) {
+  const waitEnd = outflowWaitEnd({ history });
+  if (waitEnd) return `About ${date(waitEnd)} (outflow limit)`;
+  return failure ? 'Retrying execution' : instant(etaMs);
+}
+
+/** @param {{streams: Stream[], queued: {items: Fields[], next?: string}}} data */
+function commitments({ streams, queued }) {
+  const passed = queued.items.filter((each) => outflowsOf(each).length);
+  const funded = Object.entries({
+    Budget: 'Budgets',
+    Grant: 'Grants',
+    Stream: 'Streams',
+    Vesting: 'Vesting',
+  }).map(([kind, name]) => {
+    const own = streams.filter((each) => streamKind(each) === kind);
+    const sums = sumByAsset(own.map((each) => ({ asset: each.asset, amount: unpaid(each) })));
+    return (
+      own.length > 0 && [
+        name,
+        sure(own.find((each) => !isVerified(each)) ?? own[0], amounts(sums)),
+        'Unpaid, and already deducted from the balance',
+      ]
+    );
+  });
+  return [
+    terms([
+      [
+        'Passed, not yet paid',
+        sure(queued, amounts(sumByAsset(passed.flatMap(outflowsOf)))),
+        passed.length > 0 && 'Still part of the balance',
+      ],
+      ...funded,
+    ]),
+    (queued.next || streams.length >= STREAMS_MAX) &&
+      small(`Totals cover only the first 100 queued proposals and ${STREAMS_MAX} streams.`),
+    passed.length > 0 &&
+      table(
+        [
+          ['Passed proposal', titled],
+          ['Amount', (each) => sure(each, amounts(outflowsOf(each))), 'n'],
+          ['Due', dueText],
+        ],
+        passed,
+      ),
+    streams.length > 0 && [
+      streamTable(streams.slice(0, STREAMS_SHOWN)),
+      paragraph(link('streams', 'All streams')),
+    ],
+  ];
+}
+
+/** @param {Fields} data */
+function outflowLimits({ limits: { items, problem }, unit }) {
+  if (problem) return unavailable(problem, 'outflow limits');
+  if (!items.length) return soft('This asset has no outflow limit.');
+  /** @param {string | bigint} value */
+  const amount = (value) =>
+    sure(null, `${rounded(value, unit.decimals)} ${unit.symbol.toUpperCase()}`);
+  return [
+    table(
+      [
+        ['Applies to', ({ track }) => LIMIT_NAMES[track] ?? track],
+        ['Limit', ({ limit }) => amount(limit), 'n'],
+        ['Used', ({ used }) => amount(used), 'n'],
+        ['Remaining', ({ track }) => bold(amount(remainingLimit(items, track))), 'n'],
+      ],
+      items,
+    ),
+    small('A spend counts for 30 days from its execution, so unpaid proposals do not count yet.'),
+  ];
+}
+
+/** @param {Fields[]} proposals */
+function decisions(proposals) {
+  const own = proposals.filter((each) => each.group === 'treasury' || outflowsOf(each).length);
+  /** @param {Fields} each */
+  const amount = (each) =>
+    hasPart(each, 'text') ? sure(null, amounts(outflowsOf(each))) : 'Missing on this node';
+  return (
+    own.length > 0 &&
+    section('paid', 'Executed proposals', [
+      table(
+        [
+          ['Proposal', titled],
+          ['Amount', amount, 'n'],
+          ['Date', ({ result }) => result && instant(result.timeMs)],
+        ],
+        own,
+      ),
+      paragraph(link('proposals?status=executed', 'All executed proposals')),
+    ])
+  );
+}
+
+/** @param {Fields} page */
+export function view({ data }) {
+  const { treasury } = data;
+  const balances = treasury.balances.map((/** @type {Unit & {amount: string}} */ each) => [
+    each.symbol.toUpperCase(),
+    bold(sure(treasury, inUnits(each.amount, each))),
+  ]);
+  const actions = [
+    link('propose/spend', 'Propose a payment', 'button plain'),
+    hasCommunity(chain) &&
+      ['budget', 'grant'].map((kind) =>
+        link(`propose/${kind}`, `Propose a ${kind}`, 'button plain'),
+      ),
+  ];
+  return [
+    heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.'),
+    html`<section>${terms(balances)}${paragraph(actions, 'row')}</section>`,
+    section('flow', 'Income and spending', charts(data)),
+    section('commitments', 'Commitments', commitments(data)),
+    section('limits', 'Outflow limits', outflowLimits(data)),
+    decisions(data.executed),
+    terminal('query treasury', 'account history treasury'),
+  ];
+}

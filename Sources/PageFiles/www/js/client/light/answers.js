@@ -3,10 +3,10 @@
 
 import { contentBytes, contentHash, documentBytes, topicNames, upgradePlan } from '../actions.js';
 import { addressBytes } from '../address.js';
-import { Reader, isEqual, toHex } from '../bytes.js';
+import { Reader, fromHex, isEqual, toHex } from '../bytes.js';
 import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
-import { countVote, petitionThreshold } from '../governance.js';
+import { countVote, hasPart, petitionThreshold } from '../governance.js';
 import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
 import { chain, whoText } from '../session.js';
 import { answers } from '../tally.js';
@@ -175,12 +175,18 @@ export async function parameters({ items }, state) {
 
 // MARK: Proposals
 
+/** @param {Uint8Array} bytes an encoded `ProposalContent` */
+function readText(bytes) {
+  const reader = new Reader(bytes);
+  const id = reader.u64();
+  reader.raw(32);
+  return { id, title: reader.text(), body: reader.text() };
+}
+
 /** Lists leave the body out, which the record has. */
 async function content(proposal, signed, state) {
   const bytes = await state.bytes(`050002${key(proposal.id)}`);
-  const reader = new Reader(bytes);
-  reader.raw(8 + 32);
-  const [title, body] = [reader.text(), reader.text()];
+  const { title, body } = readText(bytes);
   same(`proposal ${proposal.id} is`, proposal.title, title, (text) => `“${text}”`);
   const said = contentBytes({ ...proposal, body: proposal.body ?? body });
   same(`proposal ${proposal.id} is`, toHex(said), toHex(bytes), (hex) =>
@@ -241,12 +247,9 @@ async function dryRun(id, run, recordKey, state) {
 const ruleText = (value) => (value.denominator ? `${value.numerator}/${value.denominator}` : value);
 
 /** Verifies the rules of a vote, whether it passes, and its second call. */
-function outcome({ id, rules, tally }, { status, vote, outcome: receipt }) {
-  // A receipt keeps neither its rules nor its second call, so only an execution proves a pass.
-  if (!receipt || status === 'executed') {
-    same(`proposal ${id} is`, Boolean(tally.passing), vote?.isPassing ?? status === 'executed',
-      (isPassing) => (isPassing ? 'passing' : 'not passing'));
-  }
+function outcome({ id, rules, tally }, { vote }) {
+  same(`proposal ${id} is`, Boolean(tally.passing), Boolean(vote?.isPassing),
+    (isPassing) => (isPassing ? 'passing' : 'not passing'));
   for (const [name, value] of Object.entries(vote?.rules ?? {})) {
     same(`the rule “${name}” of proposal ${id} is`, ruleText(rules[name]), ruleText(value));
   }
@@ -280,10 +283,6 @@ async function summary(answer, signed, state) {
   same(`the proposer of ${name} is`, digits(answer.proposer), signed.proposer);
   sameJSON(`the content hash of ${name} is`, answer.contentHash, signed.contentHash);
   same(`${name} is pruned:`, Boolean(answer.isReceipt), Boolean(signed.outcome));
-  if (signed.outcome) {
-    same(`${name} has content:`, Boolean(answer.title || answer.body || answer.actions.length
-      || answer.conditions.length || answer.options || answer.documents), false);
-  }
   const { sum, required, refund } = signed.deposit;
   const missing = BigInt(required) - BigInt(sum);
   same(`the deposit of ${name} is`, [deposit.sum, deposit.required, deposit.missing,
@@ -320,8 +319,34 @@ async function ranked(answer, { vote }, state) {
   }
 }
 
-export async function proposal(answer, state) {
-  const { id, status, tally, totalPower, isReceipt, endsAtMs } = answer;
+/**
+ * Verifies a pruned proposal's archived content against its receipt. The chain keeps no hash of its
+ * rules, earlier steps, pairwise tally or effects, so screens must mark those as unverified.
+ * @param {Map<bigint, string>} bodies the descriptions that a list leaves out, by proposal
+ */
+async function receipt(answer, signed, bodies) {
+  const { id, result, history, tally, petitions: { reopen, cancel } } = answer;
+  const name = `proposal ${id}`;
+  for (const step of [result, history.at(-1)]) {
+    same(`${name} ended with the status, block and time`,
+      [step?.status, step?.height, step?.timeMs], [signed.status, ...signed.lastStep]);
+  }
+  same(`${name} accepts petitions:`, Boolean(reopen.open || cancel.open), false);
+  // Without the rules, only an execution proves a pass.
+  if (signed.status === 'executed') same(`${name} passed:`, Boolean(tally.passing), true);
+  if (!hasPart(answer, 'text')) {
+    same(`${name} has content:`, Boolean(answer.title || answer.body || answer.actions.length
+      || answer.conditions.length || answer.options || answer.documents), false);
+    return;
+  }
+  const body = answer.body ?? bodies.get(BigInt(id));
+  refuseUnless(body != null, 'The proof omits an archived proposal.');
+  same(`the archived content of ${name} has the hash`, await contentHash({ ...answer, body }),
+    signed.contentHash);
+}
+
+async function proposalWith(bodies, answer, state) {
+  const { id, status, tally, totalPower, endsAtMs } = answer;
   const name = `proposal ${id}`;
   const signed = await state.read(`050001${key(id)}`, readProposal);
   same(`${name} is`, status, signed.status);
@@ -337,19 +362,29 @@ export async function proposal(answer, state) {
     const end = signed.vote.end + await state.amount('000003');
     same(`the vote on ${name} ends on`, endsAtMs, end, (time) => date(Number(time)));
   }
+  await summary(answer, signed, state);
+  if (signed.outcome) {
+    await receipt(answer, signed, bodies);
+    return;
+  }
   outcome(answer, signed);
   petitions(answer, signed);
-  await summary(answer, signed, state);
-  if (!isReceipt) await content(answer, signed, state);
+  await content(answer, signed, state);
   if (answer.dryRun) await dryRun(id, answer.dryRun, `050020${key(id)}`, state);
   await ranked(answer, signed, state);
 }
 
-const all = (compare) => async ({ items }, state) => {
-  for (const each of items) await compare(each, state);
-};
-export const proposals = all(proposal);
-export const assets = all(asset);
+export const proposal = (answer, state) => proposalWith(new Map(), answer, state);
+
+export async function proposals({ items, proof }, state) {
+  const texts = (proof?.archived ?? []).map((hex) => readText(new Reader(fromHex(hex)).blob()));
+  const bodies = new Map(texts.map(({ id, body }) => [id, body]));
+  for (const each of items) await proposalWith(bodies, each, state);
+}
+
+export async function assets({ items }, state) {
+  for (const each of items) await asset(each, state);
+}
 
 /** Of one proposal. */
 export const votes = (id) => async ({ items }, state) => {

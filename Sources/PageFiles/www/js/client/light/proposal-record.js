@@ -82,10 +82,11 @@ export function readStoredCode(reader) {
 }
 
 /** @param {Reader} reader */
-function skipStep(reader) {
-  const [status] = reader.raw(17);
+function readStep(reader) {
+  const [status, height, time] = [reader.u8(), reader.u64(), reader.u64()];
   if (status & STEP_HAS_REASON) readReasonCode(reader);
   else reader.blob();
+  return [height, time];
 }
 
 /** @param {Reader} reader */
@@ -147,7 +148,7 @@ export function readProposal(reader) {
     hasFailed: Boolean(
       reader.optional(() => [reader.u8(), readStoredCode(reader), reader.raw(16)]),
     ),
+    lastStep: reader.list(readStep).at(-1),
   };
-  reader.list(skipStep);
   return reader.rest ? { ...record, ...suffix.read(reader) } : record;
 }

@@ -1,0 +1,86 @@
+// Views of a statement that several screens share: missing blocks and compounded rewards.
+
+import { chainNow } from '../client/clock.js';
+import { chain } from '../client/session.js';
+import {
+  DAY_MS,
+  Statement,
+  dailyRewards,
+  gapText,
+  periodOf,
+  utcDay,
+} from '../client/statements.js';
+import { html } from './dom.js';
+import { asked, bold, caution, column, link, paragraph, small, table, trouble } from './parts.js';
+import { sure } from './verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+const REWARD_DAYS = 30;
+/** Keeps a busy account's screen within the node's rate limit. */
+const REWARD_PAGES_MAX = 20;
+
+/** @param {Statement} statement */
+export const gapNotice = ({ missing }) =>
+  missing.length > 0 &&
+  caution(
+    'care',
+    'Part of this period is missing.',
+    'Use an archive node for complete records.',
+    missing.map((gap) => paragraph(`${gapText(gap)} The gap ends on ${utcDay(gap.untilMs)}.`)),
+  );
+
+/**
+ * Never throws, so that an older node still shows the account.
+ * @param {string} address
+ * @param {string | null} until the last day; today by default
+ */
+export async function loadRewards(address, until) {
+  try {
+    const { untilMs = 0 } = periodOf(null, until || utcDay(chainNow()));
+    const period = { sinceMs: Math.max(0, untilMs - REWARD_DAYS * DAY_MS), untilMs };
+    return { statement: await new Statement(address, 0, period).read(REWARD_PAGES_MAX) };
+  } catch (problem) {
+    return { problem };
+  }
+}
+
+/** @type {(address: string, rewards: Fields) => unknown} */
+export function rewardHistory(address, { statement, problem }) {
+  if (problem) return trouble(problem, 'Compounded rewards cannot be shown.');
+  const { items, period, opening, isComplete } = statement;
+  const [since, until, before] = [period.sinceMs, period.untilMs - 1, period.sinceMs - 1].map(
+    utcDay,
+  );
+  const days = dailyRewards(items);
+  const total = days.reduce((sum, [, amount]) => sum + amount, 0n);
+  const earlier = asked(`accounts/${address}`, { kind: 'rewards', until: before });
+  return [
+    html`<h3>Compounded rewards</h3>`,
+    gapNotice(statement),
+    opening &&
+      paragraph([
+        (!isComplete || statement.missing.length > 0) && 'At least ',
+        bold(sure(null, chain.exact(total))),
+        ` accrued to this stake from ${since} to ${until} (UTC).`,
+      ]),
+    !isComplete && small('This account has too many entries to read here. See its statement.'),
+    days.length > 0 &&
+      column(
+        table(
+          [
+            ['Day', ([day]) => day],
+            ['Reward', ([, amount]) => chain.exact(amount), 'n'],
+          ],
+          days,
+        ),
+      ),
+    paragraph(
+      [
+        opening?.height > 0 && link(earlier, 'Earlier rewards'),
+        link(asked(`statements/${address}`, { since, until }), 'Statement for this period'),
+      ],
+      'row',
+    ),
+  ];
+}

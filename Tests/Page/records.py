@@ -1,0 +1,186 @@
+"""Archived proposals, statements and the treasury screen, in a real browser.
+
+Runs under devnet rules, which prune a proposal after an hour instead of 90 days. $SCREENSHOTS may
+name a directory for pictures. With $RECORD_VECTORS set, the test rewrites archive-vectors.json.
+"""
+
+import json
+import os
+import pathlib
+import tempfile
+import urllib.request
+
+from browser import until
+from debate import Debate
+from proxy import Proxy
+from story import PORTS, step, visit
+
+SETTINGS = ["treasury=1000000alt", "consensus.epochLength=8", "gov.spendMediumDelay=3d"] + [
+    f"gov.{track}Period=20m" for track in ("spendSmall", "spendMedium")
+]
+MEMO = '=1+1; "@x",-2 <b>Café</b>\u202e'
+SUBSCRIPTIONS = """
+return [...document.querySelectorAll('link[rel=alternate], dt a')].map(({ href }) => href);
+"""
+
+
+class Records(Debate):
+    def warp_until(self, span, proposal, field, value):
+        self.cli(f"devnet warp {span}")
+        path = f"gov/proposals/{proposal}"
+        until(lambda: self.get(path)[field] == value, lambda: self.get(path))
+
+    def show(self, name, path, *texts):
+        self.browser.open(f"{self.net.page}/#/{path}")
+        for text in texts:
+            self.browser.wait(text)
+        self.see(name, "")
+        self.browser.check()
+
+    def download(self, label, pattern):
+        self.click(label)
+        (path,) = until(lambda: list(self.folder.glob(pattern)), self.browser.text)
+        content = until(path.read_bytes, lambda: f"{path} is empty")
+        path.unlink()
+        return content
+
+    def decide(self):
+        """a DAO decides, and the chain prunes its proposals"""
+        folder = self.folder
+        self.alice = json.loads(self.cli("account show alice"))["address"]
+        self.cli("stake delegate validator1 900alt --from alice -y")
+        self.cli("token create gold 1000 --from alice -y")
+        self.net.run("send", "bob", "1234.5alt", f"--memo={MEMO}", "--from", "alice", "-y")
+        quote = folder / "quote.txt"
+        quote.write_text("A quote.")
+        draft = f"--title Pier --attach {quote} --from alice -y"
+        self.cli(f"gov propose spend carol 500alt --body Oak. --discuss 1h {draft}")
+        self.cli(f"gov propose spend carol 300alt --body Pine. --revises 1 {draft}")
+        quote.unlink()
+        self.cli("gov comment 1 Better. --from bob -y")
+        self.warp_until("1h", 1, "status", "voting")
+        options = {
+            "Carol": "spend carol 200alt",
+            "Crew": "budget dave 400alt --over 30d --expires 90d",
+        }
+        for label, action in options.items():
+            (folder / label).write_text(self.cli(f"gov propose {action} --from bob --dry-run"))
+        flags = " ".join(f"--option {label}={folder / label}" for label in options)
+        self.cli(f"gov propose choice Upkeep {flags} --from bob -y")
+        self.cli("gov propose spend bob 5000alt --title Boat --from carol -y")
+        for ballot in ("1 yes --reason Overdue.", "2 --rank Crew,Carol,none", "3 yes"):
+            self.cli(f"gov vote {ballot} --from @validators -y")
+        self.cli("gov vote 1 no --from alice -y")
+        self.cli("devnet warp 21m")
+        self.warp_until("5m", 2, "status", "executed")
+        self.warp_until("1d", 2, "isReceipt", True)
+
+    def read_archive(self):
+        """archived proposals show in full"""
+        verified = "Its text, actions and result are verified."
+        self.show(
+            "archived",
+            "proposals/1",
+            verified,
+            "Pine.",
+            "pays carol 300 ALT",
+            "Executed in",
+            "Quorum",
+            "Voting opened",
+            "2 revisions, verified",
+            "Better.",
+            "Overdue.",
+        )
+        assert "Missing" not in self.browser.text()
+        assert "Yes" in self.browser.text("[aria-labelledby=voices] .unsure")
+        assert self.download("Download", "quote.txt") == b"A quote."
+        self.show("archived-ranked", "proposals/2", verified, "“Crew” won", "Head to head")
+        self.show("search", "proposals?q=pier", "pays carol 300 ALT")
+        self.show("voting-record", f"accounts/{self.alice}", "Pier")
+        page = self.get("gov/proposals?status=executed&proof=1")
+        page["records"] = {each["key"]: each.get("value") for each in page["proof"]["records"]}
+        self.vectors["archived"] = page | {"proof": {"archived": page["proof"]["archived"]}}
+
+    def meet_forger(self):
+        """a node rewrites an archived title, in its proof too"""
+
+        def forge(path, body):
+            if not path.startswith("/v1/gov/proposals") or "proof=1" not in path:
+                return body
+            encoded = [title.hex().encode() for title in (b"\4Pier", b"\4Pool")]
+            return body.replace(b"Pier", b"Pool").replace(*encoded)
+
+        with Proxy(self.net.node, PORTS + 181, forge) as forger:
+            self.browser.allowed.add(forger.host)
+            for path in ("proposals", "proposals/1"):
+                self.browser.open(f"{forger.address}/#/{path}", "Pool")
+                self.browser.wait("the archived content of proposal 1", "#notice")
+            self.browser.wait("are not verified")
+            self.browser.leave()
+
+    def subscribe(self):
+        """the feed and calendar links"""
+        self.show("proposals", "proposals", "Atom feed")
+        types = []
+        for url in self.browser.run(SUBSCRIPTIONS):
+            with urllib.request.urlopen(url, timeout=60) as response:
+                types.append(response.headers.get_content_type())
+        assert types == ["application/atom+xml"] * 2 + ["text/calendar"], types
+
+    def export(self):
+        """statements equal the CLI's, and rewards compound"""
+        # Only a period that has ended has the same closing block for both clients.
+        day = self.get("gov/proposals/1")["result"]["time"][:10]
+        expected = self.folder / "expected.csv"
+        for account, text in (("treasury", "(proposal 1)"), (self.alice, "<b>Café</b>")):
+            self.browser.open(f"{self.net.page}/#/statements/{account}", "Closing balance")
+            self.put({"until": day})
+            self.browser.press("Show statement")
+            until(lambda: f"--until {day}" in self.browser.driver.page_source, self.browser.text)
+            self.see(f"statement-{account[:4]}", text)
+            self.cli(f"account history {account} --until {day} --csv {expected}")
+            content = self.download("Download CSV", "statement-*.csv")
+            assert content == expected.read_bytes(), (content, expected.read_bytes())
+            expected.unlink()
+        self.show("rewards", f"accounts/{self.alice}?kind=rewards", "accrued to this stake")
+        assert "ALT" in self.browser.text("[aria-labelledby=history] td")
+
+    def read_treasury(self):
+        """the treasury's charts, commitments and limits"""
+        self.show(
+            "treasury",
+            "treasury",
+            "Spending\n700 ALT",
+            "not yet paid\n5,000 ALT",
+            "Budgets\n400 ALT",
+        )
+        assert "700 ALT" in self.browser.text("[data-name=Used]")
+        assert "300 ALT" in self.browser.text("[aria-labelledby=paid]")
+        self.browser.press("Chart data")
+        self.browser.check_width()
+        address = self.get("treasury")["address"]
+        self.show("income", f"accounts/{address}?kind=rewards", "ALT from the inflation")
+
+
+def tell(folder):
+    with visit(folder, *SETTINGS, rules="dev") as (browser, net):
+        story = Records(browser, net, folder)
+        for chapter in (
+            story.decide,
+            story.read_archive,
+            story.meet_forger,
+            story.subscribe,
+            story.export,
+            story.read_treasury,
+        ):
+            step(chapter.__doc__)
+            chapter()
+    if os.environ.get("RECORD_VECTORS"):
+        path = pathlib.Path(__file__).with_name("archive-vectors.json")
+        path.write_text(json.dumps(story.vectors, indent=1, sort_keys=True) + "\n")
+    step("done")
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as directory:
+        tell(pathlib.Path(directory))
