@@ -3,7 +3,6 @@
 import { hasCrypto } from '../client/bytes.js';
 import { hasPart } from '../client/governance.js';
 import { found, isProven, isVerified, known, lie } from '../client/light/seal.js';
-import { chain } from '../client/session.js';
 import { html } from './dom.js';
 import { bold, caution, icon, note, paragraphs, small } from './parts.js';
 
@@ -38,7 +37,7 @@ export function seal() {
       ${hasMarks && 'A dashed underline marks unverified values.'}
       ${
         known?.isForgeable &&
-        chain.kind !== 'dev' &&
+        known.kind !== 'dev' &&
         html`The trusting period has expired.
         <a href="#/network">Confirm a recent checkpoint</a>.`
       }`;
