@@ -217,7 +217,7 @@ let package = Package(
             name: "HostTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "LightClient", "Simulator",
+                "Host", "LightClient", "Simulator", "LedgerFixtures", "API",
             ]),
         .testTarget(
             name: "LightClientTests",

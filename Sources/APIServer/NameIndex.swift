@@ -28,6 +28,7 @@ struct NameIndex: Sendable {
     /// - Parameter titles: of the proposals that are known already.
     init(
         of state: some StateReader, _ chain: ChainDescription,
+        archive: ArchiveAccess = ArchiveAccess(),
         titles: inout [ProposalID: String]
     ) {
         let validators = Queries.validators(over: state, limit: NameIndex.countMax).map { record in
@@ -46,8 +47,9 @@ struct NameIndex: Sendable {
         let parameters = Queries.parameters(over: state).all.map { id, _ in
             Entry(FoundJSON(type: "parameter", id: id.name, title: id.name), called: id.name)
         }
-        titles = NameIndex.titles(of: state, known: titles)
-        let proposals = titles.sorted { $0.key > $1.key }.map { id, title in
+        let proposals = NameIndex.titles(of: state, archive, known: &titles).sorted {
+            $0.key > $1.key
+        }.map { id, title in
             Entry(FoundJSON(type: "proposal", id: id.description, title: title), called: title)
         }
         let address = ModuleID.treasury.address.text(prefix: chain.addressPrefix)
@@ -57,16 +59,19 @@ struct NameIndex: Sendable {
             [Entry(treasury, called: "treasury")] + validators + proposals + assets + parameters
     }
 
-    /// A title never changes, and goes when only a receipt is left of its proposal.
+    /// Only a draft's title can change, so all others are added to `known`.
     private static func titles(
-        of state: some StateReader, known: [ProposalID: String]
+        of state: some StateReader, _ archive: ArchiveAccess, known: inout [ProposalID: String]
     ) -> [ProposalID: String] {
         let last = GovernanceQueries.lastProposal(over: state)
         var titles: [ProposalID: String] = [:]
         for distance in 0..<UInt64(countMax) {
             let id = last.lowered(by: distance)
             guard id > ProposalID(0) else { break }
-            titles[id] = known[id] ?? GovernanceQueries.title(of: id, over: state)
+            titles[id] = known[id] ?? archive.title(of: id, over: state)
+        }
+        known = titles.filter { id, _ in
+            known[id] != nil || !State(over: state).contains(.proposalOfStatus(.draft, id))
         }
         return titles
     }
@@ -111,10 +116,13 @@ final class NameIndexCache: Sendable {
 
     private let known = Mutex(Known())
 
-    func of(_ state: some StateReader, _ chain: ChainDescription) -> NameIndex {
+    func of(
+        _ state: some StateReader, _ chain: ChainDescription,
+        _ archive: ArchiveAccess = ArchiveAccess()
+    ) -> NameIndex {
         var known = known.withLock { $0 }
         if let index = known.index, known.root == state.root { return index }
-        let index = NameIndex(of: state, chain, titles: &known.titles)
+        let index = NameIndex(of: state, chain, archive: archive, titles: &known.titles)
         known.root = state.root
         known.index = index
         self.known.withLock { $0 = known }

@@ -49,6 +49,7 @@ public struct NodeAccess: Sendable {
     /// The documents of proposals.
     public var documents = DocumentAccess()
     public var archive = ArchiveAccess()
+    public var books = BookAccess()
     /// Which versions of the rules the node can follow.
     public var software = SoftwareVersions()
     /// What the seats of an epoch weigh, by index, as far as the node has kept it: the state

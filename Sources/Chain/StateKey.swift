@@ -243,6 +243,13 @@ public struct StateKeyRange: Hashable, Sendable {
         StateKeyRange(.accounts, kind: 4, account)
     }
 
+    public static func balances(of account: Address) -> StateKeyRange {
+        StateKeyRange(.bank, kind: 0, account)
+    }
+
+    public static let allContents = StateKeyRange(.governance, kind: 2)
+    public static let allBallots = StateKeyRange(.governance, kind: 4)
+
     public static let balances = StateKeyRange(.bank, kind: 0)
     public static let balanceDeposits = StateKeyRange(.bank, kind: 3)
     public static let recordDeposits = StateKeyRange(.bank, kind: 4)

@@ -5,6 +5,7 @@ import Cryptography
 import Ledger
 import Mutants
 import Replica
+import StateTree
 
 /// A block that is final, with what it did.
 public struct FinalBlock: Sendable {
@@ -175,10 +176,13 @@ public struct BlockKeeper<Disk: Tables> {
         _ final: [FinalBlock], through header: Header, into outputs: inout [Output]
     ) {
         var writes: [RowWrite] = []
-        for block in final {
+        let changes = final.map(\.execution.changes)
+        for (index, block) in final.enumerated() {
             put(block, in: &writes)
-            GovernanceArchive(blocks).add(block.execution.receipts, in: &writes)
+            let before = StackedReader(base: state, changes: Array(changes[..<index]))
+            blocks.addRecords(of: block, before: before, in: &writes)
         }
+        Journal(blocks).putEnd(header.summary, in: &writes)
         var index = AccountIndex(blocks).list(final, in: &writes)
         blocks.list(
             final.map { ($0.block.header.height, $0.block.body.transactions.map(\.id)) },
@@ -188,7 +192,7 @@ public struct BlockKeeper<Disk: Tables> {
             precondition(final.count == 1, "uptimes are read from the state before the boundary")
             blocks.putUptimes(endOf: header.epoch, over: state, in: &writes)
         }
-        blocks.tables.commit(final.map(\.execution.changes), with: writes)
+        blocks.tables.commit(changes, with: writes)
         guard let state = blocks.tables.state() else {
             preconditionFailure("a state was committed")
         }

@@ -44,6 +44,7 @@ public struct BlockPruner<Disk: Tables> {
             let epoch = block.header.epoch
             guard epoch == current || blocks.hasProof(of: epoch) else { break }
             blocks.remove(block, in: &writes)
+            Journal(blocks).prune(behind: height, in: &writes)
             height = height.advanced(by: 1)
         }
         guard height > first else { return false }

@@ -14,10 +14,11 @@ public enum Column: Int, CaseIterable, Sendable {
     case blocks
     /// Finalizations by height; other certificates by instance, view and kind.
     case certificates
-    /// A block's receipts by height.
+    /// A block's receipts and movements by height.
     case receipts
     /// Block hash by height, transaction place by id, undecided blocks by height, and what only an
-    /// API reads: places by account, participation by validator and epoch, the governance archive.
+    /// API reads: places by account, participation by validator and epoch, the governance archive
+    /// and past balances.
     case index
     /// What the database says about itself (`MetaKey`).
     case meta
@@ -40,6 +41,9 @@ public enum MetaKey: String, CaseIterable, Sendable {
     case uptimes
     /// The height of the first block that is kept; absent where that is 1.
     case lowest
+    /// The blocks that the `Journal` has recorded.
+    case journalGaps
+    case journalThrough
 
     public var bytes: [UInt8] { Array(rawValue.utf8) }
 

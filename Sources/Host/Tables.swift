@@ -30,6 +30,34 @@ extension Tables {
     public func commit(_ changes: StateChanges, with writes: [RowWrite]) {
         commit([changes], with: writes)
     }
+
+    /// Nil for a row that is absent or does not decode.
+    func decoded<Value: CanonicalCodable>(_ column: Column, _ key: [UInt8]) -> Value? {
+        value(column, key).flatMap { try? Value(decoding: $0) }
+    }
+
+    /// The first rows whose keys start with `prefix` and come after `last`.
+    func rows(_ column: Column, prefix: [UInt8], after last: [UInt8]? = nil, limit: Int) -> [Row] {
+        var end = prefix
+        while end.last == .max { end.removeLast() }
+        end[end.count - 1] += 1
+        return rows(column, from: last.map { $0 + [0] } ?? prefix, to: end, limit: limit)
+    }
+
+    /// Visits all rows with a prefix, a few at a time.
+    func forEachPage(_ column: Column, prefix: [UInt8], _ body: ([Row]) -> Void) {
+        var page = rows(column, prefix: prefix, limit: 64)
+        while let last = page.last {
+            body(page)
+            page = rows(column, prefix: prefix, after: last.key, limit: 64)
+        }
+    }
+
+    func copyIndex(prefix: [UInt8], to other: some Tables) {
+        forEachPage(.index, prefix: prefix) {
+            other.write($0.map { .put(.index, $0.key, $0.value) })
+        }
+    }
 }
 
 /// The state after the block of one height, while later ones are committed.

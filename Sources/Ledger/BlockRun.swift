@@ -139,7 +139,7 @@ struct BlockRun {
     /// that no action can spend it.
     @discardableResult
     private mutating func perform(_ signed: SignedTransaction, _ admission: Admission) -> Receipt {
-        let transaction = signed.transaction
+        let (transaction, start) = (signed.transaction, state.movements.count)
         countSequence(of: signed, admission)
         // Kept whatever becomes of the actions. It comes first, because it may pay the fee.
         let hasSettled = Staking.settle(
@@ -148,6 +148,7 @@ struct BlockRun {
         settle { state throws(Rejection) in
             try state.debit(admission.payer, transaction.maxFee, having: balance)
         }
+        let feeMark = state.movements.count
         state.checkpoint()
         // An accepted invitation becomes the sender's balance, unused fee included.
         let isInvited = transaction.acceptedInvitation != nil
@@ -190,7 +191,9 @@ struct BlockRun {
         }
         let isRefunded = status != .ok && Mutant.isActive(.refundsFailures)
         let returned = isRefunded ? transaction.maxFee : unused
-        settle { state throws(Rejection) in try state.credit(payer, returned) }
+        refund(returned, reservedBy: admission.payer, to: payer)
+        let charge = Movement(.fee, fee, from: admission.payer, to: ModuleAccounts.feeCollector)
+        state.movements.close(transaction: receipts.count, since: start, fee: charge, at: feeMark)
         collectedFees = collected
         gasUsed += gas
         var events = state.takeEvents()
@@ -199,6 +202,13 @@ struct BlockRun {
             transactionID: signed.id, status: status, gasUsed: gas, fee: fee, events: events)
         receipts.append(receipt)
         return receipt
+    }
+
+    /// Returns the unused fee. That of an accepted invitation goes to the new member.
+    private mutating func refund(_ amount: Amount, reservedBy source: Address, to payer: Address) {
+        settle { state throws(Rejection) in try state.credit(payer, amount, as: nil) }
+        guard payer != source else { return }
+        state.movements.append(Movement(.invitation, amount, from: source, to: payer))
     }
 
     private func checkRest(
@@ -301,6 +311,7 @@ struct BlockRun {
                 stateRoot: changes.root,
                 receiptsRoot: Receipt.root(of: receipts, blockEvents: blockEvents),
                 gasUsed: gasUsed, nextSetHash: nextSetHash),
-            changes: changes, receipts: receipts, blockEvents: blockEvents)
+            changes: changes, receipts: receipts, blockEvents: blockEvents,
+            movements: state.movements.all)
     }
 }

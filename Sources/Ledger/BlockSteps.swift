@@ -33,7 +33,7 @@ enum BlockSteps {
     private static func collect(_ fees: Amount, in state: inout State) {
         guard fees > .zero else { return }
         do {
-            try state.credit(ModuleAccounts.feeCollector, fees)
+            try state.credit(ModuleAccounts.feeCollector, fees, as: nil)
         } catch {
             preconditionFailure("all fees are part of the supply, which fits: \(error.code)")
         }

@@ -13,6 +13,8 @@ public struct BlockExecution: Sendable {
     public let receipts: [Receipt]
     /// What the block's own steps did; `Receipt.ofBlock` carries them.
     public let blockEvents: [Event]
+    /// Every change of a balance, in order.
+    public let movements: [Movement]
 }
 
 /// Why a block is invalid, whichever validator proposed it.

@@ -6,12 +6,13 @@ import StateTree
 /// The state as the rules see it: typed reads and writes over an overlay, with the events of what
 /// happened and the count of the bytes that were written.
 ///
-/// Checkpoints nest and cover writes and events alike.
+/// Checkpoints nest and cover writes, events and movements alike.
 public struct State {
     private var overlay: Overlay
     /// What happened since the events were last taken.
     public private(set) var events: [Event] = []
-    private var eventMarks: [Int] = []
+    var movements = MovementLog()
+    private var marks: [(events: Int, movements: Int)] = []
     /// Bytes of keys and values written so far: what storage gas is charged for. It never falls:
     /// work that was undone was done.
     public private(set) var writtenByteCount: UInt64 = 0
@@ -245,28 +246,34 @@ public struct State {
 
     func supply(of asset: AssetID = .native) -> Amount { read(.supply(asset)) ?? .zero }
 
-    /// Adds to a balance.
+    /// Adds new tokens to a balance.
     ///
+    /// - Parameter kind: nil for a part of a fee, which the caller records as a whole.
     /// - Throws: `balanceOverflow`. It cannot happen while the supply is at most 2^63 − 1.
     public mutating func credit(
-        _ account: Address, _ amount: Amount, asset: AssetID = .native
+        _ account: Address, _ amount: Amount, asset: AssetID = .native,
+        as kind: Movement.Kind? = .mint
     ) throws(Rejection) {
         guard let sum = balance(of: account, asset: asset).adding(amount) else {
             throw .balanceOverflow(account: account, asset: asset)
         }
         setBalance(of: account, asset: asset, to: sum)
+        if let kind { movements.append(Movement(kind, amount, of: asset, from: nil, to: account)) }
     }
 
-    /// Takes from a balance.
+    /// Burns tokens of a balance.
     ///
     /// - Throws: `insufficientFunds`.
     public mutating func debit(
-        _ account: Address, _ amount: Amount, asset: AssetID = .native
+        _ account: Address, _ amount: Amount, asset: AssetID = .native,
+        for proposal: ProposalID? = nil
     ) throws(Rejection) {
         try debit(account, amount, asset: asset, having: balance(of: account, asset: asset))
+        movements.append(
+            Movement(.burn, amount, of: asset, from: account, to: nil, proposal: proposal))
     }
 
-    /// The same with a balance that was just read.
+    /// Takes from a balance that was just read. The caller records the movement.
     mutating func debit(
         _ account: Address, _ amount: Amount, asset: AssetID = .native, having balance: Amount
     ) throws(Rejection) {
@@ -282,7 +289,8 @@ public struct State {
     ///
     /// - Throws: `insufficientFunds` or `balanceOverflow`, with nothing changed.
     public mutating func move(
-        _ amount: Amount, from source: Address, to destination: Address, asset: AssetID = .native
+        _ amount: Amount, from source: Address, to destination: Address, asset: AssetID = .native,
+        as kind: Movement.Kind = .transfer, for proposal: ProposalID? = nil
     ) throws(Rejection) {
         let available = balance(of: source, asset: asset)
         guard let rest = available.subtracting(amount) else {
@@ -296,6 +304,8 @@ public struct State {
         setBalance(of: source, asset: asset, to: rest)
         setBalance(of: destination, asset: asset, to: sum)
         count(amount, of: asset, leaving: source)
+        movements.append(
+            Movement(kind, amount, of: asset, from: source, to: destination, proposal: proposal))
     }
 
     /// Until `takeOutflow`, counts all that leaves an account's balances. It is counted where it
@@ -340,7 +350,7 @@ public struct State {
 
     /// The events so far; none are left.
     public mutating func takeEvents() -> [Event] {
-        precondition(eventMarks.isEmpty, "no checkpoint is open when events are taken")
+        precondition(marks.isEmpty, "no checkpoint is open when events are taken")
         let taken = events
         events = []
         return taken
@@ -348,22 +358,23 @@ public struct State {
 
     public mutating func checkpoint() {
         overlay.checkpoint()
-        eventMarks.append(events.count)
+        marks.append((events.count, movements.count))
     }
 
     /// Undoes all writes and events since the last open checkpoint.
     public mutating func revert() {
-        guard let mark = eventMarks.popLast() else {
+        guard let mark = marks.popLast() else {
             preconditionFailure("a checkpoint is open when it is reverted")
         }
         overlay.revert()
-        events.removeSubrange(mark...)
+        events.removeSubrange(mark.events...)
+        movements.revert(to: mark.movements)
     }
 
     /// Keeps all writes and events since the last open checkpoint.
     public mutating func commit() {
-        precondition(!eventMarks.isEmpty, "a checkpoint is open when it is committed")
-        eventMarks.removeLast()
+        precondition(!marks.isEmpty, "a checkpoint is open when it is committed")
+        marks.removeLast()
         overlay.commit()
     }
 

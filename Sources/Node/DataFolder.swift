@@ -74,6 +74,7 @@ enum DataFolder {
             throw .otherHistory(other)
         }
         AccountIndex(blocks).begin(at: chain.head.height)
+        Journal(blocks).begin(at: chain.head, over: chain.state)
         return OpenedData(lock: lock, blocks: blocks, chain: chain, anchor: anchor)
     }
 

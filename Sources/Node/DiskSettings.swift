@@ -7,12 +7,14 @@ public struct DiskSettings: Equatable, Sendable {
     public static let keepKey = "disk.keep"
     static let intervalKey = "snapshots.interval"
     public static let checkpointKey = "snapshots.checkpoint"
-    static let keys = [keepKey, intervalKey, checkpointKey]
+    static let budgetKey = "archive.budget"
+    static let keys = [keepKey, intervalKey, checkpointKey, budgetKey]
 
     /// A home that does not say it keeps all: no new release deletes what an older one has stored.
     public var retention = Retention.archive
     public var schedule = SnapshotSchedule.standard
     public var checkpoint: Checkpoint?
+    var archiveBudget = DiskSize(bytes: 4 << 30)
 
     /// As `NodeConfiguration.value(of:)`.
     func value(of key: String) -> String? {
@@ -20,6 +22,7 @@ public struct DiskSettings: Equatable, Sendable {
         case Self.keepKey: retention.rawValue
         case Self.intervalKey: String(schedule.interval)
         case Self.checkpointKey: checkpoint?.description ?? ""
+        case Self.budgetKey: archiveBudget.text
         default: nil
         }
     }
@@ -44,6 +47,9 @@ public struct DiskSettings: Equatable, Sendable {
                     + "\(text)"
             }
             checkpoint = Checkpoint(text)
+        case Self.budgetKey:
+            guard let size = DiskSize(text) else { return DiskSize.problem(with: text, for: key) }
+            archiveBudget = size
         default: return "\(key): unknown key"
         }
         return nil
@@ -62,6 +68,11 @@ public struct DiskSettings: Equatable, Sendable {
         interval = "\(schedule.interval)"
         # A trusted EPOCH:HASH. The node rejects any history that does not include it.
         checkpoint = "\(checkpoint?.description ?? "")"
+
+        [archive]
+        # Disk space for past proposals. Above it, the node deletes the documents and comments
+        # of failed proposals first, and never a proposal's text.
+        budget = "\(archiveBudget.text)"
         """
     }
 }

@@ -116,7 +116,7 @@ public final class Node: Service {
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
             machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
             anchor: anchor,
-            documents: NodeDocuments(configuration.documents, home, view, machinery))
+            documents: NodeDocuments(configuration.documents, home, view, data.blocks, machinery))
         access = NodeAccess(parts: parts)
         desk = ChunkDesk(parts, configuration.disk, home: home)
         housekeeper = Housekeeper(parts, configuration.disk, home: home, desk: desk.inputs)

@@ -179,9 +179,7 @@ extension NodeAccess {
                     over: parts.view.current.snapshot.forOthers())
             })
         documents = parts.documents.access
-        archive.comment = { GovernanceArchive(parts.blocks).comment($1, on: $0) }
-        archive.revision = { GovernanceArchive(parts.blocks).revision($1, of: $0) }
-        archive.hiddenTexts = { parts.documents.shelf.blocked() }
+        connectRecords(parts)
         block = { parts.block(at: $0) }
         blockHead = { parts.blockHead(at: $0) }
         oldestHeight = { parts.blocks.lowest }

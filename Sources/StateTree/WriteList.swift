@@ -88,6 +88,12 @@ public struct WriteList: Sendable {
         index.number(of: key.quickHash) { rows.order(ofKeyAt: $0, to: key.bytes) == 0 }
     }
 
+    /// The writes with lower <= key < upper.
+    public func places(from lower: [UInt8], to upper: [UInt8]) -> Range<Int> {
+        let start = firstIndex(of: count) { rows.order(ofKeyAt: $0, to: lower) >= 0 }
+        return start..<firstIndex(of: count) { rows.order(ofKeyAt: $0, to: upper) >= 0 }
+    }
+
     /// The first write with lower <= key < upper.
     func first(from lower: [UInt8], to upper: [UInt8]) -> StateWrite? {
         let place = firstIndex(of: count) { rows.order(ofKeyAt: $0, to: lower) >= 0 }

@@ -42,7 +42,9 @@ import Testing
                 .count { letter == nil || $0.key.first == letter.map(UInt8.init(ascii:)) }
         }
         #expect(count(.blocks) == 2 * 23)
-        #expect([count(.receipts), count(.index, "c"), count(.index, "t")] == [23, 23, 23])
+        // Journals outlive their blocks for a while; see JournalTests.
+        let receipts = count(.receipts) - count(.receipts, "m")
+        #expect([receipts, count(.index, "c"), count(.index, "t")] == [23, 23, 23])
         #expect(count(.certificates, "f") == 23)
         #expect(chain.blocks.transaction(block.body.transactions[0].id) == nil)
         let places = chain.index.places(of: chain.cast.clients[0].address, limit: 100).found

@@ -19,6 +19,8 @@ struct AuditedChain {
     /// The seat whose votes are missing from participation records.
     var absentSeat: UInt16?
     var software = SoftwareVersions()
+    /// Collects the appended blocks unless it is nil.
+    var log: [ExecutedBlock]?
     private var lastVotes: [Verified<Certificate>] = []
     private let genesisHash: Digest
     /// The native supply according to the genesis and all events since.
@@ -99,7 +101,9 @@ struct AuditedChain {
                 proposer: UInt16(head.height.value % UInt64(instance.validators.count)),
                 participation: lastVotes, evidence: evidence,
                 candidates: transactions.map { .restored($0) }))
+        try checkMovements(of: executed.execution)
         state.apply(executed.execution.changes)
+        log?.append(executed)
         head = executed.block.header.summary
         lastVotes = [.restored(votes(for: executed.block.header))]
         if head.height == instance.boundary { instance = Self.instance(after: head, over: state) }
@@ -156,6 +160,32 @@ struct AuditedChain {
     }
 
     // MARK: Audit
+
+    /// Under every protocol version, a block's movements explain all of its balance changes.
+    private func checkMovements(of execution: BlockExecution) throws(AuditFailure) {
+        let (before, after) = (
+            State(over: state),
+            State(over: StackedReader(base: state, changes: [execution.changes]))
+        )
+        func balance(_ id: BalanceID, in state: State) -> Int128 {
+            Int128(state.balance(of: id.account, asset: id.asset).value)
+        }
+        var booked: [BalanceID: Int128] = [:]
+        for write in execution.changes.writes
+        where write.key.starts(with: StateKeyRange.balances.lower) {
+            booked[BalanceID(key: write.key)] = balance(BalanceID(key: write.key), in: before)
+        }
+        for movement in execution.movements {
+            for case (let account?, let sign) in [(movement.from, Int128(-1)), (movement.to, 1)] {
+                let id = BalanceID(account, movement.asset)
+                booked[id, default: balance(id, in: before)] += sign * Int128(movement.amount.value)
+                try require(booked[id] ?? 0 >= 0, "\(movement) overdraws an account")
+            }
+        }
+        try require(
+            booked.allSatisfy { balance($0, in: after) == $1 },
+            "movements do not explain every balance")
+    }
 
     private mutating func record(_ event: Event) {
         if case .staking(.rewardsPaid(_, _, let minted, _)) = event { supply += minted.value }

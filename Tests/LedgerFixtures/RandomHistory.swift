@@ -21,7 +21,7 @@ struct RandomHistory {
         ActionKind.allCases.map(Step.act) + DecisionKind.allCases.map(Step.propose)
         + repeatElement(.voteTogether, count: 10) + [.wait, .wait, .doubleSign, .toggleDowntime]
 
-    private(set) var chain: AuditedChain
+    var chain: AuditedChain
     private(set) var succeededActions: Set<ActionKind> = []
     private(set) var failedActions: Set<ActionKind> = []
     private(set) var executedDecisions: Set<DecisionKind> = []

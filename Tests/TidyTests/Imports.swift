@@ -37,6 +37,9 @@ enum Imports {
         "Sources/Storage": pure.union(system).union([
             "Chain", "CRocksDB", "Host", "StateTree",
         ]),
+        "Tools/indexer": system.union([
+            "ArgumentParser", "CIndexer", "FoundationEssentials", "PackageDescription",
+        ]),
         "Sources/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
         "Sources/AlthingClient": pure.union(system).union([
             "API", "AlthingCurl", "Chain", "FoundationNetworking", "LightClient", "StateTree",

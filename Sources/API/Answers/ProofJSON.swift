@@ -40,6 +40,8 @@ public struct ProofJSON: Codable, Sendable {
     public let header: HexJSON
     public let descendants: [HexJSON]
     public let finalization: HexJSON
+    /// The archived proposals that were used, to be verified against the receipts in `records`.
+    public var archived: [HexJSON]?
 
     public init(_ records: [StateRecord], _ block: BlockProof) {
         self.records = records.map { record in

@@ -121,6 +121,8 @@ public struct ProposalJSON: Codable, Sendable {
     public let contentHash: Digest
     /// After retention or a free withdrawal only a receipt is left: no text, actions or ballots.
     public let isReceipt: Bool
+    /// Present on a receipt, whose other fields then come from the governance archive.
+    public let archive: ArchiveStatusJSON?
     /// In a ranked proposal, the actions of all options. Only the winner's execute.
     public var actions: [ActionJSON]
     /// This and the next two fields are absent unless the proposal is ranked.
@@ -180,7 +182,8 @@ public struct ProposalJSON: Codable, Sendable {
         group = Name(proposal.group)
         proposer = chain.text(proposal.proposer)
         contentHash = proposal.contentHash
-        isReceipt = proposal.isReceipt
+        isReceipt = view.archive != nil
+        archive = view.archive.map { ArchiveStatusJSON($0) }
         actions = (content?.decisions ?? []).map { ActionJSON($0, chain) }
         let isRanked = content?.options.isEmpty == false
         options = isRanked ? content?.options.map { OptionJSON($0) } : nil

@@ -53,6 +53,7 @@ extension Parameter {
         ["type": "string", "pattern": "^((ed25519:)?|(p256|passkey):0[23])[0-9a-f]{64}$"])
     static let table = Parameter(
         "table", "Table number.", ["type": "integer", "minimum": 0, "maximum": 255])
+    static let asset = text("asset", "Asset ID or symbol (default: the native token).")
     static let proposal = number("id", "Proposal ID.")
     static let root = text("root", "Document root.", format: "hash")
     /// Anybody can propose the root of another's document with a wrong length.

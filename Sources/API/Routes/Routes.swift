@@ -143,6 +143,25 @@ public enum Routes {
     public static let asset = Route<AssetViewJSON>.ofState(
         "/v1/assets/:asset", "One asset.", [.text("asset", "Asset ID or symbol.")],
         problems: [.assetNotFound])
+    public static let statement = Route<StatementJSON>(
+        "/v1/accounts/:address/statement",
+        "An account's opening balance, movements and closing balance.",
+        [
+            .account, .asset, .number("sinceMs", "Start of the period, inclusive."),
+            .number("untilMs", "End of the period, exclusive."),
+        ] + Parameter.page("statement-cursor"),
+        problems: [.assetNotFound, .blockNotFound, .statePruned])
+    public static let balanceSheet = Route<BalanceSheetJSON>(
+        "/v1/balances", "The balances of all accounts after a block.",
+        [.number("height", "0 for genesis (default: the latest block).")]
+            + Parameter.page("balance-cursor"),
+        problems: [.blockNotFound, .statePruned])
+    public static let treasuryDays = Route<Page<TreasuryDayJSON>>(
+        "/v1/treasury/days", "The treasury's income, spending and balance by day, newest first.",
+        [.asset] + Parameter.page(), problems: [.assetNotFound])
+    public static let treasuryLimits = Route<Page<OutflowLimitJSON>>.ofState(
+        "/v1/treasury/limits", "The treasury's outflow limits, and how much of each is used.",
+        [.asset] + Parameter.page(), problems: [.assetNotFound])
     public static let holders = Route<Page<HolderJSON>>.ofState(
         "/v1/assets/:asset/holders", "The accounts that hold or stake an asset.",
         [.text("asset", "Asset ID or symbol.")] + Parameter.page("address"),

@@ -52,7 +52,7 @@ extension Handlers {
             chain: node.chain, name: name.isEmpty ? "\(node.chain.chainID)" : name,
             origin: (isSecure ? "https://" : "http://") + (request.head.authority ?? ""),
             now: await node.status().timestamp,
-            proposals: views.filter { !$0.proposal.isReceipt }
+            proposals: views.map(node.archive.restore).filter { !$0.proposal.isReceipt }
                 .map { ProposalJSON($0, node.chain, dates, hasBody: false) })
     }
 }

@@ -61,7 +61,9 @@ extension Handlers {
             guard let block = await finalizedBlock(height) else {
                 throw Problem.pruned(height, oldest: await node.oldestHeight())
             }
-            items.append(BlockContentsJSON(block, node.chain, await dates(of: block)))
+            items.append(
+                BlockContentsJSON(
+                    block, node.books.movements(height), node.chain, await dates(of: block)))
             work += block.work
             height = height.advanced(by: 1)
         }

@@ -3,14 +3,6 @@ import Chain
 import Cryptography
 import Ledger
 
-/// The governance archive. A reader returns nil for an entry that the node lacks.
-public struct ArchiveAccess: Sendable {
-    public var comment: @Sendable (ProposalID, UInt64) -> ProposalComment? = { _, _ in nil }
-    public var revision: @Sendable (ProposalID, UInt64) -> ProposalRevision? = { _, _ in nil }
-    /// The hashes of the texts that the operator hides.
-    public var hiddenTexts: @Sendable () -> Set<Digest> = { [] }
-}
-
 extension Handlers {
     func addDebateRoutes(to table: inout RouteTable) {
         table.answer(Routes.comments) { request, context in

@@ -122,7 +122,7 @@ extension Handlers {
                 GovernanceQueries.weight(of: $0, on: view.proposal.id, over: state)
             }
             return ProposalJSON(
-                view, node.chain, dates, hasBody: false,
+                node.archive.restore(view), node.chain, dates, hasBody: false,
                 mine: weight.map { WeightJSON($0, node.chain) })
         }
         return Page(items: items, next: next?.description)
@@ -135,7 +135,7 @@ extension Handlers {
         guard let view = GovernanceQueries.proposal(id, over: reader) else {
             throw Problem(.proposalNotFound, "There is no proposal \(id).")
         }
-        return view
+        return node.archive.restore(view)
     }
 
     private func ballots(
@@ -147,7 +147,12 @@ extension Handlers {
         let state = await node.state()
         let id = try proposal(context, over: state).proposal.id
         let (found, next) = readPage(of: size, after: after, by: \.voter) {
-            GovernanceQueries.ballots(of: id, after: $0, limit: $1, over: state)
+            // Ballots move from the state to the archive in the order of their addresses.
+            let archived = node.archive.ballots(id, $0, $1)
+            return archived
+                + GovernanceQueries.ballots(
+                    of: id, after: archived.last?.voter ?? $0, limit: $1 - archived.count,
+                    over: state)
         }
         return Page(
             items: found.map { BallotJSON($0.voter, $0.ballot, node.chain) },

@@ -34,6 +34,7 @@ extension Handlers {
         table.answer(Routes.history) { request, context in
             try await history(request, context)
         }
+        addBookRoutes(to: &table)
         table.answer(Routes.accountVotes) { request, context in
             try await votes(request, context)
         }
@@ -86,7 +87,9 @@ extension Handlers {
         let size = try query.pageSize()
         let before = try query.numberCursor().map { ProposalID($0) }
         let page = GovernanceQueries.ballots(
-            by: account, before: before, limit: size, over: await node.state())
+            by: account, before: before, limit: size, over: await node.state()
+        ) { id in node.archive.ballot(id, account).map { ($0, node.archive.proposal(id)?.content) }
+        }
         return Page(
             items: page.found.map { AccountBallotJSON($0, node.chain) },
             next: page.next?.description)

@@ -22,12 +22,13 @@ extension Handlers {
         }
         table.answer(Routes.assets) { request, _ in try await assets(request) }
         table.answer(Routes.asset) { _, context in
-            AssetViewJSON(try context.asset(over: await node.state()), node.chain)
+            AssetViewJSON(
+                try asset(context.parameter("asset"), over: await node.state()), node.chain)
         }
         table.answer(Routes.holders) { request, context in
             let state = await node.state()
             let (found, next) = Queries.holders(
-                of: try context.asset(over: state).id,
+                of: try asset(context.parameter("asset"), over: state).id,
                 after: try address("cursor", in: request.query),
                 limit: try request.query.pageSize(), over: state)
             return Page(
@@ -78,11 +79,9 @@ extension Handlers {
         }
         return Page(items: found.map { AssetViewJSON($0, node.chain) }, next: next?.description)
     }
-}
 
-extension APIContext {
-    fileprivate func asset(over state: some StateReader) throws(Problem) -> AssetView {
-        let text = parameter("asset")
+    /// - Parameter text: an ID or a symbol.
+    func asset(_ text: String, over state: some StateReader) throws(Problem) -> AssetView {
         let view =
             UInt64(decimal: text).map { Queries.assetView(AssetID($0), over: state) }
             ?? Queries.asset(symbol: text, over: state)

@@ -21,7 +21,8 @@ extension Handlers {
             }
             guard !text.isEmpty else { return SearchJSON([]) }
             let state = await node.state()
-            let named = names.of(state, node.chain).find(String(text), limit: Handlers.foundMax)
+            let named = names.of(state, node.chain, node.archive).find(
+                String(text), limit: Handlers.foundMax)
             let exact = await identified(String(text))
             let found = exact + named.filter { !exact.contains($0) }
             return SearchJSON(Array(found.prefix(Handlers.foundMax)))
@@ -56,7 +57,7 @@ extension Handlers {
             found.append(FoundJSON(type: "block", id: id, title: "Block \(id)"))
         }
         if number > 0, ProposalID(number) <= GovernanceQueries.lastProposal(over: state) {
-            let title = GovernanceQueries.title(of: ProposalID(number), over: state)
+            let title = node.archive.title(of: ProposalID(number), over: state)
             found.append(FoundJSON(type: "proposal", id: id, title: title ?? "Proposal \(id)"))
         }
         if Epoch(number) <= Queries.epoch(over: state) {

@@ -3,6 +3,7 @@ import Chain
 import Discovery
 import HTTPTypes
 import HummingbirdCore
+import Ledger
 import NIOCore
 import StateTree
 
@@ -17,22 +18,30 @@ public struct StateAnswers: Sendable {
     private let routes: [ServedRoute]
     private let client: IPAddress
 
-    public init(over state: any StateReader & Sendable, after header: Header) {
+    /// - Parameter archived: used only where they match a receipt in the state.
+    public init(
+        over state: any StateReader & Sendable, after header: Header,
+        archived: [ArchivedProposal] = []
+    ) {
         let limits = RateLimiter.Limits(burst: 1, perSecond: 1)
         let gate = Gate(
             hosts: HostRule(names: []), proxies: .standard,
             limiter: RateLimiter(loopback: limits, others: limits))
-        self.init(over: state, after: header, for: .unknown, behind: gate)
+        self.init(over: state, after: header, for: .unknown, behind: gate) { id in
+            archived.first { $0.proposal.id == id }
+        }
     }
 
     /// - Parameter gate: where the handlers charge the client for the contracts that they run.
     init(
         over state: any StateReader & Sendable, after header: Header, for client: IPAddress,
-        behind gate: Gate
+        behind gate: Gate, archived: @escaping @Sendable (ProposalID) -> ArchivedProposal?
     ) {
         self.client = client
+        var node = NodeAccess(over: state, after: header)
+        node.archive.proposal = archived
         routes = Handlers(
-            node: NodeAccess(over: state, after: header), feed: FinalityFeed(),
+            node: node, feed: FinalityFeed(),
             connections: Connections(countMax: 0, clientMax: 0, proxies: .standard), gate: gate,
             metricsNamespace: "", bodyTime: .zero
         ).makeTable().routes.filter(\.description.isOfState)

@@ -1,4 +1,5 @@
 import Codec
+import Ledger
 import StateTree
 import Synchronization
 
@@ -6,6 +7,8 @@ import Synchronization
 final class StateRecorder: StateReader, Sendable {
     private let base: any StateReader & Sendable
     private let keys = Mutex<Set<BytesKey>>([])
+    /// What the answer took from the governance archive.
+    let archived = Mutex<[ArchivedProposal]>([])
 
     init(_ base: any StateReader & Sendable) {
         self.base = base

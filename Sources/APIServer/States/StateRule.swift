@@ -1,8 +1,11 @@
 import API
 import Chain
+import Codec
 import HTTPTypes
 import HummingbirdCore
+import Ledger
 import StateTree
+import Synchronization
 
 /// Answers questions about a certain state, and those for a proof (<doc:Proofs>): the same handlers
 /// answer them, over a node that knows nothing but that state.
@@ -26,9 +29,16 @@ struct StateRule: Sendable {
         }
         let recorder = StateRecorder(state.reader)
         let answers = StateAnswers(
-            over: recorder, after: state.block.header, for: context.client, behind: gate)
+            over: recorder, after: state.block.header, for: context.client, behind: gate
+        ) { id in
+            let record = node.archive.proposal(id)
+            if let record { recorder.archived.withLock { $0.append(record) } }
+            return record
+        }
         guard let answer = try await answers.answer(to: request.head.path ?? "") else { return nil }
-        let proof = hasProof ? ProofJSON(recorder.records(), state.block) : nil
+        var proof = hasProof ? ProofJSON(recorder.records(), state.block) : nil
+        let archived = recorder.archived.withLock { $0 }
+        if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }
         switch answer {
         case .value(let value): return jsonResponse(WithProof(answer: value, proof: proof))
         case .problem(let problem):

@@ -24,7 +24,9 @@ extension Event {
         case .transferred, .contract, .token: .transfers
         case .account: [.transfers, .keys]
         case .validators: .stake
-        case .staking(.rewardsClaimed), .staking(.rewarded): .rewards
+        case .staking(.rewardsClaimed), .staking(.rewarded), .staking(.inflated),
+            .staking(.rewardsPaid):
+            .rewards
         case .staking: .stake
         case .governance(.stream), .governance(.asset): .transfers
         case .governance, .community(.profileChanged), .community(.commented), .community(.revised),

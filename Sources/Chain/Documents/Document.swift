@@ -63,7 +63,7 @@ public struct Document: CanonicalCodable, Hashable, Sendable {
 extension [Document] {
     public var bytes: UInt64 { reduce(0) { $0 + UInt64($1.length) } }
 
-    static func read(from reader: inout ByteReader) throws(DecodeError) -> [Document] {
+    public static func read(from reader: inout ByteReader) throws(DecodeError) -> [Document] {
         try reader.readList(limit: Document.countMax, minimumElementSize: 37)
     }
 

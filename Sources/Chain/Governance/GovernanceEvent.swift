@@ -137,7 +137,8 @@ public indirect enum GovernanceEvent: CanonicalCodable, Hashable, Sendable {
         case .representativesSet(let account, _, let list):
             [account] + list.entries.map(\.account)
         case .stream(_, let event): [event.recipient]
-        case .statusChanged, .extended, .depositForfeited, .depositDestroyed, .parameterChanged,
+        case .depositForfeited: [ModuleID.treasury.address]
+        case .statusChanged, .extended, .depositDestroyed, .parameterChanged,
             .flagsChanged, .executionFailed, .reopened, .pause, .asset(_, .assetCreated), .upgrade,
             .stakeReturned:
             []

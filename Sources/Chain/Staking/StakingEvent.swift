@@ -162,7 +162,8 @@ public indirect enum StakingEvent: CanonicalCodable, Hashable, Sendable {
                 .slashed(let validator, _, _), .rewarded(let validator, _, _, _),
                 .releaseFailed(let validator, _, _):
                 [validator]
-            case .rewardsPaid, .inflated: []
+            case .rewardsPaid(_, _, _, let income), .inflated(_, _, _, _, let income):
+                income > .zero ? [ModuleID.treasury.address] : []
             case .delegated(let account, let validator, _),
                 .undelegated(let account, let validator, _, _),
                 .cancelled(let account, let validator, _),
@@ -173,7 +174,7 @@ public indirect enum StakingEvent: CanonicalCodable, Hashable, Sendable {
                 [account, validator]
             case .redelegated(let account, let from, let to, _, _): [account, from, to]
             case .escrowReleased(let validator, _, let reporter, _):
-                [validator] + (reporter.map { [$0] } ?? [])
+                [validator, ModuleID.treasury.address] + (reporter.map { [$0] } ?? [])
             }
         // An operator's own stake names the same account twice.
         return named.enumerated().filter { named.firstIndex(of: $1) == $0 }.map(\.element)

@@ -334,3 +334,10 @@ extension StateKeyRange {
         StateKeyRange(.staking, kind: StakingKey.bucketTraceKind, account).from(UInt8(1)).from(exit)
     }
 }
+
+extension StateKeyRange {
+    /// Pools, buckets, lots and positions, which determine the value of all stake.
+    public static let stakeRecords = [32, 33, 34, StakingKey.positionKind].map {
+        StateKeyRange(.staking, kind: $0)
+    }
+}

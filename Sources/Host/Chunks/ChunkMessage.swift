@@ -52,6 +52,8 @@ public enum ChunkMessage: CanonicalCodable, Hashable, Sendable {
     case snapshots([SnapshotManifest])
     case epochsQuestion(from: Epoch)
     case epochs(from: Epoch, EpochProofs)
+    case archiveRequest(ArchiveRequest)
+    case archivePage(ArchivePage)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readUInt8() {
@@ -66,6 +68,8 @@ public enum ChunkMessage: CanonicalCodable, Hashable, Sendable {
                 try reader.readList(limit: SnapshotManifest.keptCount, minimumElementSize: 300))
         case 5: self = .epochsQuestion(from: try reader.read())
         case 6: self = .epochs(from: try reader.read(), try reader.read())
+        case 7: self = .archiveRequest(try reader.read())
+        case 8: self = .archivePage(try reader.read())
         case let tag: throw .unknownTag(type: "ChunkMessage", tag: UInt64(tag))
         }
     }
@@ -82,14 +86,16 @@ public enum ChunkMessage: CanonicalCodable, Hashable, Sendable {
             writer.writeList(manifests)
         case .epochsQuestion(let epoch): writer.write(UInt8(5), epoch)
         case .epochs(let epoch, let proofs): writer.write(UInt8(6), epoch, proofs)
+        case .archiveRequest(let request): writer.write(UInt8(7), request)
+        case .archivePage(let page): writer.write(UInt8(8), page)
         }
     }
 
     /// Whether its sender waits for an answer.
     public var isQuestion: Bool {
         switch self {
-        case .question, .snapshotsQuestion, .epochsQuestion: true
-        case .chunk, .held, .snapshots, .epochs: false
+        case .question, .snapshotsQuestion, .epochsQuestion, .archiveRequest: true
+        case .chunk, .held, .snapshots, .epochs, .archivePage: false
         }
     }
 }

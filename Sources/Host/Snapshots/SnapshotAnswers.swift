@@ -28,7 +28,7 @@ public struct SnapshotAnswers<Disk: Files, Rows: Tables> {
         case .snapshotsQuestion(let height):
             .snapshots(entries.map(\.manifest).filter { $0.height > height })
         case .epochsQuestion(let epoch): .epochs(from: epoch, EpochProofs(proofs(from: epoch)))
-        case .chunk, .held, .snapshots, .epochs: nil
+        case .chunk, .held, .snapshots, .epochs, .archiveRequest, .archivePage: nil
         }
     }
 

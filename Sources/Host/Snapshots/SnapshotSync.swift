@@ -403,7 +403,7 @@ public struct SnapshotSync<Disk: Files> {
             phase = .fetching(fetching)
             let count = fetching.held.count
             if count < manifest.prefixes.count { outputs.append(.fetched(count, of: manifest)) }
-        case .question, .snapshotsQuestion, .epochsQuestion: return
+        case .question, .snapshotsQuestion, .epochsQuestion, .archiveRequest, .archivePage: return
         }
     }
 

@@ -56,7 +56,8 @@ enum BalanceDeposits {
         _ amount: Amount, from sender: Address, to recipient: Address, _ revision: Revision,
         in state: inout State
     ) throws(Rejection) {
-        try state.move(amount, from: sender, to: recipient)
+        try state.move(
+            amount, from: sender, to: recipient, as: sender == account ? .refund : .deposit)
         guard revision.reportsEveryMovement else { return }
         state.emit(.transferred(from: sender, to: recipient, asset: .native, amount: amount))
     }

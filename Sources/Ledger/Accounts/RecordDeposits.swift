@@ -20,7 +20,7 @@ enum RecordDeposits: UInt8 {
         let price = Self.price(Self.perRecord * UInt64(new - old), for: owner, context, in: state)
         guard price > .zero else { return }
         try Transfers.transfer(
-            price, of: .native, from: owner, to: BalanceDeposits.account, in: &state)
+            price, of: .native, from: owner, to: BalanceDeposits.account, as: .deposit, in: &state)
         let key = StateKey.recordDeposit(owner, kind: rawValue)
         state.write(key, price.advanced(by: state.read(key, as: Amount.self)?.value ?? 0))
     }
@@ -33,7 +33,9 @@ enum RecordDeposits: UInt8 {
         let (from, to) =
             price > held ? (owner, BalanceDeposits.account) : (BalanceDeposits.account, owner)
         let difference = max(price, held).lowered(by: min(price, held).value)
-        try Transfers.transfer(difference, of: .native, from: from, to: to, in: &state)
+        try Transfers.transfer(
+            difference, of: .native, from: from, to: to, as: price > held ? .deposit : .refund,
+            in: &state)
         state.write(key, price, removingIf: price == .zero)
     }
 
@@ -47,7 +49,8 @@ enum RecordDeposits: UInt8 {
         state.write(key, held.lowered(by: share), removingIf: share == held.value)
         do {
             try Transfers.transfer(
-                Amount(share), of: .native, from: BalanceDeposits.account, to: owner, in: &state)
+                Amount(share), of: .native, from: BalanceDeposits.account, to: owner, as: .refund,
+                in: &state)
         } catch {
             preconditionFailure("the deposit account holds what it owes: \(error.code)")
         }
@@ -60,7 +63,8 @@ enum RecordDeposits: UInt8 {
         let price = price(perCustody, for: account, context, in: state)
         guard price > .zero else { return }
         try Transfers.transfer(
-            price, of: .native, from: context.sender, to: ModuleAccounts.treasury, in: &state)
+            price, of: .native, from: context.sender, to: ModuleAccounts.treasury, as: .charge,
+            in: &state)
     }
 
     private static func price(

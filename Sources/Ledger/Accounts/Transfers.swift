@@ -45,7 +45,7 @@ enum Transfers {
 
     static func transfer(
         _ amount: Amount, of asset: AssetID, from sender: Address, to recipient: Address,
-        in state: inout State
+        as kind: Movement.Kind = .transfer, for proposal: ProposalID? = nil, in state: inout State
     ) throws(Rejection) {
         guard asset == .native || state.contains(.asset(asset)) else {
             throw .unknownAsset(asset)
@@ -54,7 +54,7 @@ enum Transfers {
         guard ModuleAccounts.acceptsPayments(recipient) else {
             throw .recipientIsModule(recipient)
         }
-        try state.move(amount, from: sender, to: recipient, asset: asset)
+        try state.move(amount, from: sender, to: recipient, asset: asset, as: kind, for: proposal)
         state.emit(.transferred(from: sender, to: recipient, asset: asset, amount: amount))
     }
 }

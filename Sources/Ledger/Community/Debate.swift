@@ -88,7 +88,8 @@ enum Debate {
         }
         let charge = CommentPost.charge(forBytes: post.text.utf8.count, context.rules.parameters)
         try Transfers.transfer(
-            charge, of: .native, from: context.sender, to: ModuleAccounts.treasury, in: &state)
+            charge, of: .native, from: context.sender, to: ModuleAccounts.treasury, as: .charge,
+            for: old.id, in: &state)
         let comment = ProposalComment(
             post, by: context.sender, after: old.comments, height: context.block.height,
             time: context.block.headerTime)

@@ -19,7 +19,7 @@ enum Invitations {
         let id = (state.read(.community(.lastInvitation)) ?? InvitationID(0)).advanced(by: 1)
         let invitation = Invitation(
             funder: funder, key: key, expiry: context.block.now.advanced(by: lifetime))
-        try state.move(amount, from: funder, to: id.account)
+        try state.move(amount, from: funder, to: id.account, as: .invitation)
         state.write(.community(.lastInvitation), id)
         state.write(.community(.invitation(id)), invitation)
         state.write(
@@ -91,7 +91,7 @@ enum Invitations {
     ) -> Amount {
         let amount = state.balance(of: id.account)
         // No balance can overflow, because the supply fits.
-        try? state.move(amount, from: id.account, to: account)
+        try? state.move(amount, from: id.account, to: account, as: .invitation)
         state.remove(.community(.invitation(id)))
         state.remove(.account(id.account))
         for index in indexKeys(id, invitation) { state.remove(index) }

@@ -28,7 +28,9 @@ enum ManagedStreams {
             throw .community(.aboveAllowance(id, available: available))
         }
         let isNew = try Transfers.beginsBalance(of: recipient, asset, in: state)
-        try Transfers.transfer(amount, of: asset, from: id.account, to: recipient, in: &state)
+        try Transfers.transfer(
+            amount, of: asset, from: id.account, to: recipient, as: .stream, for: record.proposal,
+            in: &state)
         if isNew {
             try BalanceDeposits.begin(of: recipient, asset, with: amount, context, in: &state)
         }

@@ -27,7 +27,8 @@ enum Vesting {
         guard amount <= balance else {
             throw .community(.aboveAllowance(id, available: AssetBalance(amount: balance)))
         }
-        try Transfers.transfer(amount, of: .native, from: id.account, to: account, in: &state)
+        try Transfers.transfer(
+            amount, of: .native, from: id.account, to: account, as: .stream, in: &state)
         try Staking.delegate(amount, to: validator, context, in: &state)
         store((id, record, advanced.advanced(by: amount.value)), in: &state)
     }
@@ -51,7 +52,8 @@ enum Vesting {
         state.withoutCountingOutflow { state in
             do {
                 try Transfers.transfer(
-                    amount, of: .native, from: account, to: advance.id.account, in: &state)
+                    amount, of: .native, from: account, to: advance.id.account, as: .stream,
+                    in: &state)
             } catch {
                 preconditionFailure("the account still holds its payout: \(error)")
             }

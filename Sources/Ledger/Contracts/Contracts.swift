@@ -77,7 +77,8 @@ enum Contracts {
         let price = StorageDeposits.price(ofBytes: image.count, origin.parameters)
         if price > .zero {
             try Transfers.transfer(
-                price, of: .native, from: origin.sender, to: ModuleAccounts.treasury, in: &state)
+                price, of: .native, from: origin.sender, to: ModuleAccounts.treasury, as: .charge,
+                in: &state)
         }
         state.write(.contracts(.code(code)), bytes: image)
         state.emit(.contract(.stored(code: code, by: origin.sender)))

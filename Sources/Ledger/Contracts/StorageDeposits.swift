@@ -110,10 +110,12 @@ struct StorageDeposits {
         if owed != 0 {
             let (payer, payee) = owed > 0 ? (sender, account) : (account, sender)
             try Transfers.transfer(
-                Amount(UInt64(owed.magnitude)), of: .native, from: payer, to: payee, in: &state)
+                Amount(UInt64(owed.magnitude)), of: .native, from: payer, to: payee,
+                as: owed > 0 ? .deposit : .refund, in: &state)
         }
         for (owner, amount) in gaps where amount > .zero {
-            try Transfers.transfer(amount, of: .native, from: account, to: owner, in: &state)
+            try Transfers.transfer(
+                amount, of: .native, from: account, to: owner, as: .refund, in: &state)
         }
     }
 

@@ -85,6 +85,7 @@ public enum Streams {
         record.terms = terms
         try Transfers.transfer(
             total, of: plan.asset, from: ModuleAccounts.treasury, to: nextID(in: state).account,
+            as: .stream,
             in: &state)
         let id = insert(record, in: &state)
         state.emit(
@@ -179,7 +180,11 @@ public enum Streams {
         in state: inout State
     ) throws(Rejection) {
         guard amount > .zero else { return }
-        try Transfers.transfer(amount, of: asset, from: id.account, to: account, in: &state)
+        // Streams of the genesis name proposal 0.
+        let proposal = (try? record(id, in: state))?.proposal
+        try Transfers.transfer(
+            amount, of: asset, from: id.account, to: account, as: .stream,
+            for: proposal == ProposalID(0) ? nil : proposal, in: &state)
     }
 
     static func remove(

@@ -66,7 +66,8 @@ extension Governance {
             }
             proposal.deposit.depositors += 1
         }
-        try state.move(amount, from: account, to: ModuleAccounts.depositEscrow)
+        try state.move(
+            amount, from: account, to: ModuleAccounts.depositEscrow, as: .deposit, for: proposal.id)
         let overflow = Rejection.balanceOverflow(
             account: ModuleAccounts.depositEscrow, asset: .native)
         guard let part = (own ?? .zero).adding(amount),
@@ -167,7 +168,7 @@ extension Governance {
     ) throws(Rejection) {
         let amount = proposal.deposit.escrowed
         try owe(amount, lessFor: &proposal, in: &state)
-        try state.debit(ModuleAccounts.depositEscrow, amount)
+        try state.debit(ModuleAccounts.depositEscrow, amount, for: proposal.id)
         guard let rest = state.supply().subtracting(amount) else {
             throw .governance(.supplyChanged)
         }
@@ -180,7 +181,9 @@ extension Governance {
     ) throws(Rejection) {
         guard amount > .zero else { return }
         try owe(amount, lessFor: &proposal, in: &state)
-        try state.move(amount, from: ModuleAccounts.depositEscrow, to: account)
+        try state.move(
+            amount, from: ModuleAccounts.depositEscrow, to: account,
+            as: account == ModuleAccounts.treasury ? .forfeit : .refund, for: proposal.id)
     }
 
     private static func owe(

@@ -21,6 +21,8 @@ public struct ProposalView: Hashable, Sendable {
     /// One for each option. A ranked proposal has no `dryRun` of its own until it executes.
     public var optionDryRuns: [DryRun] = []
     public var slates: [SlateView] = []
+    /// Nil unless the state has only a receipt, whether or not the view was restored from it.
+    public var archive: ArchiveStatus?
 
     /// A yes/no proposal has only option 0.
     public func dryRun(of option: Int) -> DryRun? {
@@ -39,6 +41,10 @@ public struct ProposalView: Hashable, Sendable {
 public struct BallotView: Hashable, Sendable {
     public let voter: Address
     public let ballot: Ballot
+
+    public init(voter: Address, ballot: Ballot) {
+        (self.voter, self.ballot) = (voter, ballot)
+    }
 }
 
 public struct DepositView: Hashable, Sendable {
@@ -153,7 +159,8 @@ public enum GovernanceQueries {
             row: proposal.vote?.row ?? presentRow(of: content, proposal.track, in: state),
             dryRun: state.read(.proposals(.dryRun(proposal.id))),
             documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [],
-            isReopenable: proposal.status == .queued && proposal.isReopenable)
+            isReopenable: proposal.status == .queued && proposal.isReopenable,
+            archive: proposal.isReceipt ? .absent : nil)
         if let content, !content.options.isEmpty {
             view.optionDryRuns = DryRuns.keys(of: content).compactMap { state.read($0) }
             view.slates = Slates.views(of: content, in: state)

@@ -245,7 +245,9 @@ extension Governance {
             return
         }
         var run = DecisionRun()
+        let mark = state.movements.count
         try run.run(approved, limits: limits(of: proposal, at: block), at: block, in: &state)
+        state.movements.attribute(since: mark, to: proposal.id)
         state.write(.proposals(.dryRun(proposal.id)), DryRuns.report(on: run, at: block))
         if proposal.vote?.passesReduced == true {
             SecondCall.recordCuts(in: approved.decisions, at: block.now, in: &state)

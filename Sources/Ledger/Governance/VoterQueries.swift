@@ -15,14 +15,16 @@ extension GovernanceQueries {
     /// Proposals that one question looks through: an account may have voted on few of them.
     static let proposalsScannedMax = 1_000
 
-    /// The proposals that an account voted on, the newest first, as long as their ballots are kept.
+    /// The proposals that an account voted on, the newest first.
     ///
     /// - Parameters:
     ///   - before: the cursor: only proposals below this one.
     ///   - limit: at most `limitMax`.
+    ///   - archived: finds a ballot that the state no longer has.
     /// - Returns: also the cursor of what may follow; nil if nothing does.
     public static func ballots(
-        by voter: Address, before: ProposalID? = nil, limit: Int, over reader: some StateReader
+        by voter: Address, before: ProposalID? = nil, limit: Int, over reader: some StateReader,
+        archived: (ProposalID) -> (ballot: Ballot, content: ProposalContent?)? = { _ in nil }
     ) -> (found: [VotedProposalView], next: ProposalID?) {
         let state = State(over: reader)
         var found: [VotedProposalView] = []
@@ -30,10 +32,11 @@ extension GovernanceQueries {
         for _ in 0..<proposalsScannedMax where found.count < min(max(limit, 0), limitMax) {
             guard id > ProposalID(1) else { return (found, nil) }
             id = id.lowered(by: 1)
-            guard let ballot: Ballot = state.read(.ballot(id, voter)),
+            let live: Ballot? = state.read(.ballot(id, voter))
+            guard let (ballot, kept) = live.map({ ($0, nil) }) ?? archived(id),
                 let proposal: Proposal = state.read(.proposal(id))
             else { continue }
-            let content: ProposalContent? = state.read(.proposalContent(id))
+            let content = kept ?? state.read(.proposalContent(id), as: ProposalContent.self)
             found.append(
                 VotedProposalView(
                     proposal: id, title: content?.title ?? "", status: proposal.status,

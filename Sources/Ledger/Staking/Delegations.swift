@@ -83,7 +83,7 @@ extension Staking {
             validator, isSelfBond: context.sender == validator, at: context.block.now,
             in: state)
         try checkEntry(amount.value, to: .pool(validator), context, in: &state)
-        try state.move(amount, from: context.sender, to: ModuleAccounts.bondedPool)
+        try state.move(amount, from: context.sender, to: ModuleAccounts.bondedPool, as: .stake)
         try deposit(
             amount.value, of: context.sender, into: validator, at: context.block.height,
             in: &state)
@@ -283,7 +283,7 @@ extension Staking {
         position.principal = rebased
         setPool(pool, of: validator, at: height, in: &state)
         setPosition(position, of: account, in: holding, at: height, &state)
-        try moveBonded(tokens, from: ModuleAccounts.bondedPool, to: account, in: &state)
+        try moveBonded(tokens, from: ModuleAccounts.bondedPool, to: account, as: .claim, in: &state)
         state.emit(
             .staking(
                 .rewardsClaimed(

@@ -193,6 +193,7 @@ extension Staking {
     static func pay(
         _ amount: UInt64, to account: Address, in state: inout State
     ) throws(Rejection) {
-        try moveBonded(amount, from: ModuleAccounts.slashEscrow, to: account, in: &state)
+        try moveBonded(
+            amount, from: ModuleAccounts.slashEscrow, to: account, as: .slash, in: &state)
     }
 }

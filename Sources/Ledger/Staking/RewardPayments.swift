@@ -156,7 +156,7 @@ extension Rewards {
         guard amount > 0 else { return }
         state.write(.supply(.native), Amount(state.supply().value + amount))
         do {
-            try state.credit(account, Amount(amount))
+            try state.credit(account, Amount(amount), as: .inflation)
         } catch {
             preconditionFailure("the supply is below 2^63: \(error.code)")
         }
@@ -167,7 +167,7 @@ extension Rewards {
     ) {
         guard amount > 0 else { return }
         do {
-            try state.move(Amount(amount), from: source, to: destination)
+            try state.move(Amount(amount), from: source, to: destination, as: .fees)
         } catch {
             preconditionFailure("the collector has the fees of two epochs: \(error.code)")
         }

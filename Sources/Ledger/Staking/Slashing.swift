@@ -91,6 +91,7 @@ extension Staking {
         do {
             try moveBonded(
                 cut.tokens, from: ModuleAccounts.bondedPool, to: ModuleAccounts.slashEscrow,
+                as: .slash,
                 in: &state)
         } catch {
             preconditionFailure("the bonded pool has what its records had: \(error.code)")

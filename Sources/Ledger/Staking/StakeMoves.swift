@@ -242,7 +242,8 @@ extension Staking {
         let holding = StakeHolding.bucket(id)
         do {
             let tokens = try withdraw(.all, of: account, from: id, at: height, in: &state)
-            try moveBonded(tokens, from: ModuleAccounts.bondedPool, to: account, in: &state)
+            try moveBonded(
+                tokens, from: ModuleAccounts.bondedPool, to: account, as: .unbond, in: &state)
             state.emit(
                 .staking(
                     .unbonded(account: account, validator: id.validator, amount: Amount(tokens))))

@@ -289,6 +289,17 @@ public enum StakeQueries {
             release: holding.exit.map { pace.release(of: $0, in: state) })
     }
 
+    /// The value of an account's bonded and unbonding stake. It reads only `stakeRecords`.
+    public static func value(of account: Address, over reader: some StateReader) -> Amount {
+        let state = State(over: reader)
+        return state.entries(in: .positions(of: account), limit: .max).reduce(.zero) { sum, entry in
+            let worth = StakeHolding(positionKey: entry.key).flatMap {
+                Staking.worth(of: State.decode(entry.value), in: $0, state)
+            }
+            return sum.advanced(by: worth?.value ?? 0)
+        }
+    }
+
     public static func summary(
         of account: Address, at now: ChainPoint, over reader: some StateReader
     ) -> StakeSummary {
@@ -388,7 +399,8 @@ public enum StakeQueries {
 }
 
 extension Staking {
-    /// What a position is worth; nil if nothing is left of its record's generation.
+    /// What a position is worth; nil if nothing is left of its record's generation. Shares are
+    /// clamped, because the records of a past state may be pruned while they are read.
     fileprivate static func worth(
         of position: StakePosition, in holding: StakeHolding, _ state: State
     ) -> Amount? {
@@ -399,7 +411,9 @@ extension Staking {
         case .place(.lot(let id)):
             guard let lot = lot(id, in: state), let pool = pool(of: id.validator, in: state)
             else { return nil }
-            worth = lot.stake.value(of: position).map { pool.stake.value(of: $0) }
+            worth = lot.stake.value(of: position).map {
+                pool.stake.value(of: min($0, pool.stake.shares))
+            }
         case .bucket(let id):
             worth = bucket(id, in: state)?.value(of: position)
         }
@@ -410,7 +424,7 @@ extension Staking {
 extension ShareRecord {
     /// What a position is worth; nil if it is of another generation.
     fileprivate func value(of position: StakePosition) -> UInt128? {
-        position.generation == generation ? value(of: position.shares) : nil
+        position.generation == generation ? value(of: min(position.shares, shares)) : nil
     }
 }
 

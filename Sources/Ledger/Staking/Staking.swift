@@ -280,10 +280,11 @@ extension Staking {
 
     /// Pays tokens out of the bonded pool, or into it. The pool has what its records say.
     static func moveBonded(
-        _ amount: UInt64, from source: Address, to destination: Address, in state: inout State
+        _ amount: UInt64, from source: Address, to destination: Address, as kind: Movement.Kind,
+        in state: inout State
     ) throws(Rejection) {
         guard amount > 0 else { return }
-        try state.move(Amount(amount), from: source, to: destination)
+        try state.move(Amount(amount), from: source, to: destination, as: kind)
     }
 }
 

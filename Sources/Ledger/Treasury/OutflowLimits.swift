@@ -75,6 +75,18 @@ struct OutflowLimits {
         totals.add(UInt128(mint.amount.value), at: now, in: &state)
     }
 
+    /// The track's own limit, and how much of it the last 30 days have used.
+    fileprivate func view(of asset: AssetID, in state: State) -> OutflowView? {
+        guard track != .constitution || block.revision >= .two,
+            block.revision.limitsEveryAsset || !Tokens.isToken(asset, in: state)
+        else { return nil }
+        let balance = UInt128(Treasury.balance(of: asset, in: state).value)
+        return limits(of: asset, balance: balance, in: state).first.map { limit in
+            let used = limit.counting.reduce(0) { $0 + $1.sum(at: block.now, in: state) }
+            return OutflowView(track: track, limit: limit.amount, used: used)
+        }
+    }
+
     private func totals(of asset: AssetID, on track: Track) -> DailyTotals {
         if track == .constitution { return DailyTotals { .constitutionOutflow(asset, day: $0) } }
         let isSeparate = track >= .spendLarge && block.revision.separatesLargeSpends
@@ -125,5 +137,21 @@ struct OutflowLimits {
         let parameters = Decisions.parameters(in: state)
         return UInt128(
             OutflowFloors.lowest(floor, since: openedAt ?? block.now, parameters, in: state))
+    }
+}
+
+public struct OutflowView: Hashable, Sendable {
+    public let track: Track
+    public let limit: UInt128
+    public let used: UInt128
+}
+
+extension Queries {
+    public static func outflowLimits(
+        of asset: AssetID, in block: BlockContext, over reader: some StateReader
+    ) -> [OutflowView] {
+        [Track.spendMedium, .spendLarge, .constitution].compactMap {
+            OutflowLimits(track: $0, block: block).view(of: asset, in: State(over: reader))
+        }
     }
 }

@@ -13,7 +13,7 @@ public enum Treasury {
         for payment in spend.payments {
             try Transfers.transfer(
                 payment.amount, of: payment.asset, from: ModuleAccounts.treasury,
-                to: payment.recipient, in: &state)
+                to: payment.recipient, as: .spend, in: &state)
         }
     }
 }

@@ -57,17 +57,20 @@ actor ChunkDesk {
     private var snapshots: SnapshotAnswers<SystemFiles, NodeTables>
     private var turns = ChunkTurns()
     private var documents: DocumentExchange?
+    private var archive: ArchiveExchange?
     private var documentTurns = ChunkTurns(bytesPerSecond: DocumentExchange.bytesPerSecond)
     private var pausedUntil = Instant.zero
 
     /// A node that has no state yet has neither blocks nor documents.
     init(
         _ configuration: SnapshotSync<SystemFiles>.Configuration, home: HomeFolder,
-        blocks: BlockStore<NodeTables>?, documents: NodeDocuments? = nil, _ node: Surroundings
+        blocks: BlockStore<NodeTables>?, documents: NodeDocuments? = nil,
+        archive: sending ArchiveExchange? = nil, _ node: Surroundings
     ) {
         var configuration = configuration
         configuration.seed = UInt64.random(in: 0...UInt64.max)
         self.node = node
+        self.archive = archive
         path = home.data
         self.documents = documents.map {
             DocumentExchange($0, seed: .random(in: 0...UInt64.max), logger: node.logger)
@@ -106,6 +109,9 @@ actor ChunkDesk {
             for (question, peer) in documents?.questions(at: MonotonicClock.now()) ?? [] {
                 _ = send(.question(question), to: peer)
             }
+            if !sync.isAtWork, let (request, peer) = archive?.request(at: MonotonicClock.now()) {
+                _ = send(.archiveRequest(request), to: peer)
+            }
             serve(&turns)
             serve(&documentTurns)
             wake = MonotonicClock.now().advanced(byMilliseconds: sync.isAtWork ? 20 : 250)
@@ -120,13 +126,17 @@ actor ChunkDesk {
         case .peer(.message(let message, let peer), let credit) where message.isQuestion:
             let gives = node.network.isReserved(PeerID(peer)) || sync.hasGiven(peer)
             let question = ChunkTurns.Question(message: message, peer: peer, credit: credit)
-            if let documents, documents.serves(message) {
+            if case .archiveRequest = message {
+                // A snapshot download uses all of the channel's message rate.
+                if !sync.isAtWork { documentTurns.append(question, gives: gives) }
+            } else if let documents, documents.serves(message) {
                 documentTurns.append(question, gives: gives || documents.hasGiven(peer))
             } else {
                 turns.append(question, gives: gives)
             }
         case .peer(let input, let credit):
             documents?.handle(input, at: MonotonicClock.now())
+            archive?.handle(input, at: MonotonicClock.now())
             if node.head() != nil { try fetch(input) }
             withExtendedLifetime(credit) {}
         }
@@ -151,6 +161,9 @@ actor ChunkDesk {
 
     private func answer(_ message: ChunkMessage) -> ChunkMessage? {
         if let answer = snapshots.answer(message) { return answer }
+        if case .archiveRequest(let request) = message {
+            return archive.map { .archivePage($0.archive.page(for: request)) }
+        }
         guard case .question(let question) = message else { return nil }
         return documents?.answer(question) ?? .held(set: question.set, ChunkBitmap())
     }
@@ -231,6 +244,7 @@ extension ChunkDesk {
         sync.mayJump = settings.retention != .archive
         self.init(
             sync, home: home, blocks: parts.blocks, documents: parts.documents,
+            archive: ArchiveExchange(parts, budget: settings.archiveBudget),
             Surroundings(
                 network: parts.network, clock: parts.clock,
                 head: {

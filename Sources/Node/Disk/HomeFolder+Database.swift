@@ -9,16 +9,39 @@ extension HomeFolder {
     /// Fills a new database beside the home's, and lets it take that one's place. A crash leaves
     /// the old one or the new one, and never half of one.
     ///
-    /// - Parameter fill: returns false if the old one is to stay.
+    /// - Parameters:
+    ///   - predecessor: the home of the chain that the new database continues.
+    ///   - fill: returns false if the old one is to stay.
     @discardableResult
-    public func replaceDatabase(by fill: (BlockStore<NodeTables>) throws -> Bool) throws -> Bool {
+    public func replaceDatabase(
+        continuing predecessor: HomeFolder? = nil, by fill: (BlockStore<NodeTables>) throws -> Bool
+    ) throws -> Bool {
         try removeUnfinishedDatabases()
         defer { try? removeUnfinishedDatabases() }
-        guard try Self.fill(database + ".new", by: fill) else { return false }
+        let isFilled = try Self.fill(database + ".new") { new in
+            guard try fill(new) else { return false }
+            (predecessor ?? self).copyRecords(to: new, isContinuation: predecessor != nil)
+            return true
+        }
+        guard isFilled else { return false }
+        if let predecessor { try DocumentFiles(predecessor).copy(to: self) }
         if FileSystem.exists(database) { try FileSystem.replace(database + ".old", by: database) }
         try FileSystem.replace(database, by: database + ".new")
         try FileSystem.syncDirectory(data)
         return true
+    }
+
+    /// Preserves the governance archive and the treasury's books, which no snapshot contains.
+    private func copyRecords(to new: BlockStore<NodeTables>, isContinuation: Bool) {
+        guard FileSystem.exists(database),
+            let opened = try? Database(path: database, createIfMissing: false),
+            opened.damage() == nil
+        else { return }
+        let old = BlockStore(NodeTables(database: opened))
+        guard isContinuation || old.genesisHash == new.genesisHash else { return }
+        GovernanceArchive(old).copy(to: GovernanceArchive(new))
+        Journal(old).copyTreasury(to: Journal(new))
+        new.tables.sync()
     }
 
     /// The database is closed when this returns.

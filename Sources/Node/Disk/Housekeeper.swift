@@ -46,15 +46,30 @@ actor Housekeeper {
     }
 
     private func prune() async {
-        // Both read the oldest blocks.
+        // These read the oldest blocks.
         await parts.keepEpochProofs()
         await AccountLister.run(AccountIndex(parts.blocks), logger)
+        await replayRecords()
         guard settings.retention != .archive else { return }
         let pruner = BlockPruner(parts.blocks, keeping: settings.retention, settings.schedule)
         while (try? await Task.sleep(for: .seconds(2))) != nil {
             let oldest = home.snapshots.all().last?.manifest.height
             _ = await Chore.run { pruner.step(oldestSnapshot: oldest) }
         }
+    }
+
+    private func replayRecords() async {
+        guard
+            var replay = RecordReplay(parts.genesis, parts.blocks, software: parts.epochs.software)
+        else { return }
+        logger.notice(
+            "Replaying older blocks to complete statements and the governance archive.",
+            metadata: ["through": "\(replay.last)"])
+        guard await Chore.run(step: { replay.step() }) else { return }
+        if replay.height == replay.last { return logger.notice("Finished replaying older blocks.") }
+        logger.warning(
+            "Cannot replay all blocks, so older statements stay missing. Run `althing db check`.",
+            metadata: ["height": "\(replay.height)"])
     }
 
     // MARK: Snapshots

@@ -68,6 +68,35 @@ public struct DocumentFiles: Sendable {
         return !found.isEmpty
     }
 
+    /// Adds the chunks that another home lacks, as hard links where possible.
+    ///
+    /// - Returns: whether there were any.
+    @discardableResult
+    public func copy(to home: HomeFolder) throws -> Bool {
+        let manager = FileManager.default
+        var hasCopied = false
+        for folder in folders {
+            for name in (try? manager.contentsOfDirectory(atPath: "\(path)/\(folder)")) ?? [] {
+                let (source, target) = (
+                    "\(path)/\(folder)/\(name)", "\(home.documents)/\(folder)/\(name)"
+                )
+                guard !manager.fileExists(atPath: target) else { continue }
+                try manager.createDirectory(
+                    atPath: "\(home.documents)/\(folder)", withIntermediateDirectories: true)
+                do {
+                    if link(source, target) != 0 {
+                        try manager.copyItem(atPath: source, toPath: target)
+                    }
+                    hasCopied = true
+                } catch {
+                    // A running node may have just deleted the chunk.
+                    if manager.fileExists(atPath: source) { throw error }
+                }
+            }
+        }
+        return hasCopied
+    }
+
     private func file(_ index: UInt32, of document: Document) -> String {
         "\(path)/\(folder(of: document))/\(index)"
     }

@@ -5,27 +5,20 @@ import Ledger
 /// How much a node gives to the documents of proposals; a part of `NodeConfiguration`.
 public struct DocumentSettings: Equatable, Sendable {
     static let roomKey = "documents.room"
-    private static let units: [(name: String, bytes: UInt64)] = [
-        ("GiB", 1 << 30), ("MiB", 1 << 20),
-    ]
     /// A folder and a file take this much of a disk, however short the document is.
     private static let documentBytesMin: UInt64 = 8_192
 
     /// In bytes.
     var room: UInt64 = 4 << 30
 
-    var roomText: String {
-        let unit = Self.units.first { room > 0 && room % $0.bytes == 0 }
-        return unit.map { "\(room / $0.bytes)\($0.name)" } ?? "0"
-    }
+    var roomText: String { DiskSize(bytes: room).text }
 
     /// As `NodeConfiguration.set(_:to:)`.
     mutating func setRoom(to text: String) -> String? {
-        let unit = Self.units.first { text.hasSuffix($0.name) }
-        guard let count = UInt32(text.dropLast(unit?.name.count ?? 0).filter { $0 != " " }),
-            unit != nil || count == 0
-        else { return "\(Self.roomKey): expected a size such as 4GiB or 500MiB, or 0, not \(text)" }
-        room = UInt64(count) * (unit?.bytes ?? 0)
+        guard let size = DiskSize(text) else {
+            return DiskSize.problem(with: text, for: Self.roomKey)
+        }
+        room = size.bytes
         return nil
     }
 

@@ -9,9 +9,9 @@ import Logging
 import StateTree
 import Synchronization
 
-/// The documents that a node keeps: those that its final state names, as far as it has room and its
-/// operator does not refuse them. It takes no other chunk from anybody, so that there is nothing to
-/// fill its disk with, and execution never reads it.
+/// The documents that a node keeps: those that its final state or governance archive names, as far
+/// as it has room and its operator does not refuse them. It takes no other chunk from anybody, so
+/// that there is nothing to fill its disk with, and execution never reads it.
 ///
 /// A document without room is a guest for some minutes when the API is asked for it or given it.
 final class DocumentShelf: Sendable {
@@ -31,6 +31,8 @@ final class DocumentShelf: Sendable {
         let now: @Sendable () -> Timestamp
         /// Agreement needs the disk more than any document does.
         var hasDisk: @Sendable () -> Bool = { true }
+        /// Read after the state, so that a document on its way into the archive is never missed.
+        var archived: @Sendable () -> [(document: Document, isKept: Bool)] = { [] }
     }
 
     static let guestBytesMax: UInt64 = 64 << 20
@@ -94,6 +96,9 @@ final class DocumentShelf: Sendable {
         }
     }
 
+    /// Makes the next review read the archive again.
+    func invalidate() { content.withLock { $0.reviewed = Timestamp(0) } }
+
     private func refusals() -> RefusedDocuments? {
         guard let data = FileManager.default.contents(atPath: refusalsPath) else {
             logger.error(
@@ -110,10 +115,17 @@ final class DocumentShelf: Sendable {
     }
 
     private func arrange(_ named: [NamedDocument], at now: Timestamp, _ content: inout Content) {
-        let sets = Dictionary(named.map { ($0.document.chunkSet, $0.document) }) { $1 }
+        let archived = sources.archived()
+        let all = archived.map(\.document) + named.map(\.document)
+        let sets = Dictionary(all.map { ($0.chunkSet, $0) }) { $1 }
         content.named = sets
         let refused = content.refused.roots
-        let kept = settings.kept(of: named, refusing: refused)
+        var kept = settings.kept(of: named, refusing: refused)
+        var seen = Set(kept.map(\.chunkSet))
+        for (document, isKept) in archived
+        where isKept && settings.room > 0 && !refused.contains(document.root) {
+            if seen.insert(document.chunkSet).inserted { kept.append(document) }
+        }
         content.kept = kept.map(\.chunkSet)
         content.guests = content.guests.filter { set, guest in
             sets[set] != nil && !refused.contains(guest.document.root)

@@ -45,14 +45,14 @@ struct NodeDocuments: Sendable {
 extension NodeDocuments {
     init(
         _ settings: DocumentSettings, _ home: HomeFolder, _ view: StateView,
-        _ machinery: ReplicaLoop.Machinery
+        _ blocks: BlockStore<NodeTables>, _ machinery: ReplicaLoop.Machinery
     ) {
         let clock = machinery.clock
         let sources = DocumentShelf.Sources(
             state: { view.current.snapshot.forOthers() }, now: { clock.now() },
             hasDisk: {
                 DataFolder.diskBytes(at: home.data)?.free ?? .max >= 2 * AccessParts.diskBytesMin
-            })
+            }, archived: { GovernanceArchive(blocks.forOthers()).documents() })
         shelf = DocumentShelf(
             home: home, settings: settings, sources: sources, logger: machinery.logger)
     }

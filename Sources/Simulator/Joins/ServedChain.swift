@@ -57,6 +57,7 @@ struct ServedChain {
             genesisHash: genesisHash, instance: instance, committed: head, base: state,
             signatures: ToySignature.check, election: .byStake)
         AccountIndex(BlockStore(disk)).begin(at: head.height)
+        Journal(BlockStore(disk)).begin(at: head, over: state)
     }
 
     /// The process ends with the power: what was not synced is gone, but for a part of 256.

@@ -169,7 +169,7 @@ final class NodeDisk: Files, Tables {
     private func isUnread(_ write: RowWrite) -> Bool {
         if case .putAll(.index, _) = write { return !isServed }
         guard !isServed, case .put(let column, let key, _) = write else { return false }
-        return column == .receipts || column == .index && "pn".utf8.contains(key.first ?? 0)
+        return column == .receipts || column == .index && "pndy".utf8.contains(key.first ?? 0)
     }
 
     /// The rows of the height that leaves the retention.

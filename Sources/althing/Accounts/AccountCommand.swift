@@ -12,7 +12,8 @@ struct AccountCommand: ParsableCommand {
         commandName: "account",
         abstract: "Inspect accounts; manage multisig, key rotation, guardians and session keys.",
         subcommands: [
-            Show.self, List.self, Describe.self, SetAuthority.self, SetGuardians.self, Create.self,
+            Show.self, List.self, History.self, Describe.self, SetAuthority.self, SetGuardians.self,
+            Create.self,
             Recover.self,
             Stop.self, Grant.self, Revoke.self,
         ])

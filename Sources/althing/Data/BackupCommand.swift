@@ -66,7 +66,7 @@ struct BackupCommand: ParsableCommand {
     struct Create: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
-            abstract: "Back up settings, keys and the database. Safe while the node is running.",
+            abstract: "Back up settings, keys and data. Safe while the node is running.",
             discussion: """
                 On the same file system, database files are hard-linked, which is instant and uses \
                 no extra space. Copy the backup to another machine afterwards. It contains the \
@@ -134,6 +134,7 @@ struct BackupCommand: ParsableCommand {
                 try writing(to: folder) {
                     try FileManager.default.moveItem(
                         atPath: copy.path, toPath: "\(part.path)/\(database)")
+                    try DocumentFiles(home.folder).copy(to: HomeFolder(path: part.path))
                 }
                 return height
             }
@@ -158,7 +159,7 @@ struct BackupCommand: ParsableCommand {
             if home.exists(home.path) { try home.checkOwner() }
             try home.checkPresent()
             try home.makeFolders()
-            let missing = (files(in: backup) + [database]).filter {
+            var missing = (files(in: backup) + [database]).filter {
                 backup.exists("\(backup.path)/\($0)") && !home.exists("\(home.path)/\($0)")
                     && !isReplaced($0, backup, home)
             }
@@ -171,6 +172,12 @@ struct BackupCommand: ParsableCommand {
                             atPath: "\(backup.path)/\(name)", toPath: path + ".part")
                         if name == database { try check(path + ".part", of: backup) }
                         try publish(path + ".part", as: path)
+                    }
+                }
+                try writing(to: home.path) {
+                    let documents = DocumentFiles(HomeFolder(path: backup.path))
+                    if try documents.copy(to: HomeFolder(path: home.path)) {
+                        missing.append("data/documents")
                     }
                 }
             }

@@ -205,7 +205,7 @@ struct SnapshotCommand: ParsableCommand {
                 defer { if isOther { try? FileManager.default.removeItem(atPath: target.path) } }
                 try home.mapped {
                     try FileSystem.makeDirectory(target.data)
-                    try target.replaceDatabase {
+                    try target.replaceDatabase(continuing: isOther ? home.folder : nil) {
                         try snapshot.install(
                             of: chain, after: isOther ? home.genesis : nil,
                             checkpoint: home.settings.checkpoint, into: $0)

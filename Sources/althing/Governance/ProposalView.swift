@@ -130,9 +130,7 @@ struct ProposalView {
             "proposer  \(names.long(proposal.proposer.text))",
             "deposit   \(deposit(proposal))",
         ]
-        if proposal.isReceipt {
-            lines.append("receipt   the chain no longer stores its text, actions and ballots")
-        }
+        lines += proposal.archiveLines
         lines += debateLines(proposal)
         lines += Self.bodyLines(proposal.body ?? "") + documents
         lines += actionLines(proposal)
@@ -444,5 +442,24 @@ extension ProposalJSON {
 extension TallyJSON {
     fileprivate var answers: [(name: String, power: Amount)] {
         [("yes", yes), ("no", no), ("abstain", abstain), ("veto", veto)]
+    }
+}
+
+extension ProposalJSON {
+    fileprivate var archiveLines: [String] {
+        guard isReceipt else { return [] }
+        guard let archive, !archive.missing.contains(where: { $0.text == "text" }) else {
+            let advice =
+                totalPower == nil ? "" : "; this node's archive lacks them, so try another node"
+            return ["receipt   the chain no longer stores its text, actions and ballots" + advice]
+        }
+        let notes = [
+            ("missing on this node", archive.missing),
+            ("from a peer and unverified", archive.unverified),
+        ]
+        return ["archive   the text, actions and result match the chain's receipt"]
+            + notes.filter { !$1.isEmpty }.map { note, parts in
+                "archive   \(note): " + parts.map { printable($0) }.joined(separator: ", ")
+            }
     }
 }

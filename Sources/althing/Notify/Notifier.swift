@@ -20,7 +20,7 @@ struct Notifier {
 
     /// - Returns: whether more events may follow.
     private mutating func postNextPage() async throws -> Bool {
-        let page = try await nextPage()
+        let (start, page) = (progress.state.cursor, try await nextPage())
         for event in page.items {
             guard let notice = try await notices.notice(for: event.second, at: event.first) else {
                 continue
@@ -28,7 +28,7 @@ struct Notifier {
             try await post(notice)
             try progress.update { $0.cursor = event.first.cursor }
         }
-        let hasAdvanced = page.cursor > progress.state.cursor
+        let hasAdvanced = page.cursor > start
         if hasAdvanced { try progress.update { $0.cursor = page.cursor } }
         return hasAdvanced && page.next != nil
     }

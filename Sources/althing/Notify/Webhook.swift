@@ -5,7 +5,7 @@ import Terminal
 
 /// Delivers notices. A webhook's URL is a secret, so messages name only its host.
 struct Webhook {
-    private static let pauseSecondsMax = 600.0
+    private static let pauseSecondsMax = 600
 
     let url: URL
     private let format: WebhookFormat
@@ -31,7 +31,7 @@ struct Webhook {
         var request = URLRequest(url: format == .discord ? url.appending(queryItems: wait) : url)
         request.post(format.payload(notice), as: "application/json")
         request.setValue("althing-notify", forHTTPHeaderField: "User-Agent")
-        var backoff = 1.0
+        var backoff = 1
         for attempt in 1...attemptsMax {
             let head = try? await http.fetch(request).head
             if let head, (200..<300).contains(head.status) {
@@ -46,12 +46,17 @@ struct Webhook {
                     "webhook.failed", cause,
                     hint: "check the URL and --format; the next run posts this notification again")
             }
-            let requested = head?.headers["retry-after"].flatMap(Double.init) ?? 0
-            let seconds = min(Double.maximum(requested, backoff), Self.pauseSecondsMax).rounded(.up)
-            Console.note("warning: \(cause); retrying in \(Int(seconds))s")
+            let requested = head?.headers["retry-after"].flatMap(Self.seconds) ?? 0
+            let seconds = min(max(requested, backoff), Self.pauseSecondsMax)
+            Console.note("warning: \(cause); retrying in \(seconds)s")
             try await Task.sleep(for: .seconds(seconds))
             backoff = min(2 * backoff, 60)
         }
+    }
+
+    /// Rounded up, because Discord sends fractions.
+    private static func seconds(_ text: String) -> Int? {
+        UInt32(text.prefix { $0 != "." }).map { Int($0) + (text.contains(".") ? 1 : 0) }
     }
 }
 

@@ -1,9 +1,11 @@
 import Chain
 import Codec
 import Cryptography
-import Host
+import Ledger
 import LightClient
 import StateTree
+
+@testable import Host
 
 /// The rows of the state and of the signer's record, and the parts of actions and receipts: what a
 /// proof or an answer may hold by itself.
@@ -12,7 +14,16 @@ extension FuzzTarget {
         accountRecords + validatorRecords + stakeRecords + decisionRecords + treasuryRecords
         + voiceRecords + contractRecords
         // An input names its decoder by its place, so that a new one stands last.
-        + [Decoder(VoteKind.self)] + documentRecords + rightsRecords
+        + [Decoder(VoteKind.self)] + documentRecords + rightsRecords + archiveRecords
+
+    private static let archiveRecords = [
+        Decoder(ArchiveRequest.self), Decoder(ArchivePage.self), Decoder(ArchivePart.self),
+        Decoder(ArchivedProposal.self), Decoder(ArchiveInventory.self),
+        Decoder(ArchiveInventory.Holding.self),
+        Decoder(Movement.self), Decoder(Movement.Kind.self), Decoder(BlockJournal.self),
+        Decoder(BlockJournal.Source.self),
+        Decoder(JournalGap.self), Decoder(TreasuryFlow.self),
+    ]
 
     private static let point = [3] + [UInt8](repeating: 5, count: 32)
 
@@ -70,7 +81,13 @@ extension FuzzTarget {
         Decoder(ChunkBitmap.self, [ChunkBitmap([0, 9])]),
         Decoder(
             ChunkMessage.self,
-            [.question(ChunkQuestion(set: .zero, index: 3)), .held(set: .zero, ChunkBitmap([1]))]),
+            [
+                .question(ChunkQuestion(set: .zero, index: 3)), .held(set: .zero, ChunkBitmap([1])),
+                .archivePage(
+                    ArchivePage(
+                        request: ArchiveRequest(proposal: ProposalID(1), part: .ballots),
+                        items: [[1]])),
+            ]),
         Decoder(SnapshotManifest.self),
         Decoder(Continuation.self),
         Decoder(Seat.self),

@@ -4,6 +4,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import Ledger
 import LightClient
 import StateTree
 import Terminal
@@ -42,8 +43,13 @@ actor AnswerCheck {
         }
         let reader: ProvenReader
         let block: CheckedBlock
+        let archived: [ArchivedProposal]
         do {
             let given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
+            // An unreadable record leaves a verified receipt, and must not skip verification.
+            archived = (given.archived ?? []).compactMap {
+                try? ArchivedProposal(decoding: $0.bytes)
+            }
             var chain = try await opened(through: node)
             let trusted = chain
             block = try await chain.check(try given.block(), through: node)
@@ -60,11 +66,14 @@ actor AnswerCheck {
         } catch  where !(error is CommandError) {
             return try giveUp("its proof for \(target) has an unsupported format")
         }
-        let answers = StateAnswers(over: reader, after: block.header)
+        let answers = StateAnswers(over: reader, after: block.header, archived: archived)
         guard let answer = try await answers.answer(to: target) else {
             return try giveUp("this binary cannot derive \(target) from the state")
         }
         report(block, hasLists: reader.hasLists)
+        if !archived.isEmpty {
+            say("not verified: the timeline, effects and ballots of archived proposals")
+        }
         return answer
     }
 

@@ -1,0 +1,119 @@
+import API
+import Chain
+import Cryptography
+import HummingbirdCore
+import Ledger
+
+/// The node's journal. The defaults are those of a node that has recorded nothing.
+public struct BookAccess: Sendable {
+    public typealias Balances = (found: [(BalanceID, Amount)], next: BalanceID?)
+    public typealias Days = (days: [TreasuryFlow], next: Timestamp?)
+
+    public var movements: @Sendable (Height) -> [Movement]? = { _ in nil }
+    /// This and `balances` throw `JournalPruned`.
+    public var statement: @Sendable (AccountStatement.Request) throws -> AccountStatement = { _ in
+        AccountStatement()
+    }
+    public var balances: @Sendable (Height, _ after: BalanceID?, _ limit: Int) throws -> Balances =
+        { _, _, _ in ([], nil) }
+    public var treasuryDays: @Sendable (AssetID, _ before: Timestamp?, _ limit: Int) -> Days = {
+        _, _, _ in ([], nil)
+    }
+}
+
+extension Handlers {
+    /// A page takes several database seeks for each item.
+    private static let itemsPerRequest = 50
+
+    func addBookRoutes(to table: inout RouteTable) {
+        table.answer(Routes.statement) { try await statement($0.query, $1) }
+        table.answer(Routes.balanceSheet) { request, _ in try await balanceSheet(request.query) }
+        table.answer(Routes.treasuryDays) { request, _ in
+            let query = request.query
+            let (days, next) = node.books.treasuryDays(
+                try await asset(in: query), try query.numberCursor().map { Timestamp($0) },
+                try query.pageSize())
+            return Page(items: days.map { TreasuryDayJSON($0) }, next: next?.description)
+        }
+        table.answer(Routes.treasuryLimits) { request, _ in
+            let (status, state) = (await node.status(), await node.state())
+            let limits = Queries.outflowLimits(
+                of: try await asset(in: request.query),
+                in: BlockContext(after: status, at: status.timestamp, over: state), over: state)
+            return try page(of: limits.map { OutflowLimitJSON($0) }, request.query)
+        }
+    }
+
+    private func statement(_ query: Query, _ context: APIContext) async throws -> StatementJSON {
+        let since = Timestamp(try query.integer("sinceMs") ?? 0)
+        let until = Timestamp(try query.integer("untilMs") ?? .max)
+        let request = AccountStatement.Request(
+            account: try address(in: context), asset: try await asset(in: query),
+            period: since..<max(since, until),
+            cursor: try query.text("cursor").map { try AccountStatement.Cursor($0) },
+            limit: try query.pageSize())
+        gate.charge(Int64(request.limit / Self.itemsPerRequest), to: context.client)
+        let page = try await readBooks(through: request.cursor?.closing ?? .genesis) {
+            try node.books.statement(request)
+        }
+        return StatementJSON(page, of: request.asset, next: page.next?.text, node.chain)
+    }
+
+    /// The cursor is `height.address.asset`, so that all pages are of one block.
+    private func balanceSheet(_ query: Query) async throws -> BalanceSheetJSON {
+        let prefix = node.chain.addressPrefix
+        let head = await node.status().height
+        var height = try query.integer("height").map { Height($0) } ?? head
+        var after: BalanceID?
+        if let parts = query.text("cursor")?.split(separator: ".").map(String.init) {
+            guard parts.count == 3, let pinned = UInt64(decimal: parts[0]),
+                let account = try? Address(text: parts[1], prefix: prefix),
+                let asset = UInt64(decimal: parts[2])
+            else { throw Problem.badCursor }
+            (height, after) = (Height(pinned), BalanceID(account, AssetID(asset)))
+        }
+        let size = try query.pageSize()
+        let (found, next) = try await readBooks(through: height) {
+            try node.books.balances(height, after, size)
+        }
+        return BalanceSheetJSON(
+            found, at: height,
+            next: next.map { "\(height).\($0.account.text(prefix: prefix)).\($0.asset)" },
+            node.chain)
+    }
+
+    private func readBooks<Value>(through height: Height, _ read: () throws -> Value) async throws
+        -> Value
+    {
+        let head = await node.status().height
+        guard height <= head else { throw Problem(StateAbsence.notFinal(newest: head)) }
+        do {
+            return try read()
+        } catch let error as JournalPruned {
+            throw Problem(
+                .statePruned, "This node has no balances from before block \(error.oldest).",
+                hint: "Start later, or use an archive node.",
+                details: ["oldestHeight": error.oldest.description])
+        }
+    }
+
+    private func asset(in query: Query) async throws(Problem) -> AssetID {
+        guard let text = query.text("asset") else { return .native }
+        return try asset(text, over: await node.state()).id
+    }
+}
+
+extension AccountStatement.Cursor {
+    fileprivate init(_ text: String) throws(Problem) {
+        let parts = text.split(separator: ".", omittingEmptySubsequences: false)
+        let numbers = parts.compactMap { UInt64(decimal: String($0)) }
+        guard parts.count == 4, numbers.count == 4, numbers[0] <= numbers[1],
+            numbers[1] <= numbers[2]
+        else { throw .badCursor }
+        self.init(
+            opening: Height(numbers[0]), closing: Height(numbers[2]), height: Height(numbers[1]),
+            skip: Int(clamping: numbers[3]))
+    }
+
+    fileprivate var text: String { "\(opening).\(height).\(closing).\(skip)" }
+}

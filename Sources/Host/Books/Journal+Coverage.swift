@@ -1,0 +1,112 @@
+import Chain
+import Codec
+import Cryptography
+import Ledger
+import StateTree
+
+// Which blocks the journal lacks: those that state sync skipped or an older release committed.
+extension Journal {
+    /// Oldest first.
+    var gaps: [JournalGap] {
+        let bytes = tables.value(.meta, MetaKey.journalGaps.bytes) ?? []
+        var reader = ByteReader(bytes.span.bytes)
+        return (try? reader.readList(limit: bytes.count)) ?? []
+    }
+
+    /// The gap that opens if the next blocks are not recorded.
+    private var end: JournalGap? { tables.decoded(.meta, MetaKey.journalThrough.bytes) }
+
+    /// The blocks that are missing for accounts other than the treasury.
+    var unavailable: JournalGap? {
+        let (gap, lowest) = (gaps.last, blocks.lowest)
+        let pruned = lowest.lowered(by: 1)
+        guard pruned > gap?.last ?? .genesis else {
+            return gap.map { JournalGap(last: $0.last, until: $0.until) }
+        }
+        // The pruner may have just deleted the header.
+        let header =
+            blocks.header(at: lowest) ?? blocks.header(at: blocks.lowest)
+            ?? blocks.header(at: pruned)
+        return JournalGap(last: pruned, until: header?.timestamp ?? Timestamp(0))
+    }
+
+    /// Throws unless all balances after a block can be restored.
+    ///
+    /// - Parameter isContinued: whether an earlier page has passed this check.
+    func checkAvailable(_ height: Height, isContinued: Bool) throws(JournalPruned) {
+        let oldest = unavailable?.last ?? .genesis
+        let kept = max(gaps.last?.last ?? .genesis, oldest.lowered(by: Self.graceBlocks / 2))
+        guard height >= (isContinued ? kept : oldest) else { throw JournalPruned(oldest: oldest) }
+    }
+
+    func putEnd(_ head: BlockSummary, in writes: inout [RowWrite]) {
+        let end = JournalGap(
+            first: head.height.advanced(by: 1), last: Height(.max),
+            since: head.timestamp.advanced(by: 1),
+            until: Timestamp(.max))
+        writes.append(.put(.meta, MetaKey.journalThrough.bytes, end.encoded()))
+    }
+
+    func putGaps(_ gaps: [JournalGap], in writes: inout [RowWrite]) {
+        var writer = ByteWriter()
+        writer.writeList(gaps)
+        writes.append(.put(.meta, MetaKey.journalGaps.bytes, writer.bytes))
+    }
+
+    /// Notes the blocks that were committed without the journal. Call it before the first commit.
+    public func begin(at head: BlockSummary, over state: some StateReader) {
+        guard end?.first != head.height.advanced(by: 1) else { return }
+        var writes: [RowWrite] = []
+        // A node that has all blocks replays them instead (`RecordReplay`).
+        if let end, end.first > Height(1), end.first <= head.height, blocks.lowest > Height(1) {
+            let gap = JournalGap(
+                first: end.first, last: head.height, since: end.since, until: head.timestamp)
+            bridge(gap, to: state, in: &writes)
+            putGaps(gaps + [gap], in: &writes)
+        } else if head.height > .genesis {
+            putGaps([JournalGap(last: head.height, until: head.timestamp)], in: &writes)
+        }
+        putOpeningFlows(at: head.timestamp, over: state, in: &writes)
+        putEnd(head, in: &writes)
+        tables.write(writes)
+    }
+
+    /// Books the treasury's net change over a gap, so that its earlier statement stays usable.
+    private func bridge(_ gap: JournalGap, to state: some StateReader, in writes: inout [RowWrite])
+    {
+        let treasury = ModuleAccounts.treasury
+        var journal = BlockJournal(height: gap.last, time: gap.until)
+        let (old, new) = (lastTreasuryBalances(), Self.treasuryBalances(over: state))
+        for asset in Set(old.keys).union(new.keys).sorted() {
+            let (before, after) = (old[asset] ?? .zero, new[asset] ?? .zero)
+            guard before != after else { continue }
+            journal.movements.append(
+                Movement(
+                    .unrecorded, max(before, after).lowered(by: min(before, after).value),
+                    of: asset,
+                    from: after < before ? treasury : nil, to: after < before ? nil : treasury))
+            let key = JournalKey.undo(BalanceID(treasury, asset).key, gap.last)
+            writes.append(.put(.index, key, before == .zero ? [] : before.encoded()))
+            put(TreasuryFlow(time: gap.until, balance: after), of: asset, in: &writes)
+        }
+        put(journal, in: &writes)
+    }
+
+    /// Copies the treasury's books into a database that a later snapshot was installed in.
+    public func copyTreasury(to other: Journal) {
+        guard let end, end.first > Height(1), end.first <= other.blocks.lowest else { return }
+        tables.forEachPage(.receipts, prefix: JournalKey.blocks) { rows in
+            var writes: [RowWrite] = []
+            for journal in rows.compactMap({ try? BlockJournal(decoding: $0.value).ofTreasury }) {
+                put(journal, in: &writes)
+            }
+            other.tables.write(writes)
+        }
+        let balances = StateKeyRange.balances(of: ModuleAccounts.treasury).lower
+        tables.copyIndex(prefix: JournalKey.undos + balances, to: other.tables)
+        tables.copyIndex(prefix: JournalKey.flows, to: other.tables)
+        var writes = [RowWrite.put(.meta, MetaKey.journalThrough.bytes, end.encoded())]
+        putGaps(gaps, in: &writes)
+        other.tables.write(writes)
+    }
+}
