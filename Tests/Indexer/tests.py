@@ -1,0 +1,406 @@
+"""Tests althing-indexer against one chain. The tests run in order, as that chain ages."""
+
+import itertools
+import json
+import re
+import time
+from dataclasses import dataclass
+
+import chain
+import postgres
+from chain import API, NODE_HOME, get, items, proxy
+from postgres import PASSWORD, REPOSITORY, Database, wait_for
+
+HOSTILE = "'); DROP TABLE blocks; -- $$ $1 %s \\u0000 \\\\\" þing 🗳 \\"
+U64_MAX = 2**64 - 1
+OPTIONS = ("yes", "no", "abstain", "veto")
+POLL, RANKED, SPEND = 1, 2, 3
+
+
+@dataclass
+class Fixture:
+    net: chain.Devnet
+    cluster: postgres.Cluster
+    database: Database  # Follows the chain from genesis.
+
+
+def equal(found: object, expected: object) -> None:
+    assert found == expected, f"expected {expected}\nfound {found}"
+
+
+def contains(log: str, text: str) -> None:
+    assert text in log, f"expected '{text}' in:\n{log}"
+
+
+def blocks_in(path: str, body: dict) -> list[dict]:
+    return body["items"] if path.startswith("blocks/range") else []
+
+
+def check_balances(database: Database) -> None:
+    height, balances = database.height(), database.balances()
+    equal(balances, chain.balances(height))
+    # /v1/balances may share a mistake with the movements; accounts are read from the state.
+    for (account, asset), amount in balances.items():
+        held = get(f"accounts/{account}?at={height}")["balances"]
+        equal([amount], [int(entry["amount"]) for entry in held if entry["asset"] == asset])
+
+
+def check_blocks(database: Database) -> None:
+    blocks = list(items("blocks/range", f"&from=1&to={database.height()}"))
+    equal(
+        database.rows(
+            'SELECT hash, extract(epoch FROM time) * 1000 "timeMs" FROM blocks ORDER BY height'
+        ),
+        [{key: item["block"][key] for key in ("hash", "timeMs")} for item in blocks],
+    )
+    fields = ("hash", "sender", "code", "fee", "events")
+    equal(
+        database.rows(
+            "SELECT hash, sender, code, fee::text, events FROM transactions ORDER BY height, index"
+        ),
+        [{key: tx[key] for key in fields} for item in blocks for tx in item["transactions"]],
+    )
+    equal(
+        database.rows(
+            'SELECT tx, kind, sender "from", recipient "to", asset, amount::text, proposal '
+            "FROM movements WHERE height > 0 ORDER BY height, index"
+        ),
+        [movement for item in blocks for movement in item["movements"]],
+    )
+
+
+def check_governance(database: Database) -> None:
+    proposals = list(items("gov/proposals"))
+    fields = ("id", "status", "title", "actions", "options", "winner")
+    equal(
+        database.rows(f"SELECT {', '.join(fields)} FROM proposals ORDER BY id DESC"),
+        [{key: proposal.get(key) for key in fields} for proposal in proposals],
+    )
+    for number in (proposal["id"] for proposal in proposals):
+        expected = [
+            {"proposal": number, "power": int(ballot["power"]), "own_power": int(ballot["own"])}
+            | {key: ballot.get(key) for key in ("voter", "height", "ranks", "reason")}
+            | {key: int(ballot["amounts"][key]) for key in OPTIONS}
+            for ballot in items(f"gov/proposals/{number}/votes")
+        ]
+        equal(
+            database.rows(f"SELECT * FROM ballots WHERE proposal = {number} ORDER BY voter"),
+            sorted(expected, key=lambda ballot: ballot["voter"]),
+        )
+    sums = ", ".join(f"sum({option})" for option in OPTIONS)
+    equal(
+        database.execute(f"SELECT {sums} FROM ballots WHERE proposal = {POLL}"),
+        database.execute(f"SELECT {', '.join(OPTIONS)} FROM proposals WHERE id = {POLL}"),
+    )
+
+
+def check_everything(database: Database) -> None:
+    check_balances(database)
+    check_blocks(database)
+    check_governance(database)
+
+
+def governance(database: Database) -> list[dict]:
+    proposals = database.rows("SELECT to_jsonb(p) - 'archive' FROM proposals p ORDER BY id")
+    return proposals + database.rows("TABLE ballots ORDER BY proposal, voter")
+
+
+def follows_a_live_chain(f: Fixture) -> None:
+    net = f.net
+    alice = net.address("alice")
+    with f.database.indexer(API) as indexer:
+        net.run("send bob 5alt --from alice --memo", HOSTILE)
+        gold = net.run("token create gold 1000 -q --from erin")
+        net.run(f"send bob 600{gold} --from erin --save overdraft.json")
+        net.run(f"send carol 600{gold} --from erin")
+        net.run("tx submit overdraft.json --force")
+        for name in ("alice", "bob", "carol"):
+            net.run(f"stake delegate validator1 1000alt --from {name}")
+        for name in ("bob", "carol"):
+            net.run(f"gov represent add {alice}=100% --from {name}")
+        net.run("devnet warp 10m")
+        poll = {"title": HOSTILE, "body": f"\0{HOSTILE}\0", "actions": []}
+        (net.directory / "poll.json").write_text(json.dumps(poll))
+        net.propose("custom --file poll.json")
+        net.propose("choice Logo --option oak --option raven")
+        net.propose("spend frank 7alt")
+        net.run(f"gov vote {POLL} no --reason first --from alice")
+        net.run(f"gov vote {POLL} yes=60%,abstain=40% --from alice --reason", HOSTILE)
+        net.run(f"gov vote {RANKED} --rank oak,none,raven --from alice")
+        indexer.wait_for_block(chain.height())
+        represented = f"SELECT power - own_power FROM ballots WHERE voter = '{alice}' ORDER BY 1"
+        before = int(f.database.execute(f"{represented} LIMIT 1"))
+
+        net.run(f"gov vote {POLL} veto --from bob")
+        net.run(f"gov vote {POLL} no --from carol")
+        net.run(f"gov vote {POLL} yes --from validator1")
+        net.run(f"gov vote {RANKED} --rank oak=raven,none --from bob")
+        net.run(f"gov vote {RANKED} abstain --from bob")
+        net.run(f"gov vote {RANKED} --rank raven,oak,none --from validator1")
+        net.run(f"gov vote {SPEND} yes --from validator1")
+        indexer.wait_for_block(chain.height())
+        check_governance(f.database)
+        poll, ranked = map(int, f.database.execute(represented).split())
+        assert poll < ranked < before, (poll, ranked, before)
+
+        net.run("devnet warp 11m")
+        wait_for("execution", lambda: all(p["result"] for p in items("gov/proposals")))
+        indexer.wait_for_block(chain.height())
+    check_everything(f.database)
+    equal(f.database.execute("SELECT count(error) FROM transactions WHERE code <> 'ok'"), "1")
+    equal(f.database.execute("SELECT proposal FROM movements WHERE kind = 'spend'"), str(SPEND))
+    equal(f.database.execute(f"SELECT winner FROM proposals WHERE id = {RANKED}"), "1")
+
+
+def stores_hostile_text_and_extreme_values(f: Fixture) -> None:
+    equal(f.database.execute("SELECT memo FROM transactions WHERE memo <> ''"), HOSTILE)
+    body = f.database.execute(f"SELECT body FROM proposals WHERE id = {POLL}")
+    equal(body, f"\ufffd{HOSTILE}\ufffd")
+
+    def edit(path, body):
+        for item in blocks_in(path, body):
+            mint = {"kind": "novel", "to": "whale", "asset": 2**32 - 1, "amount": str(U64_MAX)}
+            item["movements"].append(mint)
+            for tx in item["transactions"]:
+                tx.update(memo="00ff", memoText=None, sequence=str(U64_MAX), error="\0\x1b")
+
+    database = f.cluster.create_database()
+    with proxy(edit) as url:
+        database.index(url)
+    equal(database.balances()["whale", 2**32 - 1], U64_MAX * database.height())
+    equal(
+        database.rows("SELECT DISTINCT memo, memo_bytes, sequence, error FROM transactions"),
+        [{"memo": None, "memo_bytes": "\\x00ff", "sequence": U64_MAX, "error": "\ufffd\x1b"}],
+    )
+
+
+def survives_kill_nine(f: Fixture) -> None:
+    database = f.cluster.create_database()
+    countdown = 0
+
+    def kill(path, body):
+        nonlocal countdown
+        countdown -= 1
+        if countdown <= 0:
+            indexer.process.kill()
+
+    # Each run gets one request further, so kills land in every phase.
+    with proxy(kill) as url:
+        for requests in range(2, 100):
+            countdown = requests
+            with database.indexer(url) as indexer:
+                equal(indexer.process.wait(60), -9)
+            if database.height():
+                equal(database.balances(), chain.balances(database.height()))
+            else:
+                equal(database.balances(), {})
+            if len(database.rows("TABLE proposals")) == 3:
+                break
+    check_everything(database)
+
+
+def survives_crashes_between_rows_and_cursor(f: Fixture) -> None:
+    database = f.database
+    database.execute(
+        "CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql "
+        "AS 'BEGIN PERFORM pg_sleep(600) FROM stalling; RETURN NULL; END';"
+        "CREATE TRIGGER stall BEFORE UPDATE ON indexer EXECUTE FUNCTION stall();"
+        # Crash recovery empties an unlogged table, which ends the stalling.
+        "CREATE UNLOGGED TABLE stalling AS SELECT 1"
+    )
+    f.net.run("send bob 1alt --from alice")
+    stalled = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+    with database.indexer(API) as indexer:
+        indexer.wait_for("a stall", lambda: database.execute(stalled))
+        killed = database.execute(stalled)
+    with database.indexer(API) as indexer:
+        indexer.wait_for("a new stall", lambda: database.execute(stalled) not in ("", killed))
+        check_blocks(database)
+        for crash in (True, False):
+            f.cluster.stop(crash)
+            f.net.run("send bob 1alt --from alice")
+            indexer.wait_for_log("Cannot connect to PostgreSQL")
+            f.cluster.start()
+            indexer.wait_for_block(chain.height())
+    check_everything(database)
+
+
+def retries_node_outages_and_rate_limits(f: Fixture) -> None:
+    # Statuses are taken from the end.
+    failures = {
+        "balances": [429],
+        "blocks/range": [429, None, None, 503, None],
+        "gov/proposals/1/votes": [502],
+    }
+    database = f.cluster.create_database()
+    with proxy(lambda path, _: (failures.get(path.split("?")[0]) or [None]).pop()) as url:
+        contains(database.index(url), "HTTP 503")
+    assert not any(failures.values()), failures
+    with database.indexer(API.replace("//", f"//user:{PASSWORD}@")) as indexer:
+        f.net.run("devnet kill 1")
+        indexer.wait_for_log("Cannot reach the node")
+        f.net.run("devnet start 1")
+        f.net.run("send bob 1alt --from alice")
+        indexer.wait_for_block(chain.height())
+    check_everything(database)
+    with proxy(lambda _, body: body.update(height=1)) as url, database.indexer(url) as indexer:
+        indexer.wait_for_log("behind the index")
+
+
+def refuses_inconsistent_history(f: Fixture) -> None:
+    before = f.database.height()
+    wait_for("a full page", lambda: chain.height() >= before + 3)
+    for route, damage, message in (
+        ("status", lambda b: b.update(genesisHash="00" * 32), "another chain"),
+        ("status", lambda b: b.update(height=before), "the hashes differ"),
+        ("status", lambda b: b.clear(), "Unexpected response"),
+        ("blocks", lambda b: b["items"][0].update(parentHash="00" * 32), "the hashes differ"),
+        ("blocks", lambda b: b["items"][-1].update(parentHash="00" * 32), "the hashes differ"),
+        ("blocks", lambda b: b.update(items=b["items"][::2]), "would leave a gap"),
+        ("blocks", lambda b: b["items"][-1].update(movements=None), "no movements"),
+        ("blocks", lambda b: 404, "current release"),
+    ):
+
+        def edit(path, body, route=route, damage=damage):
+            return damage(body) if path.startswith(route) else None
+
+        with proxy(edit) as url:
+            contains(f.database.index(url, status=1), message)
+        equal(f.database.height(), before)
+    check_blocks(f.database)
+
+
+def refuses_a_second_instance(f: Fixture) -> None:
+    with f.database.indexer(API) as indexer:
+        indexer.wait_for_log("Indexed block")
+        contains(f.database.index(API, status=1), "Another althing-indexer")
+        f.database.execute("CREATE SCHEMA other")
+        other = Database(f"{f.database.conninfo} options=-csearch_path=other")
+        contains(other.index(API), "Started with")
+        indexer.wait_for_block(chain.height())
+
+
+def explains_bad_settings_without_the_password(f: Fixture) -> None:
+    contains(Database(f.database.conninfo + "x").index(API, status=1), "authentication failed")
+    local = f"/althing1?host={f.cluster.directory}"
+    Database(f"postgresql://indexer:{PASSWORD}@{local}").index(API)
+    for conninfo in (
+        f"{f.database.conninfo} {PASSWORD}",
+        f"postgresql://indexer:{PASSWORD}%zz@{local}",
+        f"postgresql://indexer:a@{PASSWORD}@{local}",
+        f"postgresql://indexer:{PASSWORD}/a@{local}",
+    ):
+        contains(Database(conninfo).index(API, status=64), "--database must be")
+    contains(f.database.index(f.database.conninfo, status=64), "--node must be")
+    unquoted = f.database.conninfo.split()
+    log = postgres.run(postgres.INDEXER, "--node", API, "--database", *unquoted).stderr
+    assert "Quote" in log and PASSWORD not in log, log
+    latin = f.cluster.create_database("ENCODING 'LATIN1' TEMPLATE template0")
+    contains(latin.index(API, status=1), "UTF8")
+    f.database.execute("UPDATE indexer SET schema_version = 2")
+    contains(f.database.index(API, status=1), "newer schema")
+    f.database.execute("UPDATE indexer SET schema_version = 1")
+
+
+def matches_the_manual(f: Fixture) -> None:
+    manual = (REPOSITORY / "Sources/API/API.docc/Indexer.md").read_text()
+    for query in re.findall(r"```sql\n(.*?)```", manual, re.DOTALL):
+        assert f.database.execute(query), query
+    sections = {text.split()[0]: text for text in manual.split("\n### ")}
+    for column in f.database.rows(
+        "SELECT * FROM information_schema.columns "
+        "WHERE table_schema = 'other' AND table_name <> 'indexer_queue'"
+    ):
+        contains(sections[column["table_name"]], f"`{column['column_name']}`")
+
+
+def without_archive(path: str, body: dict) -> None:
+    if "/votes" in path:
+        body.update(items=[], next=None, ballot=None)
+    elif path.startswith("gov/proposals"):
+        for proposal in body.get("items", [body]):
+            proposal.update(title="", body="", actions=[], opensAtMs=None)
+            proposal["archive"] = {"missing": ["text", "timeline", "ballots"], "unverified": []}
+    # A vote that is changed within its block.
+    for tx in itertools.chain(*(item["transactions"] for item in blocks_in(path, body))):
+        casts = [event for event in tx["events"] if event["type"] == "ballotCast"]
+        tx["events"][:0] = [cast | {"power": dict.fromkeys(OPTIONS, "1")} for cast in casts]
+
+
+def indexes_archived_proposals(f: Fixture) -> None:
+    expected = governance(f.database)
+    f.net.run("devnet warp 2h")
+    wait_for("receipts", lambda: all(p["isReceipt"] for p in items("gov/proposals")))
+    late = f.cluster.create_database()
+    with proxy(without_archive) as url:
+        f.database.index(url)
+        late.index(url)
+    equal(governance(f.database), expected)
+    equal(late.rows("SELECT DISTINCT title FROM proposals"), [{"title": None}])
+    powers = f"SELECT proposal, voter, height, {', '.join(OPTIONS)} FROM ballots ORDER BY 1, 2"
+    equal(late.rows(powers), f.database.rows(powers))
+    late.index(API)
+    equal(governance(late), expected)
+
+
+def starts_on_a_pruned_node(f: Fixture) -> None:
+    f.net.run("devnet down")
+    f.net.run(f"node config set disk.keep small --home {NODE_HOME}")
+    f.net.run(f"node config set snapshots.interval 10 --home {NODE_HOME}")
+    f.net.run("devnet up")
+    # This index stopped after the votes had ended.
+    stopped = Database(f"{f.database.conninfo} options=-csearch_path=other")
+    wait_for("pruning", lambda: get("status")["oldestHeight"] > stopped.height() + 1)
+    contains(stopped.index(API, status=1), "has pruned the blocks")
+
+    overtaken = []
+
+    def prune_during_download(path, body):
+        if path.startswith("balances") and "cursor" in path and not overtaken:
+            overtaken.append(path)
+            body.update(detail="", details={"oldestHeight": "1"})
+            return 410
+
+    database = f.cluster.create_database()
+    with proxy(prune_during_download) as url, database.indexer(url) as indexer:
+        indexer.wait_for_log("Started")
+        f.net.run("send judy 3alt --from ivan")
+        indexer.wait_for_block(chain.height())
+    assert overtaken
+    assert int(database.execute("SELECT opening_height FROM indexer")) > stopped.height()
+    equal(database.execute("SELECT count(*) FROM transactions"), "1")
+    check_balances(database)
+    equal(governance(database), governance(f.database))
+
+
+TESTS = (
+    follows_a_live_chain,
+    stores_hostile_text_and_extreme_values,
+    survives_kill_nine,
+    survives_crashes_between_rows_and_cursor,
+    retries_node_outages_and_rate_limits,
+    refuses_inconsistent_history,
+    refuses_a_second_instance,
+    explains_bad_settings_without_the_password,
+    matches_the_manual,
+    indexes_archived_proposals,
+    starts_on_a_pruned_node,
+)
+
+# Short epochs let the node pay rewards and prune. Votes end only when the clock is advanced.
+PARAMETERS = (
+    "consensus.blockInterval=50ms",
+    "consensus.idleInterval=200ms",
+    "consensus.epochLength=20",
+    "gov.textPeriod=10m",
+    "gov.spendSmallPeriod=10m",
+)
+
+if __name__ == "__main__":
+    with postgres.cluster() as cluster, chain.devnet(*PARAMETERS) as net:
+        fixture = Fixture(net, cluster, cluster.create_database())
+        for test in TESTS:
+            start = time.monotonic()
+            test(fixture)
+            name = test.__name__.replace("_", " ")
+            print(f"ok: {name} ({time.monotonic() - start:.0f} s)", flush=True)

@@ -1,0 +1,23 @@
+// swift-tools-version: 6.2
+import PackageDescription
+
+// Separate from the root manifest, so that the node builds without libpq.
+let indexer = Package(
+    name: "AlthingIndexer",
+    products: [.executable(name: "althing-indexer", targets: ["Indexer"])],
+    dependencies: [.package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2")],
+    targets: [
+        .systemLibrary(
+            name: "CIndexer", pkgConfig: "libpq",
+            providers: [.apt(["libpq-dev", "libcurl4-openssl-dev"])]),
+        .executableTarget(
+            name: "Indexer",
+            dependencies: [
+                "CIndexer", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ],
+            resources: [.embedInCode("schema.sql"), .embedInCode("ingest.sql")],
+            swiftSettings: [
+                .treatAllWarnings(as: .error), .enableUpcomingFeature("ExistentialAny"),
+            ]),
+    ]
+)
