@@ -53,9 +53,11 @@ extension Tables {
         }
     }
 
-    func copyIndex(prefix: [UInt8], to other: some Tables) {
+    func copyIndex(
+        prefix: [UInt8], to other: some Tables, where isKept: (Row) -> Bool = { _ in true }
+    ) {
         forEachPage(.index, prefix: prefix) {
-            other.write($0.map { .put(.index, $0.key, $0.value) })
+            other.write($0.filter(isKept).map { .put(.index, $0.key, $0.value) })
         }
     }
 }

@@ -8,13 +8,15 @@ public struct DiskSettings: Equatable, Sendable {
     static let intervalKey = "snapshots.interval"
     public static let checkpointKey = "snapshots.checkpoint"
     static let budgetKey = "archive.budget"
-    static let keys = [keepKey, intervalKey, checkpointKey, budgetKey]
+    static let replayKey = "archive.replay"
+    static let keys = [keepKey, intervalKey, checkpointKey, budgetKey, replayKey]
 
     /// A home that does not say it keeps all: no new release deletes what an older one has stored.
     public var retention = Retention.archive
     public var schedule = SnapshotSchedule.standard
     public var checkpoint: Checkpoint?
     var archiveBudget = DiskSize(bytes: 4 << 30)
+    var replaysRecords = true
 
     /// As `NodeConfiguration.value(of:)`.
     func value(of key: String) -> String? {
@@ -23,6 +25,7 @@ public struct DiskSettings: Equatable, Sendable {
         case Self.intervalKey: String(schedule.interval)
         case Self.checkpointKey: checkpoint?.description ?? ""
         case Self.budgetKey: archiveBudget.text
+        case Self.replayKey: replaysRecords ? "on" : "off"
         default: nil
         }
     }
@@ -50,6 +53,11 @@ public struct DiskSettings: Equatable, Sendable {
         case Self.budgetKey:
             guard let size = DiskSize(text) else { return DiskSize.problem(with: text, for: key) }
             archiveBudget = size
+        case Self.replayKey:
+            guard text == "on" || text == "off" else {
+                return "\(key): expected on or off, not \(text)"
+            }
+            replaysRecords = text == "on"
         default: return "\(key): unknown key"
         }
         return nil
@@ -73,6 +81,8 @@ public struct DiskSettings: Equatable, Sendable {
         # Disk space for past proposals. Above it, the node deletes the documents and comments
         # of failed proposals first, and never a proposal's text.
         budget = "\(archiveBudget.text)"
+        # Whether to replay the blocks that an older release stored, to complete the records.
+        replay = "\(replaysRecords ? "on" : "off")"
         """
     }
 }

@@ -114,6 +114,39 @@ import Testing
         try expectComplete(archive, isFetched: true)
     }
 
+    @Test(arguments: [0, 77] as [UInt64])
+    func `a forged ballot count does not outlast a trusted peer`(count: UInt64) throws {
+        let (source, archive) = (try full(), empty())
+        func forge(_ request: ArchiveRequest) -> ArchivePage {
+            guard request.part == .text, let view = history.proposals[request.proposal]?.view,
+                view.tally != .zero
+            else { return ArchivePage(request: request) }
+            var proposal = view.proposal
+            proposal.vote?.ballots = count
+            let record = ArchivedProposal(
+                ProposalView(
+                    proposal: proposal, content: view.content, ownDeposit: .zero, row: view.row,
+                    dryRun: nil, documents: view.documents))
+            return ArchivePage(request: request, items: [record?.encoded() ?? []])
+        }
+        #expect(sync(archive, peers: [empty().page, forge]) == (count == 0 ? [.text] : []))
+        sync(archive, peers: [source.page])
+        try expectComplete(archive, isFetched: true)
+    }
+
+    @Test func `ever new silent peers cannot stall the sync`() {
+        var sync = ArchiveSync(empty(), budget: .max)
+        var requested: Set<ProposalID> = []
+        for round in 0..<100 {
+            let now = Instant.zero.advanced(byMilliseconds: UInt64(round) * 10_000)
+            sync.connect(Community.signingKey(round).publicKey, at: now)
+            if let sent = sync.tick(at: now, over: state, isTrusted: { _ in false }) {
+                requested.insert(sent.request.proposal)
+            }
+        }
+        #expect(requested.count > 3)
+    }
+
     @Test func `a partial list of ballots is reported as missing and not served`() throws {
         let (source, archive) = (try full(), empty())
         func omit(_ request: ArchiveRequest) -> ArchivePage {

@@ -154,6 +154,18 @@ import Testing
         #expect(try statement(of: Community.members[0], node).opening?.height == Height(400))
     }
 
+    @Test(arguments: [400, 450])
+    func `the books of a continued chain omit the discarded blocks`(oldHead: Int) throws {
+        let node = try history.node(
+            from: 400, through: 500, replacing: try history.node(through: oldHead))
+        let whole = try statement(of: treasury, node)
+        #expect(whole.opening == history.positions[0][treasury])
+        #expect(whole.missing.map { [$0.first.value, $0.last.value] } == [[400, 400]])
+        #expect(
+            whole.entries.allSatisfy { $0.position.height != Height(400) || $0.kind == .unrecorded }
+        )
+    }
+
     @Test func `the treasury's days add up to its statement`() throws {
         let node = try history.node(through: 600)
         var (days, cursor) = ([TreasuryFlow](), Timestamp?.none)

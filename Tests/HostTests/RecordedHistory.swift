@@ -74,7 +74,7 @@ struct RecordedHistory: Sendable {
 
     /// A node that starts from a snapshot and commits the later blocks, up to three at once.
     ///
-    /// - Parameter old: the database that the snapshot replaces.
+    /// - Parameter old: the database that the snapshot replaces, as in a continued chain.
     func node(
         from start: Int = 0, through end: Int? = nil, replacing old: BlockStore<NodeDisk>? = nil
     ) throws -> BlockStore<NodeDisk> {
@@ -85,7 +85,7 @@ struct RecordedHistory: Sendable {
             [Ledger.genesis(genesis).changes] + blocks[..<start].map(\.execution.changes),
             with: writes)
         if let old {
-            Journal(old).copyTreasury(to: Journal(store))
+            Journal(old).copyTreasury(through: Height(UInt64(start - 1)), to: Journal(store))
             GovernanceArchive(old).copy(to: GovernanceArchive(store))
         }
         let (state, head) = (try #require(store.tables.state()), head(at: start))

@@ -81,7 +81,7 @@ test('the ten-line example runs verbatim on Node.js 20', async () => {
   assert.match(process.version, /^v20\./);
   assert.ok(example.trim().split('\n').length <= 10);
   const script = launch(process.execPath, ['vote.mjs'], environment(seed(1)));
-  assert.match(await script.waitFor('ballotCast'), /^5,000 HBR$/m);
+  assert.match(await script.waitFor('ballotCast'), /^5000 HBR$/m);
   assert.equal((await ballotOf(1, v1)).weights.yes, 10_000);
   await v4.transfer(v1.address, 1);
   await script.waitFor('transferred');
@@ -96,7 +96,7 @@ test('the example runs in Chromium from an allowed origin', async (t) => {
   t.after(() => browser.stop('SIGTERM'));
   await until(() => browserReport);
   const { lines, ...rest } = browserReport;
-  assert.match(lines.join('\n'), /^5,000 HBR\n[\d.]+ ballotCast$/);
+  assert.match(lines.join('\n'), /^5000 HBR\n[\d.]+ ballotCast$/);
   assert.deepEqual(rest, { code: 'node.unreachable', kept: 0 });
   assert.equal((await ballotOf(1, v2)).weights.yes, 10_000);
 });
@@ -296,6 +296,7 @@ test('bad input is rejected before anything is sent', async () => {
     [(options) => client.events(options).next(), { since: 5.1 }, { types: 'x' }, { type: [] }],
     [(amount) => v1.transfer(v2.address, amount), -1, 1.5, 2 ** 53, 2n ** 64n, '', null, true],
     [(options) => v1.transfer(v2.address, 1, options), { maxfee: 1 }, { memo: 1 }, 'memo'],
+    [(memo) => v1.transfer(v2.address, 1, { memo }), 'x'.repeat(257)],
     [(choice) => v1.vote(1, choice), 'maybe', null, { yes: 100 }, { yes: 10_001, no: -1 }],
     [(ranks) => v1.rank(2, ranks), [1, 2], [1, 2, 2], null],
     [v1.submit, [], transfer, [null], [{ type: 'setProfile' }], [{ type: 'setAuthority' }]],

@@ -80,7 +80,7 @@ import Testing
             "BlockTransactionsResponse", "CertificateRequest", "CertificateResponse",
             "RangeRequest", "RangeResponse",
             "Change", "Entry", "Place", "Start", "TreeLeaf", "Row", "Mark",
-            "Status", "End", "EpochBeginning", "FollowedEpoch",
+            "Status", "End", "EpochBeginning", "FollowedEpoch", "Holding", "Kind", "Source",
         ]
         let targets = try ["DecoderTargets", "RecordDecoders"].map {
             try String(

@@ -51,6 +51,8 @@ public struct StatementPositionJSON: Codable, Sendable {
     public let balance: SignedAmountJSON
     /// Bonded and unbonding.
     public let stake: SignedAmountJSON
+    /// The requested start or end of the period, if this is the position at that time.
+    public var time: TimeJSON?
 
     init(_ position: AccountStatement.Position) {
         (height, balance, stake) = (position.height, .init(position.balance), .init(position.stake))

@@ -53,10 +53,19 @@ extension Handlers {
             cursor: try query.text("cursor").map { try AccountStatement.Cursor($0) },
             limit: try query.pageSize())
         gate.charge(Int64(request.limit / Self.itemsPerRequest), to: context.client)
+        let now = await node.status().timestamp
         let page = try await readBooks(through: request.cursor?.closing ?? .genesis) {
             try node.books.statement(request)
         }
-        return StatementJSON(page, of: request.asset, next: page.next?.text, node.chain)
+        func ifRecorded(_ time: Timestamp) -> TimeJSON? {
+            let isMissing = page.missing.contains { $0.since <= time && time <= $0.until }
+            return node.chain.genesisTime <= time && time <= now && !isMissing
+                ? TimeJSON(time) : nil
+        }
+        var json = StatementJSON(page, of: request.asset, next: page.next?.text, node.chain)
+        json.opening?.time = ifRecorded(request.period.lowerBound)
+        json.closing?.time = ifRecorded(request.period.upperBound)
+        return json
     }
 
     /// The cursor is `height.address.asset`, so that all pages are of one block.

@@ -119,7 +119,8 @@ extension Handlers {
         let dates = await dates()
         let items = found.map { view in
             let weight = voter.flatMap {
-                GovernanceQueries.weight(of: $0, on: view.proposal.id, over: state)
+                GovernanceQueries.weight(
+                    of: $0, on: view.proposal.id, over: state, archived: node.archive.ballot)
             }
             return ProposalJSON(
                 node.archive.restore(view), node.chain, dates, hasBody: false,

@@ -88,7 +88,7 @@ extension Handlers {
         guard let view else {
             throw Problem(
                 .assetNotFound, "There is no such asset.",
-                hint: "Use an asset ID or symbol from /v1/assets.")
+                hint: "Use an ID or symbol from `althing asset list` or /v1/assets.")
         }
         return view
     }

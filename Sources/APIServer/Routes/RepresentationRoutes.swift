@@ -16,7 +16,10 @@ extension Handlers {
             let id = ProposalID(try context.number("id"))
             let account = try address(in: context)
             let state = await node.state()
-            guard let view = GovernanceQueries.weight(of: account, on: id, over: state) else {
+            guard
+                let view = GovernanceQueries.weight(
+                    of: account, on: id, over: state, archived: node.archive.ballot)
+            else {
                 throw Problem(.proposalNotFound, "There is no proposal \(id).")
             }
             return WeightJSON(view, node.chain)

@@ -26,6 +26,8 @@ struct ArchiveAudit<Disk: Tables> {
 
     let proposal: Proposal
     private(set) var inventory: ArchiveInventory
+    /// Set when a trusted peer has ballots. If they do not fit, the record is fetched again.
+    var hasTrustedBallots = false
     private let archive: GovernanceArchive<Disk>
     private var parts: [ArchivePart]
     private var progress = Progress()
@@ -37,6 +39,7 @@ struct ArchiveAudit<Disk: Tables> {
         let stored = proposal.isReceipt ? archive.inventory(of: proposal.id) : nil
         inventory = stored ?? ArchiveInventory(proposal)
         record = archive.proposal(proposal.id).flatMap { $0.matches(proposal) ? $0 : nil }
+        if record?.isFetched == true, !inventory[.text].isSettled { record = nil }
         // Only a receipt of a vote has more than a debate in the archive.
         if record == nil, proposal.outcome?.totalPower ?? 0 == 0 {
             for part in [ArchivePart.text, .documents, .ballots] {
@@ -70,6 +73,9 @@ struct ArchiveAudit<Disk: Tables> {
         let part = parts.removeFirst()
         inventory[part].bytes = max(inventory[part].bytes, progress.bytes)
         progress = Progress()
+        if hasTrustedBallots, !inventory[.ballots].isSettled, record?.isFetched == true {
+            inventory[.text].isSettled = false
+        }
     }
 
     /// Ballots are checked as a whole, so all of them must come from one peer.
@@ -184,11 +190,8 @@ struct ArchiveAudit<Disk: Tables> {
         fetched.status = ArchiveStatus(unverified: [.timeline, .effects])
         // First, so that readers never take the other parts for complete.
         archive.save(inventory)
-        // A replay may have stored the node's own record meanwhile.
-        if archive.proposal(id)?.matches(proposal) != true {
-            archive.tables.write(archive.rows(of: fetched))
-        }
-        record = archive.proposal(id)
+        archive.tables.write(archive.rows(of: fetched))
+        record = fetched
         return true
     }
 
@@ -212,4 +215,8 @@ struct ArchiveAudit<Disk: Tables> {
         }
         return true
     }
+}
+
+extension ArchivedProposal {
+    fileprivate var isFetched: Bool { status.unverified.contains(.timeline) }
 }

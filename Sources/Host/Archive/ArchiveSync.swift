@@ -10,7 +10,7 @@ import StateTree
 public struct ArchiveSync<Disk: Tables> {
     private struct Source {
         let key: PublicKey
-        var freeAt = Instant.zero
+        var freeAt: Instant
     }
 
     /// With the requests for documents, this stays below the channel's message rate.
@@ -20,7 +20,9 @@ public struct ArchiveSync<Disk: Tables> {
     private static var restMilliseconds: UInt64 { 600_000 }
     private static var retryMilliseconds: ClosedRange<UInt64> { 5_000...3_600_000 }
     /// Ballots without power cannot be refuted, so an untrusted peer could fill the disk with them.
-    static var untrustedBallotsMax: UInt64 { 10_000 }
+    private static var untrustedBallotsMax: UInt64 { 10_000 }
+    /// Keys cost nothing, so ever new silent peers could otherwise stall an audit.
+    private static var untrustedAttemptsMax: Int { 8 }
     private static var stepsPerTick: Int { 16 }
     private static var proposalsPerTick: UInt64 { 64 }
 
@@ -43,6 +45,7 @@ public struct ArchiveSync<Disk: Tables> {
     /// The peers that could not complete the current part.
     private var tried: Set<PublicKey> = []
     private var last: (request: ArchiveRequest, peer: PublicKey)?
+    private var isLastTrusted = false
     /// Set while `last` is unanswered.
     private var deadline: Instant?
 
@@ -59,7 +62,7 @@ public struct ArchiveSync<Disk: Tables> {
 
     public mutating func connect(_ peer: PublicKey, at now: Instant) {
         disconnect(peer)
-        sources.append(Source(key: peer))
+        sources.append(Source(key: peer, freeAt: now))
         let soon = now.advanced(byMilliseconds: Self.retryMilliseconds.lowerBound)
         retries = retries.mapValues { (min($0.at, soon), $0.pause) }
     }
@@ -97,6 +100,7 @@ public struct ArchiveSync<Disk: Tables> {
                 guard sources[index].freeAt <= now else { return nil }
                 sources[index].freeAt = now.advanced(byMilliseconds: Self.spacingMilliseconds)
                 last = (request, sources[index].key)
+                isLastTrusted = isTrusted(sources[index].key)
                 deadline = now.advanced(byMilliseconds: Self.timeoutMilliseconds)
                 return last
             }
@@ -109,6 +113,9 @@ public struct ArchiveSync<Disk: Tables> {
     {
         guard deadline != nil, let last, last == (page.request, peer) else { return true }
         deadline = nil
+        if isLastTrusted, page.request.part == .ballots, !page.items.isEmpty {
+            audit?.hasTrustedBallots = true
+        }
         guard page.items.isEmpty || audit?.accept(page) == true else {
             // Ballots are checked against a record that another peer may have falsified.
             if page.request.part == .ballots { abandon(peer) } else { rest(peer, at: now) }
@@ -132,6 +139,7 @@ public struct ArchiveSync<Disk: Tables> {
         let trusted = usable.filter { isTrusted(sources[$0].key) }
         let needsTrust =
             request.part == .ballots && audit?.ballotCount ?? 0 > Self.untrustedBallotsMax
+            || tried.count { !isTrusted($0) } >= Self.untrustedAttemptsMax
         return (needsTrust || !trusted.isEmpty ? trusted : usable).min {
             sources[$0].freeAt < sources[$1].freeAt
         }

@@ -40,10 +40,7 @@ extension Journal {
     }
 
     func putEnd(_ head: BlockSummary, in writes: inout [RowWrite]) {
-        let end = JournalGap(
-            first: head.height.advanced(by: 1), last: Height(.max),
-            since: head.timestamp.advanced(by: 1),
-            until: Timestamp(.max))
+        let end = JournalGap(after: head)
         writes.append(.put(.meta, MetaKey.journalThrough.bytes, end.encoded()))
     }
 
@@ -92,21 +89,42 @@ extension Journal {
         put(journal, in: &writes)
     }
 
-    /// Copies the treasury's books into a database that a later snapshot was installed in.
-    public func copyTreasury(to other: Journal) {
-        guard let end, end.first > Height(1), end.first <= other.blocks.lowest else { return }
+    /// Copies the treasury's books into a database that a snapshot was installed in.
+    ///
+    /// - Parameter last: the snapshot's height. A continued chain discards the blocks above it.
+    public func copyTreasury(through last: Height, to other: Journal) {
+        guard var end, end.first > Height(1), gaps.allSatisfy({ $0.last <= last }) else { return }
+        if end.first > last.advanced(by: 1) {
+            guard let header = blocks.header(at: last) else { return }
+            end = JournalGap(after: header.summary)
+        }
         tables.forEachPage(.receipts, prefix: JournalKey.blocks) { rows in
             var writes: [RowWrite] = []
-            for journal in rows.compactMap({ try? BlockJournal(decoding: $0.value).ofTreasury }) {
-                put(journal, in: &writes)
+            for row in rows where Height(endOf: row.key) <= last {
+                if let kept = try? BlockJournal(decoding: row.value).ofTreasury {
+                    put(kept, in: &writes)
+                }
             }
             other.tables.write(writes)
         }
         let balances = StateKeyRange.balances(of: ModuleAccounts.treasury).lower
-        tables.copyIndex(prefix: JournalKey.undos + balances, to: other.tables)
-        tables.copyIndex(prefix: JournalKey.flows, to: other.tables)
+        tables.copyIndex(prefix: JournalKey.undos + balances, to: other.tables) {
+            Height(endOf: $0.key) <= last
+        }
+        tables.copyIndex(prefix: JournalKey.flows, to: other.tables) {
+            ~bigEndian($0.key.suffix(8)) < end.since.value
+        }
         var writes = [RowWrite.put(.meta, MetaKey.journalThrough.bytes, end.encoded())]
         putGaps(gaps, in: &writes)
         other.tables.write(writes)
+    }
+}
+
+extension JournalGap {
+    fileprivate init(after head: BlockSummary) {
+        self.init(
+            first: head.height.advanced(by: 1), last: Height(.max),
+            since: head.timestamp.advanced(by: 1),
+            until: Timestamp(.max))
     }
 }

@@ -67,6 +67,9 @@ public struct StatementBuilder<Disk: Tables> {
         -> AccountStatement.Cursor?
     {
         let end = journal.lastHeight(through: start.closing)
+        // Each valuation visits every position that the account has ever had.
+        let positions = StateKeyRange.positions(of: account)
+        let positionCount = Array(past(end).keys(from: positions.lower, to: positions.upper)).count
         var (cursor, position, work) = (start, position(at: start.height), 0)
         while cursor.height < end,
             let block = journal.journal(at: nextStop(after: position, through: end))
@@ -80,7 +83,7 @@ public struct StatementBuilder<Disk: Tables> {
                 return cursor
             }
             (cursor.height, cursor.skip) = (block.height, 0)
-            work += Self.workPerBlock + block.movements.count
+            work += Self.workPerBlock * (1 + positionCount / 2) + block.movements.count
         }
         return nil
     }

@@ -63,6 +63,7 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
     public func matches(_ receipt: Proposal) -> Bool {
         guard let vote = proposal.vote, !proposal.isReceipt,
             content.hash(with: documents) == receipt.contentHash,
+            vote.ballots > 0 || vote.tally == .zero, vote.isPassing || receipt.status != .executed,
             vote.ranked?.optionCount ?? 0 == content.options.count,
             vote.ranked?.leader.map({ $0 < content.options.count }) ?? true
         else { return false }

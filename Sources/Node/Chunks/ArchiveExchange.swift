@@ -10,6 +10,7 @@ struct ArchiveExchange {
     private static let tickMilliseconds: UInt64 = 200
 
     let archive: GovernanceArchive<NodeTables>
+    var isActive = false
     private let parts: AccessParts
     private var sync: ArchiveSync<NodeTables>
     private var nextTick = Instant.zero
@@ -39,7 +40,7 @@ struct ArchiveExchange {
             reviewedChangeCount = sync.changeCount
             parts.documents.shelf.invalidate()
         }
-        guard now >= nextTick else { return nil }
+        guard isActive, now >= nextTick else { return nil }
         nextTick = now.advanced(byMilliseconds: Self.tickMilliseconds)
         let (state, network) = (parts.view.current.snapshot.forOthers(), parts.network)
         let request = sync.tick(at: now, over: state) { network.isReserved(PeerID($0)) }

@@ -31,6 +31,8 @@ actor ChunkDesk {
         case peer(SnapshotSync<SystemFiles>.Input, credit: InboxCredit?)
         /// A snapshot was made or removed.
         case shelfChanged
+        /// The archive has all that the node's own blocks can give it, so peers may add the rest.
+        case replayEnded
     }
 
     /// What the desk knows of its node.
@@ -122,6 +124,7 @@ actor ChunkDesk {
 
     private func take(_ input: Input) throws(SnapshotFetched) {
         switch input {
+        case .replayEnded: archive?.isActive = true
         case .shelfChanged: snapshots.refresh()
         case .peer(.message(let message, let peer), let credit) where message.isQuestion:
             let gives = node.network.isReserved(PeerID(peer)) || sync.hasGiven(peer)

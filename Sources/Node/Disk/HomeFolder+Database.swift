@@ -18,30 +18,39 @@ extension HomeFolder {
     ) throws -> Bool {
         try removeUnfinishedDatabases()
         defer { try? removeUnfinishedDatabases() }
+        var isCopied = true
         let isFilled = try Self.fill(database + ".new") { new in
             guard try fill(new) else { return false }
-            (predecessor ?? self).copyRecords(to: new, isContinuation: predecessor != nil)
+            isCopied = (predecessor ?? self).copyRecords(
+                to: new, isContinuation: predecessor != nil)
             return true
         }
         guard isFilled else { return false }
         if let predecessor { try DocumentFiles(predecessor).copy(to: self) }
-        if FileSystem.exists(database) { try FileSystem.replace(database + ".old", by: database) }
+        // A damaged database may hold the only copy of the records, so it is not deleted.
+        let suffix = isCopied ? ".old" : ".damaged-\(time(nil))"
+        if FileSystem.exists(database) { try FileSystem.replace(database + suffix, by: database) }
         try FileSystem.replace(database, by: database + ".new")
         try FileSystem.syncDirectory(data)
         return true
     }
 
     /// Preserves the governance archive and the treasury's books, which no snapshot contains.
-    private func copyRecords(to new: BlockStore<NodeTables>, isContinuation: Bool) {
-        guard FileSystem.exists(database),
-            let opened = try? Database(path: database, createIfMissing: false),
+    ///
+    /// - Returns: false if the database is damaged.
+    private func copyRecords(to new: BlockStore<NodeTables>, isContinuation: Bool) -> Bool {
+        guard FileSystem.exists(database) else { return true }
+        guard let opened = try? Database(path: database, createIfMissing: false),
             opened.damage() == nil
-        else { return }
+        else { return false }
         let old = BlockStore(NodeTables(database: opened))
-        guard isContinuation || old.genesisHash == new.genesisHash else { return }
+        guard isContinuation || old.genesisHash == new.genesisHash else { return true }
         GovernanceArchive(old).copy(to: GovernanceArchive(new))
-        Journal(old).copyTreasury(to: Journal(new))
+        // The genesis of a continued chain takes the height after the snapshot.
+        let snapshot = new.lowest.lowered(by: isContinuation ? 2 : 1)
+        Journal(old).copyTreasury(through: snapshot, to: Journal(new))
         new.tables.sync()
+        return true
     }
 
     /// The database is closed when this returns.

@@ -49,7 +49,8 @@ actor Housekeeper {
         // These read the oldest blocks.
         await parts.keepEpochProofs()
         await AccountLister.run(AccountIndex(parts.blocks), logger)
-        await replayRecords()
+        if settings.replaysRecords { await replayRecords() }
+        desk.send(.replayEnded)
         guard settings.retention != .archive else { return }
         let pruner = BlockPruner(parts.blocks, keeping: settings.retention, settings.schedule)
         while (try? await Task.sleep(for: .seconds(2))) != nil {

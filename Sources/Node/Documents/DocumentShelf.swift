@@ -122,7 +122,9 @@ final class DocumentShelf: Sendable {
         let refused = content.refused.roots
         var kept = settings.kept(of: named, refusing: refused)
         var seen = Set(kept.map(\.chunkSet))
-        for (document, isKept) in archived
+        // Rotated, so that documents that no peer has cannot fill the fetch window permanently.
+        let turn = Int(now.value / 2_000) % max(archived.count, 1)
+        for (document, isKept) in archived[turn...] + archived[..<turn]
         where isKept && settings.room > 0 && !refused.contains(document.root) {
             if seen.insert(document.chunkSet).inserted { kept.append(document) }
         }

@@ -1,6 +1,7 @@
 import API
 import ArgumentParser
 import Chain
+import Foundation
 import Ledger
 import Terminal
 import Texts
@@ -29,7 +30,7 @@ extension AccountCommand {
         @Option(help: "Only this asset, by symbol or ID (default: all that the account has held).")
         var asset: String?
 
-        @Option(help: "Write the statement to this file, for a spreadsheet.")
+        @Option(help: "Write the statement to this file, for a spreadsheet; - for standard output.")
         var csv: String?
 
         @OptionGroup var options: ClientOptions
@@ -47,14 +48,38 @@ extension AccountCommand {
             }
             let book = try await AssetBook(chain).adding(statements.map(\.asset), client)
             let text = StatementText(book: book, names: NameBook(chain, home: options.home))
-            if let csv { try text.csv(statements).save(as: csv) }
+            if let csv { try Self.export(text.csv(statements), to: csv) }
             let json = JSON.object([
                 "account": .string(address), "statements": JSON(sent: statements),
             ])
-            options.output.show(json, id: address) {
-                ["account  \(address)"]
-                    + statements.flatMap { [""] + text.lines($0, hasEntries: csv == nil) }
-                    + (csv.map { ["", "saved    \($0)"] } ?? [])
+            if csv != "-" {
+                options.output.show(json, id: address) {
+                    ["account  \(address)"]
+                        + statements.flatMap { [""] + text.lines($0, hasEntries: csv == nil) }
+                        + (csv.map { ["", "saved    \($0)"] } ?? [])
+                }
+            }
+            warn(about: first)
+        }
+
+        /// Replaces an earlier statement, but no other file.
+        private static func export(_ csv: String, to file: String) throws {
+            guard file != "-" else { return Console.write(String(csv.unicodeScalars.dropLast())) }
+            if let start = try? FileHandle(forReadingAtPath: file)?.read(upToCount: 256),
+                !String(decoding: start, as: UTF8.self).contains(StatementText.header)
+            {
+                throw CommandError(
+                    "file.exists", "\(file) exists and is not a statement",
+                    hint: "choose another name", exit: .refused)
+            }
+            try csv.save(as: file)
+        }
+
+        private func warn(about first: StatementJSON) {
+            if until != nil, let closing = first.closing, closing.time == nil {
+                Console.note(
+                    "warning: --until is outside the time that this node has recorded; the closing "
+                        + "balance is that after block \(closing.height)")
             }
             for gap in first.missing {
                 Console.note(

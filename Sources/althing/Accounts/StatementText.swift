@@ -12,6 +12,8 @@ struct StatementText {
         "proposal", "memo", "transaction",
     ]
 
+    static let header = columns.joined(separator: ",")
+
     let book: AssetBook
     let names: NameBook
 
@@ -25,9 +27,9 @@ struct StatementText {
             let stake =
                 position.stake.value == 0
                 ? "" : " and \(number(position.stake, asset)) \(symbol) staked"
-            return [
-                "\(name)  \(number(position.balance, asset)) \(symbol)\(stake), after block \(position.height)"
-            ]
+            let balance = "\(number(position.balance, asset)) \(symbol)"
+            let time = position.time.map { "at \(printable($0)), " } ?? ""
+            return ["\(name)  \(balance)\(stake), \(time)after block \(position.height)"]
         }
         let table =
             hasEntries && !statement.items.isEmpty
@@ -75,7 +77,12 @@ struct StatementText {
             guard let position else { return [] }
             let (balance, stake) = (number(position.balance, asset), number(position.stake, asset))
             return [
-                ["height": "\(position.height)", "kind": kind, "balance": balance, "stake": stake]
+                [
+                    "time": position.time.flatMap { TimeText.parse($0.text) }.map(TimeText.print)
+                        ?? "",
+                    "height": "\(position.height)", "kind": kind, "balance": balance,
+                    "stake": stake,
+                ]
             ]
         }
         let missing = statement.missing.map {

@@ -457,7 +457,7 @@ extension ProposalJSON {
             ("missing on this node", archive.missing),
             ("from a peer and unverified", archive.unverified),
         ]
-        return ["archive   the text, actions and result match the chain's receipt"]
+        return ["archive   the chain keeps a receipt; the rest is from the node's archive"]
             + notes.filter { !$1.isEmpty }.map { note, parts in
                 "archive   \(note): " + parts.map { printable($0) }.joined(separator: ", ")
             }

@@ -62,7 +62,15 @@ struct Notifier {
     }
 
     private func post(_ notice: ChainNotice) async throws {
-        try await webhook.post(notice)
+        do {
+            try await webhook.post(notice)
+        } catch let error as CommandError {
+            let height = progress.state.cursor.height.lowered(by: 1)
+            throw CommandError(
+                error.code, error.message,
+                hint: "the next run posts this notification again; if you correct the URL, add "
+                    + "--since \(height), because each URL has its own progress")
+        }
         output.show(JSON(sent: notice), id: notice.id) { [notice.text] }
     }
 }

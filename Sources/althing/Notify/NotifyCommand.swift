@@ -62,7 +62,8 @@ struct NotifyCommand: AsyncParsableCommand {
         let watched = try watch.map { chain.text(try chain.address($0, home: options.home)) }
         let head = try await client.trusting.get(Routes.status).height
         guard since ?? 0 <= head.value else {
-            throw ValidationError("--since is after the latest block, \(head)")
+            throw CommandError(
+                "notify.since", "--since is after the latest block, \(head)", exit: .usage)
         }
         var notifier = Notifier(
             client: client, webhook: hook, lead: lead, output: options.output,
@@ -70,7 +71,8 @@ struct NotifyCommand: AsyncParsableCommand {
             progress: try NotifyProgress(
                 for: hook, chain, home: options.home, start: since.map { Height($0) } ?? head))
         options.output.note([
-            "posting to \(hook.host); progress is saved in \(notifier.progress.path)"
+            "posting events after block \(notifier.progress.state.cursor.height) to \(hook.host)",
+            "progress is saved in \(notifier.progress.path)",
         ])
         guard !once else { return try await notifier.poll() }
         var isFailing = false

@@ -43,8 +43,7 @@ struct Webhook {
                 head.map { [408, 429].contains($0.status) || $0.status >= 500 } ?? true
             guard mayRecover, attempt < attemptsMax else {
                 throw CommandError(
-                    "webhook.failed", cause,
-                    hint: "check the URL and --format; the next run posts this notification again")
+                    "webhook.failed", cause)
             }
             let requested = head?.headers["retry-after"].flatMap(Self.seconds) ?? 0
             let seconds = min(max(requested, backoff), Self.pauseSecondsMax)

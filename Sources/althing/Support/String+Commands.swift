@@ -25,7 +25,9 @@ extension String {
         do {
             try write(toFile: file, atomically: true, encoding: .utf8)
         } catch {
-            throw CommandError("file.write", "cannot write \(file)")
+            throw CommandError(
+                "file.write", "cannot write \(file)",
+                hint: "use a file name in an existing, writable directory with free space")
         }
     }
 

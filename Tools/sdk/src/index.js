@@ -83,7 +83,9 @@ function createClient(verifier, base) {
     },
     events: (options = {}) => followEvents(base, options),
     wallet: (secret, options = {}) => openWallet({ client, verifier, queues }, secret, options),
-    format: (amount, unit = chain.asset) => layer.inUnits(unsigned('The amount', amount), unit),
+    // Without grouping, which `parse` would reject as ambiguous.
+    format: (amount, unit = chain.asset) =>
+      layer.inUnits(unsigned('The amount', amount), unit).replaceAll(',', ''),
     parse: (text, unit = chain.asset) =>
       BigInt(parsed('amount', () => layer.parseAmount(text, unit))),
   };

@@ -79,7 +79,7 @@ export interface Client {
   /** Opens a wallet from a recovery phrase or a hexadecimal seed. The key stays in memory. */
   wallet(secret: string, options?: WalletOptions): Promise<Wallet>;
 
-  /** Formats base units exactly, like `1,250.5 ALT`. The default unit is the native token. */
+  /** Formats base units exactly, like `1250.5 ALT`. The default unit is the native token. */
   format(amount: Integer, unit?: Unit): string;
   /** Converts user input such as `12.5` to base units. Rejects ambiguous input such as `1,000`. */
   parse(text: string, unit?: Unit): bigint;

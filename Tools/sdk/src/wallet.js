@@ -57,6 +57,7 @@ export async function openWallet({ client, verifier, queues }, secret, options) 
     checkOptions(options, SUBMIT_OPTIONS);
     const { memo = '', timeoutMs = TIMEOUT_MS } = options;
     ensure(typeof memo === 'string', 'memo must be a string.');
+    ensure(new TextEncoder().encode(memo).length <= 256, 'memo must be at most 256 bytes.');
     ensure(typeof timeoutMs === 'number' && timeoutMs > 0, 'timeoutMs must be positive.');
     const maxFee = unsigned('maxFee', options.maxFee ?? FEE_MAX);
     const request = { address, actions: checkedActions(verifier, given), memo, maxFee };

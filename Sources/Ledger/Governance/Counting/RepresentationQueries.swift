@@ -66,11 +66,22 @@ extension GovernanceQueries {
     }
 
     /// Nil if there is no such proposal.
+    ///
+    /// - Parameter archived: finds a ballot that the state no longer has.
     public static func weight(
-        of account: Address, on id: ProposalID, over reader: some StateReader
+        of account: Address, on id: ProposalID, over reader: some StateReader,
+        archived: (ProposalID, Address) -> Ballot? = { _, _ in nil }
     ) -> WeightView? {
         let state = State(over: reader)
         guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
+        let ballot = state.read(.ballot(id, account), as: Ballot.self) ?? archived(id, account)
+        if proposal.outcome?.totalPower ?? 0 > 0 {
+            // Today's stake says nothing about a vote of which only a receipt is left.
+            return WeightView(
+                voter: account, snapshot: nil, own: ballot?.own ?? 0, parts: [],
+                received: ballot?.received ?? 0,
+                takenBack: 0, ballot: ballot, isForgotten: true)
+        }
         let snapshot = proposal.vote?.snapshot
         var prices = StakePrices(at: snapshot ?? Height(.max))
         let held = VotingPower.held(
@@ -90,7 +101,7 @@ extension GovernanceQueries {
         return WeightView(
             voter: account, snapshot: snapshot, own: held.own, parts: parts,
             received: max(received, takenBack), takenBack: takenBack,
-            ballot: state.read(.ballot(id, account)),
+            ballot: ballot,
             isForgotten: prices.snapshot < Staking.horizon(in: state))
     }
 
