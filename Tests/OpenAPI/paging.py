@@ -27,21 +27,31 @@ def values(route, parameter):
     name = parameter["name"]
     if parameter["in"] == "path":
         owner = CONTRACT if route.startswith("/v1/contracts") else ACCOUNT
-        return {"address": [owner], "key": ["00" * 32], "id": [1, 2], "table": [0, 1]}[name]
+        numbers = {"asset": [0, 1], "id": [1, 2], "table": [0, 1]}
+        return {"address": [owner], "key": ["00" * 32], **numbers}[name]
     samples = {
+        "account": [ACCOUNT],
+        "asset": [2],
         "code": [get(f"/v1/contracts/{CONTRACT}")["code"]],
+        "contract": [CONTRACT],
+        "from": [2],
+        "height": [0, 5],
         "recipient": [stream["recipient"] for stream in get("/v1/streams")["items"]],
         "since": ["1"],
+        "sinceMs": [get("/v1/blocks/3")["timeMs"]],
+        "to": [5],
+        "type": ["transferred,delegated"],
+        "untilMs": [get("/v1/blocks/latest")["timeMs"]],
         "voter": [ACCOUNT],
     }
     return [None, *(parameter["schema"].get("enum") or samples[name])]
 
 
-def paged(path, query):
+def paged(path, query, limit):
     """Leaves the filters in the query and adds the cursor."""
     items, cursors = [], []
     while len(items) < PAGES_MAX:
-        page = get(path, **query, limit=1, **({"cursor": cursors[-1]} if cursors else {}))
+        page = get(path, **query, limit=limit, **({"cursor": cursors[-1]} if cursors else {}))
         for item in page["items"]:
             assert item not in items, f"{path} {query} repeats {item}"
         items += page["items"]
@@ -49,7 +59,7 @@ def paged(path, query):
             break
         assert page["next"] not in cursors, f"{path} {query} never ends"
         cursors.append(page["next"])
-    return items
+    return items[:PAGES_MAX]
 
 
 def check(route, arguments):
@@ -57,10 +67,10 @@ def check(route, arguments):
     path = route.format(**arguments)
     # The chain is live, so a list may change between two requests.
     for _ in range(3):
-        items = paged(path, query)
-        if route in GROWING or len(items) == len(get(path, **query, limit=PAGES_MAX)["items"]):
+        items = paged(path, query, 1)
+        if route in GROWING or len(items) == len(paged(path, query, PAGES_MAX)):
             return len(items)
-    raise AssertionError(f"{path} {query}: small pages and one large page differ")
+    raise AssertionError(f"{path} {query}: small pages and large pages differ")
 
 
 lengths = []

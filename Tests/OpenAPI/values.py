@@ -43,14 +43,22 @@ holding = st.sampled_from(
 )
 
 format("address", address)
+balance = st.tuples(height, address, st.integers(0, 3))
+format("balance-cursor", balance.map(lambda it: ".".join(map(str, it))))
 format("block", height, digest, st.just("latest"), st.sampled_from(blocks).map(lambda it: it["hash"]))
 format("bytes", st.binary(max_size=128).map(bytes.hex))
 format("epoch", st.integers(0, 10).map(str), st.just("latest"))
+types = sorted({event["type"] for event in items("events?limit=100")})
+format("event-types", st.lists(st.sampled_from(types), min_size=1).map(",".join))
 format("hash", digest, st.sampled_from(hashes))
 format("holding", holding)
 format("key", key, digest)
 format("place", height, st.tuples(height, st.integers(0, 99)).map(lambda it: f"{it[0]}.{it[1]}"))
-format("topics", st.lists(st.sampled_from(["block", "tx", "gov", "validator", "stake"])).map(",".join))
+# The opening, current and closing heights, and the number of entries to skip.
+heights = st.lists(height, min_size=3, max_size=3).map(lambda it: ".".join(sorted(it, key=int)))
+format("statement-cursor", st.builds("{}.{}".format, heights, st.integers(0, 99)))
+topics = ["block", "tx", "gov", "validator", "stake", "event"]
+format("topics", st.lists(st.sampled_from(topics)).map(",".join))
 format("validator", st.integers(0, 9).map(str), address, key)
 
 signed = st.sampled_from(transactions)
