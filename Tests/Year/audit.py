@@ -1,8 +1,12 @@
-"""Year-end checks of the token supply and the databases."""
+"""Year-end checks of the token supply, the books, the governance archive and the databases."""
 
 import json
 
-from devnet import ARCHIVE, MODULES, NODES, Devnet, Json, equal, home, native_balance
+import books
+import postgres
+import records
+import web
+from devnet import ARCHIVE, JOINING, MODULES, NODES, Devnet, Json, equal, home, native_balance
 from elections import BIDS, SLATES
 
 
@@ -24,6 +28,34 @@ def reconcile_the_supply(net: Devnet) -> None:
     assert supply > net.initial_supply
     for escrow in ("depositEscrow", "slashEscrow"):
         equal(net.balance(MODULES[escrow]), 0)
+
+
+def read_the_charter_on_a_new_node(net: Devnet) -> None:
+    equal(net.proposals["charter"], 1)
+    with net.joined_node("newcomer"):
+        for name in net.records:
+            records.check(net, name, JOINING)
+        charter = net.records["charter"]
+        comments = [comment["text"] for comment in charter["/comments"]]
+        attachment = charter[""]["documents"][0]["name"]
+        web.read(net, 1, charter[""]["title"], attachment, *comments, node=JOINING)
+
+
+def balance_the_books(net: Devnet) -> None:
+    books.balance_every_account(net)
+    books.check_the_pruned_treasury(net)
+    for account, kind in (("alice", "reward"), ("validator4", "slash"), ("bob", "stream")):
+        assert kind in {row["kind"] for row in books.export(net, account)}, (account, kind)
+
+
+def sum_the_movements_in_sql(net: Devnet) -> None:
+    with postgres.cluster() as cluster:
+        database = cluster.create_database()
+        # The second run catches up with a height whose state the node still has.
+        for _ in range(2):
+            database.index(net.apis[ARCHIVE])
+        equal(database.execute("SELECT opening_height FROM indexer"), "0")
+        equal(books.Balances(database.balances()), books.state_balances(net, database.height()))
 
 
 def check_the_databases(net: Devnet) -> None:

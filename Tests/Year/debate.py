@@ -2,9 +2,7 @@
 
 import web
 from devnet import (
-    ARCHIVE,
     CRASHING,
-    DEVNET,
     JOINING,
     NODES,
     PRUNED,
@@ -80,24 +78,15 @@ def comment_on_the_revision(net: Devnet) -> None:
 
 
 def join_by_snapshot(net: Devnet) -> None:
-    status, number = net.get("status", ARCHIVE), net.proposals["bids"]
-    # `node join` uses the system clock, so it would reject a warped snapshot and replay the blocks.
-    net.output(f"init --home joining --genesis genesis.json {net.listen_flags(JOINING)}")
-    with net.background(
-        f"node start --home joining --set snapshots.checkpoint={status['checkpoint']} "
-        f"--set development.conditions={net.directory / DEVNET / 'conditions.json'}"
-    ):
-        wait_for("state sync", lambda: net.startup_status(JOINING).get("oldestHeight", 0) > 1)
-        net.wait_for_block(net.height(), JOINING)
+    number = net.proposals["bids"]
+    with net.joined_node("joining"):
         for member in net.members[:2]:
             comment(net, member, "Remember to vote.")
         net.wait_for_block(net.height(PRUNED), JOINING)
-        equal(read_thread(net, JOINING), net.comments[-2:])
-        summary = f"2 of {len(net.comments)} comments available"
-        table = net.output(f"gov comments {number} -o table {verified_on(net, JOINING)}")
-        assert summary in table, table
-        net.expect_error(f"gov diff {number} {verified_on(net, JOINING)}", "revision.missing")
-        web.read(net, number, f"{summary}, verified", node=JOINING)
+        path = f"gov/proposals/{number}/comments"
+        wait_for("the debate", lambda: len(net.items(path, JOINING)) == len(net.comments))
+        check_the_archive(net, JOINING)
+        web.read(net, number, f"of {len(net.comments)} comments shown, verified", node=JOINING)
 
 
 def read_after_pruning(net: Devnet) -> None:
@@ -114,7 +103,7 @@ def read_after_pruning(net: Devnet) -> None:
 def read_the_receipt(net: Devnet) -> None:
     net.catch_up()
     receipt = net.run(f"gov show {net.proposals['bids']} --verify")
-    equal((receipt["isReceipt"], receipt["actions"]), (True, []))
+    equal((receipt["isReceipt"], receipt["body"]), (True, "Work starts in May."))
     equal({key: receipt[key] for key in net.debate_hashes}, net.debate_hashes)
     for node in NODES:
         check_the_archive(net, node)

@@ -3,18 +3,24 @@
 import json
 import os
 import shlex
+import shutil
+import signal
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
+from http.client import HTTPResponse
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.error import HTTPError
-from urllib.request import urlopen
+from urllib.parse import urlencode
+from urllib.request import Request, urlopen
 
-from browser import Browser
+if TYPE_CHECKING:  # Tests/Records uses this module without Selenium.
+    from browser import Browser
 
 Json = dict[str, Any]
 
@@ -83,9 +89,28 @@ class Devnet:
         self.browser: Browser | None = None
         self.comments: list[tuple[str, str, int | None]] = []  # Author, text and parent.
         self.debate_hashes: Json = {}
+        self.records: dict[str, Json] = {}  # What the API served before a proposal was archived.
         self.payrolls = 0
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith("ALTHING_")}
         self.environment["HOME"] = str(directory)
+
+    def play(self, chapters: Iterable[Callable[["Devnet"], object]]) -> None:
+        """Runs the chapters and stops the network. Keeps the directory after a failure."""
+        # Stop the validators on a CI timeout too.
+        signal.signal(signal.SIGTERM, signal.default_int_handler)
+        start = time.monotonic()
+        try:
+            for chapter in chapters:
+                chapter(self)
+                seconds = time.monotonic() - start
+                print(f"ok {chapter.__name__} (day {self.day():.0f}, {seconds:.0f} s)", flush=True)
+        except BaseException:
+            hint = f"failed; inspect with: HOME={self.directory} {ALTHING} devnet up"
+            print(self.attempt("devnet logs").stdout[-8000:], hint, sep="\n", file=sys.stderr)
+            raise
+        finally:
+            self.attempt("devnet down")
+        shutil.rmtree(self.directory)
 
     def attempt(self, command: str) -> subprocess.CompletedProcess[str]:
         arguments = [str(ALTHING), *shlex.split(command)]
@@ -105,8 +130,7 @@ class Devnet:
 
     def run(self, command: str) -> Json:
         """Requires success and returns the last line of output."""
-        lines = self.output(command).splitlines()
-        return json.loads(lines[-1]) if lines else {}
+        return json.loads(self.output(command).strip().split("\n")[-1] or "{}")
 
     @contextmanager
     def background(self, command: str) -> Iterator[subprocess.Popen]:
@@ -130,22 +154,32 @@ class Devnet:
         result = self.attempt(command)
         assert result.returncode != 0 and code in result.stdout + result.stderr, result
 
-    def get(self, path: str, node: int = PRUNED, status: int = 200) -> Json:
+    def request(self, path: str, node: int, **options: Any) -> HTTPResponse | HTTPError:
         try:
-            response = urlopen(f"{self.apis[node]}/v1/{path}", timeout=60)
+            return urlopen(Request(f"{self.apis[node]}/v1/{path}", **options), timeout=60)
         except HTTPError as error:
-            response = error
-        with response:
+            return error
+
+    def get(self, path: str, node: int = PRUNED, status: int = 200) -> Json:
+        with self.request(path, node) as response:
             body = json.load(response)
         assert response.status == status, f"{path} on node {node}: {response.status} {body}"
         return body
 
-    def events(self) -> Iterator[Json]:
-        cursor = "0.0"
-        while cursor:
-            page = self.get(f"events?since={cursor}&limit=100", ARCHIVE)
-            yield from page["items"]
-            cursor = page["next"]
+    def pages(self, path: str, node: int = ARCHIVE, **query: object) -> Iterator[Json]:
+        query = {"limit": 100} | query
+        while True:
+            page = self.get(f"{path}?{urlencode(query)}", node)
+            yield page
+            if page.get("next") is None:
+                return
+            query["cursor"] = page["next"]
+
+    def items(self, path: str, node: int = ARCHIVE, **query: object) -> list[Json]:
+        return [item for page in self.pages(path, node, **query) for item in page["items"]]
+
+    def events(self) -> list[Json]:
+        return self.items("events")
 
     def height(self, node: int = ARCHIVE) -> int:
         return self.get("status", node)["height"]
@@ -162,6 +196,22 @@ class Devnet:
 
     def listen_flags(self, node: int) -> str:
         return f"--peer-address {self.peers[node]} --api-address {self.hosts[node]}"
+
+    @contextmanager
+    def joined_node(self, name: str, flags: str = "") -> Iterator[None]:
+        """Runs a new node as JOINING, once it has synced from a snapshot."""
+        checkpoint, devnet = self.get("status", ARCHIVE)["checkpoint"], self.directory / DEVNET
+        # `node join` uses the system clock, so it would reject a warped snapshot and replay blocks.
+        self.output(
+            f"init --home {name} --genesis {devnet}/genesis.json {self.listen_flags(JOINING)}"
+        )
+        with self.background(
+            f"node start --home {name} --set snapshots.checkpoint={checkpoint} "
+            f"--set development.conditions={devnet}/conditions.json {flags}"
+        ):
+            wait_for("state sync", lambda: self.startup_status(JOINING).get("oldestHeight", 0) > 1)
+            self.wait_for_block(self.height(), JOINING)
+            yield
 
     def day(self) -> float:
         return (self.get("status")["timeMs"] - self.get("chain")["genesisTimeMs"]) / DAY_MS
@@ -218,8 +268,8 @@ class Devnet:
             )
         return self.streams[name]
 
-    def propose(self, name: str, proposal: str) -> None:
-        events = self.run(f"gov propose {proposal} --from dave")["events"]
+    def propose(self, name: str, proposal: str, sender: str = "dave") -> None:
+        events = self.run(f"gov propose {proposal} --from {sender}")["events"]
         self.proposals[name] = next(event["proposal"] for event in events if "proposer" in event)
 
     def wait_for_vote(self, name: str) -> None:

@@ -7,6 +7,7 @@ import shutil
 import time
 from contextlib import ExitStack
 
+import records
 from devnet import (
     ALT,
     ARCHIVE,
@@ -120,7 +121,10 @@ def vote_on_day_one(net: Devnet) -> None:
         net.balances([member.address for member in net.members]),
         [100 * ALT] * VESTING_FOUNDERS + [50 * ALT] * others,
     )
-    net.approve("charter", "text 'Adopt the charter?'")
+    net.approve("charter", f"text 'Adopt the charter?' {records.attach(net, 'charter')}")
+    comment = f"gov comment {net.proposals['charter']}"
+    net.run(f"{comment} 'Can we amend it later?' --from alice")
+    net.run(f"{comment} 'Yes, by another vote.' --reply-to 1 --from dave")
     before = int(net.proposal("charter")["tally"]["yes"])
     vote = f"gov vote {net.proposals['charter']} yes"
     in_parallel(net.run, (f"{vote} --from {member.sender}" for member in net.members))

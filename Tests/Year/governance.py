@@ -1,5 +1,6 @@
 """Yes/no proposals on every track, from submission to receipt."""
 
+import records
 import web
 from devnet import ALT, DAY_MS, Devnet, equal, wait_for
 
@@ -68,8 +69,10 @@ def verify_execution(net: Devnet) -> None:
 
 
 def retain_a_proposal(net: Devnet) -> None:
-    for day, is_receipt, ballots in ((89, False, 3), (91, True, 0)):
+    for name in ("charter", "bids"):
+        records.remember(net, name)
+    for day, is_receipt in ((89, False), (91, True)):
         net.warp_to(day)
         proposal = net.proposal("fast")
         equal((proposal["status"], proposal["isReceipt"]), ("executed", is_receipt))
-        equal(len(net.get(f"gov/proposals/{proposal['id']}/votes")["items"]), ballots)
+        equal(len(net.get(f"gov/proposals/{proposal['id']}/votes")["items"]), 3)

@@ -7,11 +7,7 @@ slashed. One member uses a browser, and the others use the CLI.
 
 import argparse
 import os
-import shutil
-import signal
-import sys
 import tempfile
-import time
 from pathlib import Path
 
 import audit
@@ -24,7 +20,7 @@ import membership
 import operations
 import staking
 from browser import Browser
-from devnet import ALTHING, NODES, Devnet, equal
+from devnet import NODES, Devnet, equal
 
 DAYS_MIN = 116  # The debated proposal ends by day 25 and is retained for 90 days.
 
@@ -79,6 +75,9 @@ CHAPTERS = (
     funding.claim_the_rest_of_the_stream,
     funding.settle_the_community_funds,
     audit.reconcile_the_supply,
+    audit.balance_the_books,
+    audit.sum_the_movements_in_sql,
+    audit.read_the_charter_on_a_new_node,
     audit.check_the_databases,
 )
 
@@ -92,23 +91,9 @@ def main() -> None:
     arguments = parser.parse_args()
     if arguments.days < DAYS_MIN:
         parser.error(f"--days must be at least {DAYS_MIN} to cover proposal retention")
-    # Stop the validators on a CI timeout too.
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
     net = Devnet(Path(tempfile.mkdtemp(prefix="althing-year-")), arguments.days, arguments.ports)
-    start = time.monotonic()
-    try:
-        with Browser() as net.browser:
-            for chapter in CHAPTERS:
-                chapter(net)
-                seconds = time.monotonic() - start
-                print(f"ok {chapter.__name__} (day {net.day():.0f}, {seconds:.0f} s)", flush=True)
-    except BaseException:
-        print(net.attempt("devnet logs").stdout[-8000:], file=sys.stderr)
-        print(f"failed; inspect with: HOME={net.directory} {ALTHING} devnet up", file=sys.stderr)
-        raise
-    finally:
-        net.attempt("devnet down")
-    shutil.rmtree(net.directory)
+    with Browser() as net.browser:
+        net.play(CHAPTERS)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,60 @@
+"""Follows a community's records past the 90 days for which the state keeps a proposal.
+
+The chapters share one chain. Validator 1 keeps all blocks and the others prune. Validator 3 is
+restored from a backup. Validator 4 is jailed, and later exceeds its archive budget.
+"""
+
+import os
+import tempfile
+from pathlib import Path
+
+import archive
+import community
+import feeds
+import integrators
+import notifications
+import statements
+from devnet import Devnet
+
+CHAPTERS = (
+    community.launch,
+    feeds.parse_empty_feeds,
+    community.trade_and_stake,
+    integrators.filter_events,
+    integrators.filter_the_stream,
+    integrators.allow_only_configured_origins,
+    community.propose,
+    feeds.list_deadlines,
+    community.vote,
+    feeds.keep_titles_as_text,
+    notifications.defuse_chat_messages,
+    notifications.retry_transient_failures,
+    notifications.resume_after_a_crash,
+    notifications.refuse_bad_input,
+    notifications.remind_once,
+    community.lose_a_key_and_a_validator,
+    community.decide,
+    feeds.report_results,
+    notifications.report_every_trigger,
+    archive.outlive_the_state,
+    archive.outlive_the_blocks,
+    archive.find_a_voters_ballot,
+    archive.reject_forgeries,
+    notifications.report_a_gap,
+    integrators.read_block_ranges,
+    integrators.list_holders,
+    statements.balance_every_account,
+    statements.explain_movements,
+    statements.select_periods,
+    statements.keep_memos_as_text,
+    statements.overwrite_only_statements,
+    statements.reject_an_unbalanced_statement,
+    statements.keep_the_treasury_on_a_pruned_node,
+    archive.restore_a_backup,
+    archive.join_by_snapshot,
+    archive.evict_over_budget,
+)
+
+if __name__ == "__main__":
+    directory = Path(tempfile.mkdtemp(prefix="althing-records-"))
+    Devnet(directory, days=0, first_port=int(os.environ["FIRST_PORT"])).play(CHAPTERS)
