@@ -15,7 +15,7 @@ struct DocumentedExample: Hashable {
 
     private static let guides: [String] = [
         "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
-        "RunADAO",
+        "RunADAO", "Records",
         "RunANetwork", "Stake", "UseContracts",
     ].map { "Sources/althing/althing.docc/\($0).md" }
 

@@ -15,7 +15,7 @@ extension AccountCommand {
                 balance. Dates are in UTC.
 
                 Example:
-                  althing account history treasury --since 2026-01-01 --csv treasury.csv
+                  althing account history treasury --since 2026-01-01 --csv books.csv
                 """)
 
         @Argument(help: "An address, the name of a key or a contact, or `treasury`.")
