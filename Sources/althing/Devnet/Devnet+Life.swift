@@ -84,7 +84,7 @@ extension Devnet {
     private static let files = [
         "keys", "logs", "saved", DevnetFounder.faucet, "genesis.json", "conditions.json",
         recordName,
-        "client.toml", "last-transaction.json", "light", "lanes", "payments",
+        "client.toml", "last-transaction.json", "light", "lanes", "payments", "notify",
     ]
 
     static func eraseFiles(_ path: String) {

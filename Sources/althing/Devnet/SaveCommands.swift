@@ -101,6 +101,7 @@ extension Devnet {
         // It knows a transaction that the chain has forgotten.
         unlink(path + "/last-transaction.json")
         try? FileManager.default.removeItem(atPath: path + "/payments")
+        try? FileManager.default.removeItem(atPath: path + "/notify")
         try start()
         try noteChange()
     }
