@@ -80,13 +80,13 @@ import Testing
             "BlockTransactionsResponse", "CertificateRequest", "CertificateResponse",
             "RangeRequest", "RangeResponse",
             "Change", "Entry", "Place", "Start", "TreeLeaf", "Row", "Mark",
-            "Status", "End", "EpochBeginning", "FollowedEpoch", "Holding", "Kind", "Source",
+            "Status", "End", "EpochBeginning", "FollowedEpoch",
         ]
         let targets = try ["DecoderTargets", "RecordDecoders"].map {
             try String(
                 contentsOf: Self.folder.appendingPathComponent("FuzzTests/Targets/\($0).swift"),
                 encoding: .utf8)
-        }.joined()
+        }.joined().replacing(/Decoder\(\w+\.(?=[A-Z])/, with: "Decoder(")
         let missing = try Self.decoders().filter { type in
             !elsewhere.contains(type) && !targets.contains("Decoder(\(type).self")
                 && !targets.contains("Decoder(\n            \(type).self")
