@@ -296,6 +296,9 @@ static const struct PageFile files[] = {
     {"js/components/unavailable.js", (const unsigned char[]){
 #embed "www/js/components/unavailable.js" suffix(, 0)
     }},
+    {"js/components/upgrades.js", (const unsigned char[]){
+#embed "www/js/components/upgrades.js" suffix(, 0)
+    }},
     {"js/components/verification.js", (const unsigned char[]){
 #embed "www/js/components/verification.js" suffix(, 0)
     }},

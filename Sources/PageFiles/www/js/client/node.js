@@ -33,7 +33,8 @@ export async function get(path, query = {}, options, patience = 15_000, read = '
     response = await fetch(url, { ...options, signal: AbortSignal.timeout(patience) });
     answer = await response[response.ok ? read : 'json']();
   } catch {
-    contact.isLost = true;
+    // A proxy refuses private routes with an HTML page, which says nothing about the node.
+    if (![403, 404].includes(response?.status)) contact.isLost = true;
     throw new Problem({});
   }
   // A proxy answers for a node that is gone.

@@ -13,8 +13,8 @@ import { bdi, caution, field, form, heading, mono, numbered, section, table, ter
 
 export async function load({ data: previous }) {
   const data = await gather({
-    status: get('status'), peers: list('peers'), pool: get('mempool'), upgrade: get('upgrade'),
-    gas: get('gas').catch(() => null),
+    status: get('status'), pool: get('mempool'), upgrade: get('upgrade'),
+    peers: list('peers').catch(() => null), gas: get('gas').catch(() => null),
   });
   if (data.upgrade.version !== previous?.upgrade.version) await refreshParameters();
   return data;
@@ -66,8 +66,10 @@ export function view(page) {
     ['Protocol', `Version ${protocolVersion(chain)}`, mono(upgrade.version)],
     ['Scheduled upgrade', upgrade.scheduled ? scheduledUpgrade(upgrade.scheduled) : 'None'],
   ])}
-    ${section('peers', 'Peers', peers.length ? table([
+    ${section('peers', 'Peers', peers?.length ? table([
     ['Node', ({ nodeID }) => mono(`${nodeID.slice(0, 16)}…`)],
     ['Address', ({ address }) => address], ['Block', ({ height }) => height, 'n'],
-  ], peers) : html`<p>No peers are connected.</p>`)}${terminal('node status', 'node peers')}`;
+  ], peers) : html`<p>${peers ? 'No peers are connected.'
+    : 'This node’s peer list is private or unavailable.'}</p>`)}
+    ${terminal('node status', 'node peers')}`;
 }

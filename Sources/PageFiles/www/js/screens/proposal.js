@@ -32,9 +32,12 @@ import { results } from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
 import { effects, particulars, refund } from '../components/say.js';
+import { loadUpgradePreviews, upgradePreview } from '../components/upgrades.js';
 import { archiveNotice, sure } from '../components/verification.js';
 
 const BALLOTS_PER_PAGE = 200;
+
+const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
 
 export function load({ id, recall, state }) {
   state.thread ??= new Thread();
@@ -46,6 +49,7 @@ export function load({ id, recall, state }) {
       proposal, ballotsMax, weight: me && get(`${path}/votes/${me.address}`),
       staking: me && get('staking'),
       votes: proposal.then((each) => listBallots(each, ballotsMax)),
+      upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
     });
     Object.assign(data, await state.thread.load(data.proposal));
     data.slates = data.proposal.isReceipt ? [] : await Promise.all(
@@ -114,8 +118,8 @@ export function effect(data) {
   const { proposal, warning } = data;
   const { status, winner } = proposal;
   const cards = optionCards(proposal, optionDetails(data));
-  const isLive = ['draft', 'deposit', 'voting', 'queued'].includes(status);
-  const head = status === 'executed' ? 'Effects' : isLive ? 'If this passes' : 'If it had passed';
+  const head = status === 'executed' ? 'Effects'
+    : isLive(proposal) ? 'If this passes' : 'If it had passed';
   return section('effect', cards ? 'Options' : head,
     [warning, cards, particulars(proposal), !cards && dryRunReport(proposal),
       !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`),
@@ -381,7 +385,8 @@ export function view(page) {
   return html`<div class="two">
     <div class="main">${top(data)}${archiveNotice(proposal)}
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
-      ${effect(data)}${proposal.body && proposalText(proposal.body)}${documentList(page)}
+      ${effect(data)}${data.upgrades?.map(upgradePreview)}
+      ${proposal.body && proposalText(proposal.body)}${documentList(page)}
       ${outcome(page)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.staked(weight.power)}</a></p>`}</div>
