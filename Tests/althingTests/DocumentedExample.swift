@@ -16,7 +16,7 @@ struct DocumentedExample: Hashable {
     private static let guides: [String] = [
         "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
         "RunADAO", "Records",
-        "RunANetwork", "Stake", "UseContracts",
+        "RunANetwork", "RunInProduction", "Stake", "UseContracts",
     ].map { "Sources/althing/althing.docc/\($0).md" }
 
     /// The examples in the READMEs, the guides and every command's help.
