@@ -15,7 +15,8 @@ for name in (f"{home}/notify", f"@althing-{os.getpid()}"):
         manager.settimeout(180)
         node = subprocess.Popen(
             [os.environ["ALTHING"], "node", "start", "--home", home, "--log-level", "error"],
-            env={**os.environ, "NOTIFY_SOCKET": name})
+            env={**os.environ, "NOTIFY_SOCKET": name},
+        )
         try:
             lines = dict(line.split("=", 1) for line in manager.recv(4096).decode().splitlines())
             assert lines["READY"] == "1", lines
