@@ -57,7 +57,7 @@ export function upgradePreview({ version, name, known, changes, powerShifts }) {
   if (!changes.length && !powerShifts.length) return null;
   return section(
     `upgrade-${version}`,
-    html`Changes in ${bdi(name ?? 'this version')}`,
+    html`Changes in version ${bdi(name)}`,
     [
       html`<div class="markdown">${listed('', changes, bdi)}</div>`,
       powerShifts.length > 0 && powerTable(powerShifts),
