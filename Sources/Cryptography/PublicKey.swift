@@ -9,13 +9,16 @@ public struct PublicKey: Bytes32 {
         self.words = words
     }
 
-    /// Whether `signature` is this key's over `message`.
-    ///
-    /// libsodium is the project's verifier: implementations disagree about edge cases, and a
-    /// certificate that is valid for one node and invalid for another stops the chain. So a program
-    /// asks `SignatureRule` at its start whether this system's follows the rule. `KeyTable` is
-    /// faster for a key that comes again, and follows it as well.
+    /// Whether `signature` is this key's over `message`, according to `SignatureRule`. The result
+    /// does not depend on the installed libsodium.
     public func isValid(_ signature: Signature, for message: [UInt8]) -> Bool {
+        guard SignatureRule.usesSodium else {
+            return KeyTable(self)?.isValid(signature, for: message) ?? false
+        }
+        return sodiumAccepts(signature, for: message)
+    }
+
+    func sodiumAccepts(_ signature: Signature, for message: [UInt8]) -> Bool {
         Sodium.ensureReady()
         // Safe because the sizes are those that libsodium documents, and the pointers are used
         // within the call only.

@@ -8,10 +8,11 @@ import CSodium
 /// 3. with k = SHA-512(R ‖ A ‖ M) mod L, the encoding of S·B − k·A is R, byte for byte.
 ///
 /// A key on which the state depends is a point of the main subgroup as well
-/// (`PublicKey.isMainSubgroupPoint`); that is this project's own answer. Signatures are
-/// libsodium's, and its releases disagree: 1.0.23 accepts some that 1.0.18 and 1.0.20 refuse. Nodes
-/// that answer differently leave each other at the first such signature, so a program asks at its
-/// start.
+/// (`PublicKey.isMainSubgroupPoint`); that is this project's own answer.
+///
+/// Ed25519 implementations disagree on edge cases: libsodium's development version accepts
+/// signatures that its releases reject, which would split the chain. So libsodium verifies only if
+/// it is a release known to follow the rule. Otherwise `KeyTable` does, about a third slower.
 public enum SignatureRule {
     /// A signature of `message`, and what must come out.
     struct KnownAnswer: Sendable {
@@ -23,10 +24,20 @@ public enum SignatureRule {
 
     static let message = Array("vote".utf8)
 
-    /// What this system's libsodium answers otherwise than the rule, or nil if it follows it.
+    static let usesSodium = isReliable(sodium: sodiumVersion) { key, signature in
+        key.sodiumAccepts(signature, for: message)
+    }
+
+    /// The known answers also catch a distribution's backport under an old version number.
+    static func isReliable(sodium version: String, isValid: (PublicKey, Signature) -> Bool) -> Bool
+    {
+        (18...22).contains { version == "1.0.\($0)" } && violation(of: isValid) == nil
+    }
+
+    /// How the verifier in use breaks the rule; nil unless the binary was miscompiled.
     public static var violation: String? {
         violation { key, signature in key.isValid(signature, for: message) }
-            .map { "libsodium \(sodiumVersion) \($0)" }
+            .map { "signature verification \($0)" }
     }
 
     /// What `isValid` does against the rule with a known signature of `message`.

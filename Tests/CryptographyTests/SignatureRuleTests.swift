@@ -14,6 +14,15 @@ import Testing
         #expect(violation == nil)
     }
 
+    @Test(arguments: [("1.0.17", false), ("1.0.18", true), ("1.0.22", true), ("1.0.23", false)])
+    func `only a known libsodium that follows the rule verifies`(version: String, isUsed: Bool) {
+        let isReliable = SignatureRule.isReliable(sodium: version) {
+            $0.isValid($1, for: SignatureRule.message)
+        }
+        #expect(isReliable == isUsed)
+        #expect(!SignatureRule.isReliable(sodium: version) { _, _ in true })
+    }
+
     /// Each known answer guards against one kind of libsodium that is wrong in this alone.
     @Test(arguments: SignatureRule.knownAnswers.map(\.what))
     func `SEC-23 one wrong answer is a violation that says which`(what: String) throws {
