@@ -273,6 +273,21 @@ public final class Network: Sendable {
         state.withLock { $0.peers[peer]?.headHeight = height }
     }
 
+    func noteClockLead(_ milliseconds: Int64, over peer: PeerID) {
+        state.withLock { $0.peers[peer]?.clockLead = milliseconds }
+    }
+
+    /// How many milliseconds this node's clock is ahead of the median peer's. Anybody can connect
+    /// with a false time, so validators and configured peers take precedence.
+    public var clockLead: Int64 {
+        let all = peers
+        let reserved = all.filter { isReserved($0.id) }
+        let leads = (reserved.isEmpty ? all : reserved).map(\.clockLead).sorted()
+        guard !leads.isEmpty else { return 0 }
+        // On a tie this node's own clock decides.
+        return max(leads[(leads.count - 1) / 2], min(0, leads[leads.count / 2]))
+    }
+
     /// What this node says of itself from now on.
     public func setHead(height: UInt64, epoch: UInt64) {
         state.withLock { state in
@@ -283,7 +298,7 @@ public final class Network: Sendable {
 }
 
 /// The owner of the network key, which cannot be copied into a closure.
-private final class KeyHolder: Sendable {
+final class KeyHolder: Sendable {
     private let key: SigningKey
 
     init(_ key: consuming SigningKey) {

@@ -56,6 +56,6 @@ public struct PeerInfo: Sendable {
     /// The height of its last block, as it says itself every few seconds.
     public internal(set) var headHeight: UInt64
     public let epoch: UInt64
-    /// By how many milliseconds this node's clock was ahead of its one when they met.
-    public let clockLead: Int64
+    /// By how many milliseconds this node's clock is ahead of the peer's (`PeerClock`).
+    public internal(set) var clockLead: Int64
 }

@@ -43,7 +43,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     private var session: Session?
     private var peer: PeerID?
     private var identity: IdentityPayload?
-    private var clockLead: Int64 = 0
+    private let createdAt = NIODeadline.now()
     private var isActive = false
     private var holdsPendingSlot: Bool
     private var fault: PeerFault?
@@ -299,11 +299,12 @@ final class ConnectionHandler: ChannelDuplexHandler {
         // From here on the slot is this connection's, and `handlerRemoved` gives it back.
         self.peer = peer
         self.identity = identity
-        clockLead = WallClock.lead(over: identity.timestampMilliseconds)
         guard let (message, send, receive) = try handshake?.complete() else { return }
         handshake = nil
         if let message { write(message) }
         session = Session(send: send, receive: receive, limits: network.limits, at: .now())
+        session?.clock = PeerClock(
+            handshakeTime: identity.timestampMilliseconds, asked: createdAt, heard: .now())
         releasePendingSlot()
         timer?.cancel()
         if case .waits = verdict {
@@ -371,7 +372,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         let capacity = fragments.reduce(64) { $0 + $1.sealedBytes + Frame.lengthBytes }
         var buffer = context.channel.allocator.buffer(capacity: capacity)
         do throws(PeerFault) {
-            try session?.seal(fragments, into: &buffer, at: .now())
+            try session?.seal(fragments, into: &buffer, at: .now(), wall: WallClock.milliseconds())
         } catch {
             fail(error)
             return 0
@@ -394,6 +395,10 @@ final class ConnectionHandler: ChannelDuplexHandler {
     }
 
     // MARK: Time
+
+    private var clockLead: Int64 {
+        session?.clock?.lead(wall: WallClock.milliseconds(), at: .now()) ?? 0
+    }
 
     private func schedule(
         after delay: TimeAmount, _ body: @escaping (ConnectionHandler) -> Void
@@ -423,6 +428,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             fail(error)
             return
         }
+        if let peer { network.noteClockLead(clockLead, over: peer) }
         fill()
         scheduleTick()
     }

@@ -28,6 +28,9 @@ struct Session: Sendable {
     /// What the peer told of its head, until somebody asks.
     private var heard: HeadClaim?
     private var pingDue: UInt64?
+    var clock: PeerClock?
+    private var probeDue: UInt64?
+    private var probeHeard: UInt64?
     private var framesSinceRekey: UInt64 = 0
     private var rekeyedAt: NIODeadline
     /// Messages that the rates refused.
@@ -100,10 +103,11 @@ struct Session: Sendable {
             return verdict == .dropAndPenalise ? .rateExceeded : nil
         }
         switch message {
+        case .ping(let token) where PeerClock.isProbe(token): probeHeard = token
         case .ping(let token):
             pongDue = token
             heard = HeadClaim(ping: token) ?? heard
-        case .pong: break
+        case .pong(let token): clock?.receive(pong: token, at: now)
         case .rekey: opener.rekey()
         case .goodbye: return .goodbye
         }
@@ -119,12 +123,24 @@ struct Session: Sendable {
     // MARK: Sending
 
     /// Whether the transport itself has something to say.
-    var hasInternalFrames: Bool { pongDue != nil || pingDue != nil }
+    var hasInternalFrames: Bool {
+        pongDue != nil || pingDue != nil || probeDue != nil || probeHeard != nil
+    }
 
     /// Appends the frames of `fragments`, after the transport's own.
+    ///
+    /// - Parameter wall: Unix milliseconds, for the reply to a clock probe.
     mutating func seal(
-        _ fragments: [Fragment], into buffer: inout ByteBuffer, at now: NIODeadline
+        _ fragments: [Fragment], into buffer: inout ByteBuffer, at now: NIODeadline,
+        wall: UInt64 = 0
     ) throws(PeerFault) {
+        if let probe = probeHeard.take() {
+            let reply = PeerClock.reply(to: probe, wall: wall)
+            try seal(TransportMessage.pong(reply).fragment, into: &buffer)
+        }
+        if let probe = probeDue.take() {
+            try seal(TransportMessage.ping(probe).fragment, into: &buffer)
+        }
         if let token = pongDue { try seal(TransportMessage.pong(token).fragment, into: &buffer) }
         if let token = pingDue { try seal(TransportMessage.ping(token).fragment, into: &buffer) }
         pongDue = nil
@@ -171,6 +187,7 @@ struct Session: Sendable {
         case .ping(let token): pingDue = token
         case .giveUp: throw .silent
         }
+        probeDue = clock?.nextProbe(at: now) ?? probeDue
         let head = HeadClaim(height: headHeight)
         let isDue = told.map { now - $0.at >= .milliseconds(limits.pingAfterMilliseconds) } ?? true
         if isDue, head.height > told?.head.height ?? 0 {
