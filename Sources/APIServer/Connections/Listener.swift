@@ -29,9 +29,9 @@ struct Listener: Sendable {
     ///
     /// - Parameter channels: sets up each connection around what answers its requests.
     /// - Throws: `ServerError` if it cannot listen.
-    func run(
-        channels: (@escaping HTTPChannelHandler.Responder) -> some ServerChildChannel
-    ) async throws {
+    func run<Child: ServerChildChannel>(
+        channels: (@escaping HTTPChannelHandler.Responder) -> Child
+    ) async throws where Child.Value == HTTP1Channel.Value {
         // What the library tells about itself is of no use to operators.
         var logger = Logger(label: "althing.http")
         logger.logLevel = .critical
@@ -49,7 +49,7 @@ struct Listener: Sendable {
             }
         }
         let server = HummingbirdCore.Server(
-            childChannelSetup: connection, configuration: configuration,
+            childChannelSetup: ClosingChannel(base: connection), configuration: configuration,
             onServerRunning: onListening, eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
             logger: logger)
         do {
