@@ -42,6 +42,7 @@ public struct NodeAccess: Sendable {
     public var peers: @Sendable () async -> [PeerDescription] = { [] }
     /// What `/metrics` shows besides the API's own.
     public var metrics: @Sendable () async -> [MetricFamily] = { [] }
+    public var health: @Sendable () -> HealthJSON = { HealthJSON(problems: []) }
     /// Why a transaction that this node had taken is in no block, for as long as it remembers.
     public var departure: @Sendable (Digest) async -> Refusal? = { _ in nil }
     /// What stands against a transaction in the mempool, signed or not; nil if it would be taken.

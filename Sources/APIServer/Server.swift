@@ -26,6 +26,8 @@ public struct Server: Service {
         public var allowedHosts: [String]
         /// The prefix of every metric.
         public var metricsNamespace: String
+        /// A private listener for the metrics and probes.
+        public var metricsListener: (host: String, port: Int)?
         /// Whose `X-Forwarded-For` is believed.
         public var proxies = TrustedProxies.standard
         public var origins = CrossOrigins()
@@ -94,7 +96,8 @@ public struct Server: Service {
             gate: Gate(
                 hosts: HostRule(names: configuration.allowedHosts + [configuration.host]),
                 proxies: configuration.proxies, limiter: limiter, origins: configuration.origins),
-            metricsNamespace: configuration.metricsNamespace, bodyTime: configuration.bodyTime)
+            metricsNamespace: configuration.metricsNamespace, bodyTime: configuration.bodyTime,
+            hasMetricsListener: configuration.metricsListener != nil)
     }
 
     /// Serves until the service group stops gracefully or the task is cancelled.
@@ -106,6 +109,13 @@ public struct Server: Service {
         let stopTime = configuration.stopTime
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await listen() }
+            if let (host, port) = configuration.metricsListener {
+                group.addTask {
+                    try await api.serveProbes(host: host, port: port)
+                    // Ending first would cut the API's last requests short.
+                    try await Task.sleep(for: stopTime)
+                }
+            }
             group.addTask {
                 while true {
                     try await Task.sleep(for: keepAliveTime)
@@ -164,6 +174,7 @@ struct Handlers: Sendable {
     let gate: Gate
     let metricsNamespace: String
     let bodyTime: TimeAmount
+    var hasMetricsListener = false
     let validatorIndex = ValidatorIndexCache()
     let keyIndex = KeyIndex()
     let names = NameIndexCache()

@@ -84,13 +84,29 @@ public struct EpochSource<Disk: Tables> {
 
     /// Where this node sits and may vote.
     public func seat(in instance: Instance) -> UInt16? {
-        if let silentSince, instance.base.timestamp <= silentSince { return nil }
+        guard !isSilent(in: instance) else { return nil }
         return keys?.seated(instance.id).flatMap { instance.validators.index(of: $0) }
     }
 
-    /// The key that votes in an instance, or would.
-    public func consensusKey(in instance: Instance) -> PublicKey? {
-        keys.flatMap { $0.seated(instance.id) ?? $0.all().last }
+    /// Whether the validator sits out this epoch because its signing record was lost.
+    public func isSilent(in instance: Instance) -> Bool {
+        silentSince.map { instance.base.timestamp <= $0 } ?? false
+    }
+
+    /// The seat of this node's validator, even if the node cannot vote in it.
+    public func assignedSeat(in instance: Instance, over state: some StateReader) -> UInt16? {
+        if let seat = seat(in: instance) { return seat }
+        guard let own = record(over: state)?.operatorAddress else { return nil }
+        return Queries.seats(of: instance.epoch, over: state)
+            .first { $0.record.operatorAddress == own }?.index
+    }
+
+    /// The key that votes in an instance; otherwise the newest registered key, if there is one.
+    public func consensusKey(in instance: Instance, over state: some StateReader) -> PublicKey? {
+        guard let keys else { return nil }
+        return keys.seated(instance.id)
+            ?? keys.all().first { Queries.validator(key: $0, over: state) != nil }
+            ?? keys.all().last
     }
 
     // MARK: Powers

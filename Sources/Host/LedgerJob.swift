@@ -127,3 +127,18 @@ extension FinalBlock {
             executed.block, executed.execution, certificate: isNamed ? certificate.value : nil)
     }
 }
+
+extension LedgerJob {
+    /// The part of the job that executes no block above a halt height; nil if nothing is left. A
+    /// validator never votes for a block that it has not executed.
+    public func limited(to height: Height) -> LedgerJob? {
+        switch self {
+        case .execute(_, let block): return block.header.height <= height ? self : nil
+        case .build(let draft): return draft.parent.height < height ? self : nil
+        case .replay(let blocks, let head):
+            let allowed = blocks.filter { $0.header.height <= height }
+            return allowed.isEmpty ? nil : .replay(allowed, head: head)
+        case .commit, .committed, .begin: return self
+        }
+    }
+}

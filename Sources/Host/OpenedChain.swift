@@ -92,15 +92,28 @@ public struct OpenedChain<Disk: Files, Rows: Tables>: ~Copyable {
         return .resume(ResumeMark(epoch: instance.epoch, first: last, last: last))
     }
 
+    /// Whether a stored certificate of the current epoch has a vote by this key.
+    public func hasVote(by key: PublicKey) -> Bool {
+        guard let seat = instance.validators.index(of: key) else { return false }
+        return recovery.floor?.certificate.value.bitmap.contains(seat) == true
+            || recovery.records.contains { record in
+                guard case .certificate(let certificate) = record else { return false }
+                return certificate.bitmap.contains(seat)
+            }
+    }
+
     /// Who makes votes durable from here on.
     ///
-    /// - Parameter signer: nil for a node that only follows.
+    /// A validator passes its local `signer` or its `remote` signer's history; a follower neither.
     public consuming func keeper(
-        signer: consuming VoteSigner<Disk>?
+        signer: consuming VoteSigner<Disk>?, remote: SigningHistory? = nil
     ) -> VoteKeeper<Disk, Rows> {
-        VoteKeeper(
+        let instance = instance
+        var keeper = VoteKeeper(
             logs: logs, signer: signer, instance: instance.id, log: log, shelf: shelf,
             views: views)
+        keeper.remote = remote.map { ($0, instance) }
+        return keeper
     }
 }
 

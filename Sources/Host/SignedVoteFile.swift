@@ -12,7 +12,7 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     private let files: Disk
     private var file: Disk.File
     private var nextSequence: UInt64
-    private var content: SignedVoteContent
+    private(set) var content: SigningHistory
 
     /// Every recorded vote above the marks, in the order of signing.
     public var rows: [SignedVoteRow] { content.rows }
@@ -28,8 +28,8 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     public init(path: String, on files: Disk, createIfMissing: Bool) throws(StorageError) {
         let bytes = try files.read(path)
         guard bytes != nil || createIfMissing else { throw .missing(path: path) }
-        let scan = try SignedVoteContent.scan(bytes ?? [], path)
-        let content = try SignedVoteContent(scan.records, path)
+        let scan = try SigningHistory.scan(bytes ?? [], path)
+        let content = try SigningHistory(scan.records, path)
         let file = try files.open(path, keeping: scan.goodBytes)
         self.path = path
         self.files = files
@@ -50,7 +50,7 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     }
 
     private init(
-        path: String, on files: Disk, first type: SignedVoteContent.RowType,
+        path: String, on files: Disk, first type: SigningHistory.RowType,
         _ row: some CanonicalCodable
     ) throws(StorageError) {
         _ = try files.replace(path, by: type.frame(row, sequence: 1))
@@ -60,8 +60,8 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     /// Whether the bytes of another record of the same key know all that this one knows: a record
     /// may give way to a later one, and never to an earlier one.
     public func isCovered(by bytes: [UInt8]) throws(StorageError) -> Bool {
-        let records = try SignedVoteContent.scan(bytes, path).records
-        return content.isCovered(by: try SignedVoteContent(records, path))
+        let records = try SigningHistory.scan(bytes, path).records
+        return content.isCovered(by: try SigningHistory(records, path))
     }
 
     /// Records a vote; it is durable after the next `sync`.
@@ -83,7 +83,7 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     }
 
     private mutating func frame(
-        _ type: SignedVoteContent.RowType, _ row: some CanonicalCodable
+        _ type: SigningHistory.RowType, _ row: some CanonicalCodable
     ) -> [UInt8] {
         defer { nextSequence += 1 }
         return type.frame(row, sequence: nextSequence)
@@ -113,75 +113,3 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
 }
 
 extension SignedVoteFile: Sendable where Disk: Sendable, Disk.File: Sendable {}
-
-/// What the record says.
-private struct SignedVoteContent: Sendable {
-    enum RowType: UInt8 {
-        case vote = 1
-        case mark
-        case loss
-        case resumption
-
-        func frame(_ row: some CanonicalCodable, sequence: UInt64) -> [UInt8] {
-            let record = LogRecord(type: rawValue, sequence: sequence, payload: row.encoded())
-            return LogFrame.encode(record, instance: SignedVoteContent.frame)
-        }
-    }
-
-    /// More than the frame of any row has.
-    private static let appendBytesMax = 256
-    /// Takes the place of the instance in the frames; the rows name their own.
-    private static let frame = Digest(.signedVote, [])
-
-    var rows: [SignedVoteRow] = []
-    var marks: [PruneMark] = []
-    var loss: LossMark?
-    var resumed: ResumeMark?
-
-    init(_ records: [LogRecord], _ path: String) throws(StorageError) {
-        for record in records {
-            do throws(DecodeError) {
-                switch RowType(rawValue: record.type) {
-                case .vote: rows.append(try SignedVoteRow(decoding: record.payload))
-                case .mark: marks.append(try PruneMark(decoding: record.payload))
-                case .loss: loss = try LossMark(decoding: record.payload)
-                case .resumption: resumed = try ResumeMark(decoding: record.payload)
-                case nil: throw .unknownTag(type: "row", tag: UInt64(record.type))
-                }
-            } catch {
-                throw .corruptLog(
-                    path: path, offset: 0, detail: "record \(record.sequence): \(error)")
-            }
-        }
-    }
-
-    /// Each append is synced before the next, so that a crash tears one row at most: more bytes
-    /// that are no rows were damaged later, and votes are lost with them.
-    static func scan(_ bytes: [UInt8], _ path: String) throws(StorageError) -> LogScan {
-        do throws(LogFrameError) {
-            let scan = try LogFrame.scan(bytes, instance: frame, isLastSegment: true)
-            guard bytes.count - scan.goodBytes < appendBytesMax else {
-                throw .corrupt(offset: scan.goodBytes)
-            }
-            return scan
-        } catch {
-            throw StorageError(error, path: path)
-        }
-    }
-
-    func isCovered(by other: SignedVoteContent) -> Bool {
-        var floors: [Digest: View] = [:]
-        for mark in other.marks { floors[mark.instance] = mark.view }
-        let known = Set(other.rows)
-        let hasRows = rows.allSatisfy { row in
-            known.contains(row) || floors[row.instance].map { row.view <= $0 } ?? false
-        }
-        let hasMarks = marks.allSatisfy { mark in
-            floors[mark.instance].map { mark.view <= $0 } ?? false
-        }
-        let hasLoss = loss.map { mark in other.loss.map { mark.time <= $0.time } ?? false } ?? true
-        let hasGap =
-            resumed.map { mark in other.resumed.map { mark.isCovered(by: $0) } ?? false } ?? true
-        return hasRows && hasMarks && hasLoss && hasGap
-    }
-}

@@ -21,6 +21,8 @@ public indirect enum VoteJob: Sendable {
 public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
     public indirect enum Output: Sendable {
         case replica(ReplicaInput)
+        /// The remote signer must sign this vote.
+        case sign(RemoteVote)
         case failed(StorageError)
     }
 
@@ -33,6 +35,9 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
 
     private let logs: VoteLogs<Disk>
     private var signer: VoteSigner<Disk>?
+    /// With a remote signer: its record when the session opened, and the current instance. Only
+    /// this process can have added votes since, so opening an epoch never waits for the signer.
+    var remote: (history: SigningHistory, instance: Instance)?
     public private(set) var instance: Digest
     private var log: VoteLog<Disk>
     private var shelf: CertificateShelf<Rows>
@@ -198,6 +203,7 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
         shelf.prune(through: View(.max))
         durableFloor = .zero
         instance = start.instance.id
+        remote?.instance = start.instance
         var start = start
         do throws(StorageError) {
             log = try logs.open(instance)
@@ -207,6 +213,7 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
             return
         }
         signer?.prune(instance: ended, through: View(.max))
+        signer?.prune(before: start.instance.epoch)
         outputs.append(.replica(.epochBegan(start)))
     }
 
@@ -220,7 +227,8 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
         let recovery = Recovery(
             records: shelf.missing(in: found.records, above: .zero) + found.records,
             lastSequence: log.nextSequence - 1)
-        return signer?.complete(recovery, of: instance) ?? recovery
+        let history = signer?.history
+        return (history ?? remote?.history)?.complete(recovery, of: instance) ?? recovery
     }
 
     /// Only the logs of instances that are known to be over go. One that is not may be of an epoch
@@ -240,6 +248,10 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
 
     /// True: the record of a vote must be synced.
     private mutating func sign(_ intent: VoteIntent, into outputs: inout [Output]) -> Bool {
+        if let remote, let vote = RemoteVote(intent, in: remote.instance, floor: durableFloor) {
+            outputs.append(.sign(vote))
+            return false
+        }
         switch signer?.sign(intent) {
         case .signed(let vote):
             pending = .vote(vote)
@@ -259,16 +271,6 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
 
 extension VoteKeeper: Sendable
 where Disk: Sendable, Disk.File: Sendable, Rows: Sendable {}
-
-extension VoteSigner {
-    /// Adds what the signer knows of an instance to what the rest of the disk holds.
-    public func complete(_ recovery: Recovery, of instance: Instance) -> Recovery {
-        var recovery = recovery
-        recovery.signedVotes = votes(of: instance.id)
-        recovery.forgotten = forgotten(of: instance)
-        return recovery
-    }
-}
 
 extension SafetyRecord {
     /// The records of a log, and the view of each.

@@ -52,32 +52,27 @@ public struct VoteSigner<Disk: Files>: ~Copyable {
         case signed(Verified<Vote>)
     }
 
-    /// When the record was lost, if it ever was and the key waits for the next epoch.
-    public let silentSince: Timestamp?
-    /// Where the key went on without all of its record, if it ever did.
-    public let resumption: Resumption?
-    private let keys: OwnKeys
+    private let keys: OwnKeys?
     private var table = SigningGuard()
     private var file: SignedVoteFile<Disk>
     /// Rows that may pile up before the record is rewritten without the old ones.
     private let rowsMax: Int
 
+    /// - Parameter keys: nil if each call of `sign` supplies its key.
     /// - Throws: if the record is missing and must not be, or damaged.
     public init(
-        keys: OwnKeys, record path: String, on files: Disk, missing: MissingRecord = .refuse,
+        keys: OwnKeys?, record path: String, on files: Disk, missing: MissingRecord = .refuse,
         rowsMax: Int = 4_096
     ) throws(StorageError) {
         self.keys = keys
         self.rowsMax = rowsMax
         file = try Self.open(path, on: files, missing)
-        for row in file.rows { table.record(row.vote, instance: row.instance) }
         for mark in file.marks { table.prune(instance: mark.instance, through: mark.view) }
-        silentSince = file.loss?.time
-        resumption = file.resumed.map {
-            Resumption(epoch: $0.epoch, first: $0.first, last: $0.last)
-        }
-        if let resumption { table.resume(resumption) }
+        for row in file.rows { table.record(row.vote, instance: row.instance) }
+        if let resumption = history.resumption { table.resume(resumption) }
     }
+
+    public var history: SigningHistory { file.content }
 
     private static func open(
         _ path: String, on files: Disk, _ missing: MissingRecord
@@ -99,13 +94,17 @@ public struct VoteSigner<Disk: Files>: ~Copyable {
 
     /// Signs, or repeats what it signed, or refuses.
     mutating func sign(_ intent: VoteIntent) -> Answer {
+        sign(intent) { [keys] in keys?.sign($0, intent.instance) }
+    }
+
+    mutating func sign(_ intent: VoteIntent, with key: ([UInt8]) -> Signature?) -> Answer {
         switch table.judge(intent) {
         case .refused: return .refused
         case .repeated(let vote): return .repeated(.restored(vote))
         case .sign: break
         }
         let message = intent.statement.signBytes(instance: intent.instance, view: intent.view)
-        guard let signature = keys.sign(message, intent.instance) else { return .refused }
+        guard let signature = key(message) else { return .refused }
         let vote = Vote(
             epoch: intent.epoch, view: intent.view, signer: intent.signer,
             statement: intent.statement, signature: signature)
@@ -116,28 +115,35 @@ public struct VoteSigner<Disk: Files>: ~Copyable {
 
     func sync() { file.sync() }
 
-    /// The last vote that the record has.
-    public var lastVote: (epoch: Epoch, view: View)? {
-        file.rows.map { ($0.vote.epoch, $0.view) }.max { $0 < $1 }
-    }
-
-    /// Every recorded vote of an instance.
-    public func votes(of instance: Digest) -> [Verified<Vote>] {
-        file.rows.filter { $0.instance == instance }.map { .restored($0.vote) }
-    }
-
-    /// Up to this view the votes of an instance are not all recorded.
-    public func forgotten(of instance: Instance) -> View {
-        let pruned = file.marks.first { $0.instance == instance.id }?.view ?? .zero
-        return max(pruned, resumption?.unknown(in: instance.epoch) ?? .zero)
+    /// Closes the recorded instances before `epoch`, including any whose end the node skipped.
+    mutating func prune(before epoch: Epoch) {
+        while let row = file.rows.first(where: { $0.vote.epoch < epoch }) {
+            file.prune(instance: row.instance, through: View(.max))
+            table.prune(instance: row.instance, through: View(.max))
+        }
     }
 
     /// Nothing at or below `view` will be asked for again.
     mutating func prune(instance: Digest, through view: View) {
         guard view == View(.max) || file.rows.count > rowsMax else { return }
+        // During a long stall the floor does not move, and a rewrite would drop nothing.
+        guard view > file.marks.last(where: { $0.instance == instance })?.view ?? .zero else {
+            return
+        }
         file.prune(instance: instance, through: view)
         table.prune(instance: instance, through: view)
     }
 }
 
 extension VoteSigner: Sendable where Disk: Sendable, Disk.File: Sendable {}
+
+extension SigningHistory {
+    /// Adds the signer's votes of an instance to what the node's own disk holds.
+    public func complete(_ recovery: Recovery, of instance: Instance) -> Recovery {
+        var recovery = recovery
+        recovery.signedVotes = rows.filter { $0.instance == instance.id }.map { .restored($0.vote) }
+        let pruned = marks.last { $0.instance == instance.id }?.view ?? .zero
+        recovery.forgotten = max(pruned, resumption?.unknown(in: instance.epoch) ?? .zero)
+        return recovery
+    }
+}

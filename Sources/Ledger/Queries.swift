@@ -172,6 +172,14 @@ public enum Queries {
         return state.read(.validator(address))
     }
 
+    public static func validator(
+        networkKey: PublicKey, over reader: some StateReader
+    ) -> ValidatorRecord? {
+        let state = State(over: reader)
+        return state.read(.staking(.operatorOfNetworkKey(networkKey)), as: Address.self)
+            .flatMap { state.read(.validator($0)) }
+    }
+
     /// The seats of an epoch's set by index, each with its operator and network key.
     public static func seats(of epoch: Epoch, over reader: some StateReader) -> [SeatView] {
         guard let set = validatorSet(of: epoch, over: reader) else { return [] }

@@ -11,7 +11,6 @@ struct OpenedData: ~Copyable {
     let lock: DirectoryLock
     let blocks: BlockStore<NodeTables>
     let chain: OpenedChain<SystemFiles, NodeTables>
-    let anchor: Anchor
 
     var view: StateView.Published {
         StateView.Published(
@@ -69,13 +68,13 @@ enum DataFolder {
             throw .inconsistentData(path: home.database, detail: error.text)
         }
         let chain = try openChain(blocks, in: home, genesis: genesis)
-        let anchor = Anchor(settings.checkpoint, on: genesis)
+        let anchor = Anchor(settings.trustedCheckpoint, on: genesis)
         if let other = anchor.otherHistory(at: chain.instance, blocks, over: chain.state) {
             throw .otherHistory(other)
         }
         AccountIndex(blocks).begin(at: chain.head.height)
         Journal(blocks).begin(at: chain.head, over: chain.state)
-        return OpenedData(lock: lock, blocks: blocks, chain: chain, anchor: anchor)
+        return OpenedData(lock: lock, blocks: blocks, chain: chain)
     }
 
     private static func openChain(

@@ -15,8 +15,12 @@ public struct DiskSettings: Equatable, Sendable {
     public var retention = Retention.archive
     public var schedule = SnapshotSchedule.standard
     public var checkpoint: Checkpoint?
+    /// Not a setting: the checkpoint that the node saved in an earlier run (`SavedCheckpoint`).
+    public var savedCheckpoint: Checkpoint?
     var archiveBudget = DiskSize(bytes: 4 << 30)
     var replaysRecords = true
+
+    var trustedCheckpoint: Checkpoint? { savedCheckpoint ?? checkpoint }
 
     /// As `NodeConfiguration.value(of:)`.
     func value(of key: String) -> String? {

@@ -21,13 +21,15 @@ actor Executor {
     private let loop: Mailbox<LoopInput>
     private let disk: Mailbox<BlockJob>
     private let verifier: Verifier
+    private let haltHeight: Height?
     private var blocks: BlockExecutor<Snapshot>
 
     init(
         jobs: Mailbox<Job>, loop: Mailbox<LoopInput>, disk: Mailbox<BlockJob>,
         verifier: Verifier, genesisHash: Digest, at current: StateView.Published, past: [Digest],
-        software: SoftwareVersions
+        software: SoftwareVersions, haltHeight: Height?
     ) {
+        self.haltHeight = haltHeight
         self.jobs = jobs
         self.loop = loop
         self.disk = disk
@@ -42,7 +44,7 @@ actor Executor {
     func run() {
         while let batch = jobs.receive(until: nil) {
             for job in batch {
-                perform(job)
+                if let job = job.limited(to: haltHeight ?? Height(.max)) { perform(job) }
             }
         }
     }

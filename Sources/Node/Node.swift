@@ -34,6 +34,7 @@ public final class Node: Service {
     private let housekeeper: Housekeeper
     private let access: NodeAccess
     private let parts: AccessParts
+    private let health: HealthMonitor
     private let surroundings: Surroundings
 
     private let inputs = Mailbox<LoopInput>(capacity: 65_536)
@@ -53,17 +54,11 @@ public final class Node: Service {
     /// Opens everything; nothing runs yet.
     ///
     /// - Parameters:
-    ///   - consensusKey: the key of a validator; nil for a node that only follows.
-    ///   - nextKey: reads the key that a rotation gives the validator, if one waits in the home.
-    ///   - networkKey: the key by which peers know the node.
-    ///   - lostSignerRecord: whether the operator says that the record of what the key signed is
-    ///     lost, and that nothing else uses the key: it signs nothing until the next epoch begins.
+    ///   - networkKey: identifies the node, unless a remote signer supplies the validator's key.
     ///   - onListening: is told the port of the API once it listens.
     public init(
         configuration: NodeConfiguration, home: HomeFolder, genesis: Genesis,
-        consensusKey: consuming SigningKey?, networkKey: consuming SigningKey, logger: Logger,
-        lostSignerRecord: Bool = false,
-        nextKey: @escaping @Sendable () -> SigningKey? = { nil },
+        signing mode: Signing, networkKey ownKey: consuming SigningKey, logger: Logger,
         onListening: @escaping @Sendable (Int) async -> Void = { _ in }
     ) throws(NodeError) {
         Limits.check()
@@ -71,17 +66,17 @@ public final class Node: Service {
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let data = try DataFolder.open(home, configuration.disk, genesis: genesis, software)
-        let (current, anchor) = (data.view, data.anchor)
-        let keys = Node.keys(consensusKey, next: nextKey)
-        let missing = data.chain.missingRecord(
-            isLost: lostSignerRecord, of: keys?.ownKey, at: clock.now())
         var signer: VoteSigner<SystemFiles>?
-        signerLock = try Node.open(&signer, of: keys, home: home, missing: missing)
+        signerLock = try OpenedSigning.lock(mode, in: home)
+        let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)
+        let (current, keys, history) = (data.view, signing.keys, signing.history)
+        let trust = HistoryTrust(home, genesis, configuration.disk, signing, at: current, clock)
+        let networkKey = signing.networkKey(or: ownKey)
         let epochs = EpochSource(
             blocks: data.blocks, keys: keys.map { OwnKeys($0) }, networkKey: networkKey.publicKey,
-            silentSince: signer?.silentSince, software: software)
+            silentSince: history?.silentSince, software: software)
         let recovery =
-            signer?.complete(data.chain.recovery, of: current.instance) ?? data.chain.recovery
+            history?.complete(data.chain.recovery, of: current.instance) ?? data.chain.recovery
         let view = StateView(current)
         (self.logger, peersFile) = (logger, PeersFile(path: home.peers))
         network = Network(
@@ -91,33 +86,33 @@ public final class Node: Service {
         executor = Executor(
             jobs: executorJobs, loop: inputs, disk: blockJobs, verifier: verifier,
             genesisHash: genesis.hash, at: current, past: data.chain.past.map(\.hash),
-            software: epochs.software)
+            software: epochs.software, haltHeight: configuration.operations.haltHeight)
         blockDisk = BlockDisk(
             jobs: blockJobs, loop: inputs, executor: executorJobs, votes: voteJobs, epochs: epochs,
-            anchor, view: view, network: network, feed: feed, metrics: metrics, clock: clock)
+            trust.anchor, view: view, network: network, feed: feed, metrics: metrics, clock: clock)
         peerServer = PeerServer(
             questions: questions, disk: PeerAnswers(data.blocks.forOthers()), view: view,
             answers: PeerServer.Answers(over: network))
         (starts, divergence) = (StartCount(path: home.starts), .init(path: home.divergence))
-        let lost = Node.lostBlocks(
-            keys, at: current, recovery, data.blocks, isSilent: signer?.silentSince != nil)
+        let lost = signing.lostBlocks(at: current, recovery, data.blocks)
         let halt = Node.halt(data.chain.halt, divergence, lost, at: current, inputs, logger)
         let replica = Node.replica(
-            current, epochs, recovery, signer?.resumption,
-            watch: configuration.watch(of: genesis.kind),
+            current, epochs, recovery,
+            watch: signing.watch(configuration.watch(of: genesis.kind), at: current, logger),
             isCautious: Node.isLooping(starts, at: current, epochs, logger))
         let machinery = ReplicaLoop.Machinery(
             network: network, votes: voteJobs, blocks: blockJobs, executor: executorJobs,
             questions: questions, verifier: verifier, tickets: tickets, clock: clock,
-            recordEnd: signer?.lastVote.map { .init(epoch: $0.epoch, view: $0.view) },
-            metrics: metrics, logger: logger)
+            recordEnd: history?.lastVote.map { .init(epoch: $0.epoch, view: $0.view) },
+            metrics: metrics, logger: logger, haltHeight: configuration.operations.haltHeight)
         loop = ReplicaLoop(inputs: inputs, machinery: machinery, replica: replica)
         parts = AccessParts(
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
             machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
-            anchor: anchor,
+            anchor: trust.anchor, signing: signing,
             documents: NodeDocuments(configuration.documents, home, view, data.blocks, machinery))
-        access = NodeAccess(parts: parts)
+        health = HealthMonitor(parts, trust)
+        access = NodeAccess(parts, health)
         desk = ChunkDesk(parts, configuration.disk, home: home)
         housekeeper = Housekeeper(parts, configuration.disk, home: home, desk: desk.inputs)
         server = Server(
@@ -126,18 +121,8 @@ public final class Node: Service {
         Node.start(inputs, current, blocks: data.chain.past + data.chain.undecided, epochs, network)
         dataLock = data.lock
         voteDisk = VoteDisk(
-            jobs: voteJobs, loop: inputs, metrics: metrics,
-            keeper: data.chain.keeper(signer: signer))
-    }
-
-    private static func lostBlocks(
-        _ keys: ConsensusKeys?, at view: StateView.Published, _ recovery: Consensus.Recovery,
-        _ blocks: BlockStore<NodeTables>, isSilent: Bool
-    ) -> LostBlocks? {
-        LostBlocks(
-            keys?.ownKey, in: view.instance, at: view.head.height,
-            votes: recovery.signedVotes.map(\.value), forgotten: recovery.forgotten,
-            isSilent: isSilent, hasBlock: blocks.hasBlock)
+            jobs: voteJobs, loop: inputs, metrics: metrics, remote: signing.remote?.votes,
+            keeper: data.chain.keeper(signer: signer, remote: signing.remoteHistory))
     }
 
     /// What keeps the node from going on, which is said at once.
@@ -185,12 +170,12 @@ public final class Node: Service {
 
     private static func replica(
         _ view: StateView.Published, _ epochs: EpochSource<NodeTables>,
-        _ recovery: Consensus.Recovery, _ resumption: Resumption?, watch: UInt64, isCautious: Bool
+        _ recovery: Consensus.Recovery, watch: UInt64, isCautious: Bool
     ) -> Replica {
         let instance = view.instance
         return Replica(
             configuration: Replica.Configuration(
-                watchMilliseconds: Node.watch(watch, resumption, at: view),
+                watchMilliseconds: watch,
                 isCautious: isCautious),
             epoch: epochs.resume(instance, over: view.snapshot, recovery),
             committed: view.head.height == instance.base.height ? instance.base : view.head)
@@ -215,48 +200,6 @@ public final class Node: Service {
             signalsReadiness: configuration.signalsReadiness)
     }
 
-    /// How long the validator listens before it votes. Where its record has a gap it has to hear
-    /// what the others hold, which they repeat in each retry interval of a standstill.
-    private static func watch(
-        _ configured: UInt64, _ resumption: Resumption?, at view: StateView.Published
-    ) -> UInt64 {
-        guard let resumption, view.instance.epoch <= resumption.epoch else {
-            return configured
-        }
-        return max(configured, 4 * Queries.parameters(over: view.snapshot).retryInterval)
-    }
-
-    private static func keys(
-        _ key: consuming SigningKey?, next: @escaping @Sendable () -> SigningKey?
-    ) -> ConsensusKeys? {
-        guard let key else { return nil }
-        return ConsensusKeys(own: key, readNext: next)
-    }
-
-    /// Opens the record of what the keys sign.
-    ///
-    /// - Returns: the lock on its folder, apart from the data's: with an empty folder in the place
-    ///   of the data in use, two processes would each know half of what the key has signed.
-    private static func open(
-        _ signer: inout VoteSigner<SystemFiles>?, of keys: ConsensusKeys?, home: HomeFolder,
-        missing: VoteSigner<SystemFiles>.MissingRecord
-    ) throws(NodeError) -> DirectoryLock? {
-        guard let keys else { return nil }
-        do throws(StorageError) {
-            let lock = try DirectoryLock(home.signer)
-            signer = try VoteSigner(
-                keys: OwnKeys(keys), record: home.signedVotes, on: SystemFiles(),
-                missing: missing)
-            return lock
-        } catch .missing(let path) {
-            throw .signerRecordMissing(path: path)
-        } catch .corruptLog(let path, let offset, let detail) {
-            throw .signerRecordDamaged(.corruptLog(path: path, offset: offset, detail: detail))
-        } catch {
-            throw .storage(error)
-        }
-    }
-
     private static func serverConfiguration(
         _ configuration: NodeConfiguration, _ files: OpenFiles, _ logger: Logger
     ) -> Server.Configuration {
@@ -266,6 +209,7 @@ public final class Node: Service {
             metricsNamespace: configuration.metricsNamespace)
         server.proxies = TrustedProxies(configuration.apiProxies) ?? .standard
         server.origins = CrossOrigins(configuration.corsOrigins) ?? CrossOrigins()
+        server.metricsListener = configuration.operations.metrics.map { ($0.host, $0.port) }
         let wanted = server.connectionsMax
         server.connectionsMax = files.connectionsOfAPI(
             wanted: wanted, peers: configuration.networkLimits)
@@ -289,8 +233,8 @@ public final class Node: Service {
 
     /// Runs until the service group stops gracefully, the task is cancelled, or something fails.
     ///
-    /// - Throws: `NodeFailure`, `NetworkError` or the server's error; `SnapshotFetched` if a new
-    ///   node is to be made of the same home.
+    /// - Throws: `NodeFailure`, `NetworkError` or the server's error; `SnapshotFetched` or
+    ///   `RoleChange` if a new node is to be made of the same home.
     public func run() async throws {
         surroundings.place(network)
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -305,7 +249,13 @@ public final class Node: Service {
             group.addTask { [peersFile, network] in await peersFile.follow(network) }
             group.addTask { [server] in try await server.run() }
             group.addTask { [access, logger] in await ProgressLog.run(access, logger) }
-            group.addTask { [access, logger] in await AbsenceLog.run(access, logger) }
+            group.addTask { [health, access] in await health.run(access) }
+            if let signer = parts.signing.remote {
+                group.addTask { [self] in
+                    try await signer.run(
+                        inputs, metrics, signatures: parts.machinery.verifier.signatures)
+                }
+            }
             group.addTask { [desk] in try await desk.run() }
             group.addTask { [housekeeper] in await housekeeper.run() }
             group.addTask { [surroundings, network] in
@@ -328,6 +278,13 @@ public final class Node: Service {
                     failure = failure ?? error
                 }
             }
+            // A successor's votes can arrive before the news that this node was fenced.
+            if case .keyInUse? = failure as? NodeFailure,
+                await parts.signing.remote?.holdsSession() == false
+            {
+                failure = RoleChange.fenced
+            }
+            if failure is RoleChange, Task.isShuttingDownGracefully { failure = nil }
             if case .divergence(let value)? = failure as? NodeFailure { divergence.write(value) }
             // A port that is taken says nothing of what this node does at its height.
             if !(failure is NodeFailure) { starts.end() }
@@ -342,6 +299,7 @@ public final class Node: Service {
         inputs.send(.stop)
         executorJobs.close()
         voteJobs.close()
+        parts.signing.remote?.votes.close()
         blockJobs.close()
         questions.close()
         desk.inputs.close()

@@ -23,6 +23,7 @@ struct AccessParts: Sendable {
     /// What keeps the node from going on since an earlier run.
     let halt: EarlierHalt?
     let anchor: Anchor
+    let signing: OpenedSigning
     let documents: NodeDocuments
     let fetching = FetchProgress()
 
@@ -61,9 +62,10 @@ struct AccessParts: Sendable {
             mempoolByteCount: values.mempoolByteCount, offerToExceed: values.offerToExceed,
             isDiskLow: isDiskLow,
             validatorIndex: epochs.seat(in: current.instance),
-            validatorKey: epochs.consensusKey(in: current.instance), finalityAge: age,
+            validatorKey: epochs.consensusKey(in: current.instance, over: current.snapshot),
+            finalityAge: age,
             stood: stood, standstill: isBehind ? 0 : stoodByNow - min(stood, stoodByNow),
-            standsStill: isBehind || values.beginsAt != nil
+            standsStill: isBehind || values.beginsAt != nil || reachedHaltHeight != nil
                 ? nil
                 : AccessParts.standstill(
                     // Who is here says nothing where the node itself cannot go on.
@@ -77,6 +79,7 @@ struct AccessParts: Sendable {
         status.checkpoint = isFirst ? nil : current.instance.checkpoint
         status.awaitedCheckpoint = anchor.awaited(in: current.instance)
         status.peerPort = network.boundPort.map { UInt16(truncatingIfNeeded: $0) }
+        status.haltedAt = reachedHaltHeight
         status.oldestHeight = blocks.lowest
         status.snapshot = fetching.current
         return status
@@ -125,8 +128,15 @@ struct AccessParts: Sendable {
         return epochs.unknownVersion(over: view.current.snapshot).map { .outdated($0) }
     }
 
+    var reachedHaltHeight: Height? {
+        machinery.haltHeight.flatMap { view.current.head.height >= $0 ? $0 : nil }
+    }
+
+    /// Why the node accepts no transactions, if so.
+    var refusal: Refusal? { abstention?.refusal ?? reachedHaltHeight.map(Refusal.haltHeight) }
+
     func submit(_ transactions: [SignedTransaction]) async -> [Refusal?] {
-        if let abstention { return Array(repeating: abstention.refusal, count: transactions.count) }
+        if let refusal { return Array(repeating: refusal, count: transactions.count) }
         guard machinery.tickets.openCount + transactions.count <= AccessParts.submissionsMax else {
             return Array(repeating: .busy, count: transactions.count)
         }
@@ -166,14 +176,14 @@ struct AccessParts: Sendable {
 }
 
 extension NodeAccess {
-    init(parts: AccessParts) {
+    init(_ parts: AccessParts, _ monitor: HealthMonitor) {
         self.init(
             chain: ChainDescription(parts.genesis),
             status: { parts.status() },
             state: { parts.view.current.snapshot.forOthers() },
             submit: { await parts.submit($0) },
             simulate: { transaction in
-                if let abstention = parts.abstention { return .refused(abstention.refusal) }
+                if let refusal = parts.refusal { return .refused(refusal) }
                 return SimulationAnswer(
                     transaction, after: parts.status(), at: parts.clock.now(),
                     over: parts.view.current.snapshot.forOthers())
@@ -202,7 +212,8 @@ extension NodeAccess {
                     isInbound: !$0.isOutbound, height: Height($0.headHeight))
             }
         }
-        metrics = { parts.metricFamilies() }
+        metrics = { parts.metricFamilies() + monitor.metrics }
+        health = { monitor.current }
         software = parts.epochs.software
         departure = { id in await parts.inputs.ask { $0.departure(id) } }
         objection = { await parts.objection(to: $0) }

@@ -37,6 +37,7 @@ public struct NodeConfiguration: Equatable, Sendable {
     /// want its name.
     public var metricsNamespace = "althing"
     public var disk = DiskSettings()
+    public var operations = OperationsSettings()
     public var logLevel = "info"
     public var logFormat: LogFormat = .text
     /// How long a validator listens after its start whether somebody else votes with its key; nil
@@ -135,7 +136,7 @@ extension NodeConfiguration {
             hostKey, subnetKey, "api.listen", "api.hosts", "api.proxies", "api.corsOrigins",
             metricsKey, "log.level",
             "log.format", watchKey, knownKey, readyKey, clockKey, conditionsKey,
-        ] + DiskSettings.keys + [DocumentSettings.roomKey]
+        ] + DiskSettings.keys + [DocumentSettings.roomKey] + OperationsSettings.keys
 
     private static let metricsKey = "metrics.namespace"
     private static let hostKey = "p2p.connectionsPerHost"
@@ -166,10 +167,13 @@ extension NodeConfiguration {
         "ALTHING_" + key.uppercased().replacingOccurrences(of: ".", with: "_")
     }
 
-    /// The variables that look like settings of peers and are none.
+    /// The variables that name a section of the settings, but none of its keys.
     public static func unknownVariables(in environment: [String: String]) -> [String] {
-        let (known, start) = (keys.map(environmentVariable), environmentVariable(for: "p2p."))
-        return environment.keys.filter { $0.hasPrefix(start) && !known.contains($0) }.sorted()
+        let known = keys.map(environmentVariable)
+        let sections = keys.map { environmentVariable(for: $0.prefix { $0 != "." } + ".") }
+        return environment.keys.filter { name in
+            sections.contains { name.hasPrefix($0) } && !known.contains(name)
+        }.sorted()
     }
 
     /// The value of `key` as text; lists are separated by commas.
@@ -193,7 +197,7 @@ extension NodeConfiguration {
         case NodeConfiguration.clockKey: String(clockOffsetMilliseconds)
         case NodeConfiguration.conditionsKey: conditions
         case DocumentSettings.roomKey: documents.roomText
-        default: discovery.value(of: key) ?? disk.value(of: key)
+        default: discovery.value(of: key) ?? disk.value(of: key) ?? operations.value(of: key)
         }
     }
 
@@ -243,15 +247,7 @@ extension NodeConfiguration {
                 return "\(key): expected auto, or milliseconds up to ten minutes, not \(text)"
             }
             watchMilliseconds = milliseconds
-        case NodeConfiguration.knownKey:
-            var versions: [Digest] = []
-            for (index, item) in items.enumerated() {
-                guard let version = Digest(hex: item) else {
-                    return "\(key)[\(index)]: not 64 hexadecimal digits: \(item)"
-                }
-                versions.append(version)
-            }
-            knownVersions = versions
+        case NodeConfiguration.knownKey: return setKnownVersions(items, key)
         case NodeConfiguration.readyKey:
             guard let isReady = Bool(text) else { return "\(key): \(text) is not true or false" }
             signalsReadiness = isReady
@@ -263,9 +259,18 @@ extension NodeConfiguration {
             clockOffsetMilliseconds = offset
         case NodeConfiguration.conditionsKey: conditions = text
         case _ where DiskSettings.keys.contains(key): return disk.set(key, to: text)
+        case _ where OperationsSettings.keys.contains(key): return operations.set(key, to: text)
         case DocumentSettings.roomKey: return documents.setRoom(to: text)
         default: return discovery.set(key, to: text, items: items)
         }
+        return nil
+    }
+
+    private mutating func setKnownVersions(_ items: [String], _ key: String) -> String? {
+        if let index = items.firstIndex(where: { Digest(hex: $0) == nil }) {
+            return "\(key)[\(index)]: not 64 hexadecimal digits: \(items[index])"
+        }
+        knownVersions = items.compactMap { Digest(hex: $0) }
         return nil
     }
 
@@ -401,7 +406,9 @@ extension NodeConfiguration {
     }
 
     /// The file's text, with a comment on each key.
-    public var toml: String {
+    public var toml: String { operations.added(to: template) }
+
+    private var template: String {
         let quoted = SettingsFile.quoted
         func list(_ items: [String]) -> String {
             items.isEmpty

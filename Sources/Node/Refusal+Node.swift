@@ -11,6 +11,12 @@ extension Refusal {
         Refusal(Reason("node.halted", ["epoch": .epoch(epoch)]), mayBeCuredByWaiting: false)
     }
 
+    static func haltHeight(_ height: Height) -> Refusal {
+        Refusal(
+            Reason("node.halt_height", ["number": .number(height.value)]),
+            mayBeCuredByWaiting: false)
+    }
+
     static func outdated(_ version: ProtocolVersion) -> Refusal {
         let reason = Reason(
             "node.outdated",

@@ -26,6 +26,7 @@ actor ReplicaLoop {
         let recordEnd: UnknownVote.Place?
         let metrics: NodeMetrics
         let logger: Logger
+        var haltHeight: Height?
     }
 
     private let thread = DedicatedThread(name: "althing.loop")
@@ -169,6 +170,12 @@ actor ReplicaLoop {
             }
             return
         }
+        if let height = reachedHaltHeight, input.advancesChain {
+            if case .transaction(_, _, let ticket?) = input {
+                machinery.tickets.resolve(ticket, .haltHeight(height))
+            }
+            return
+        }
         let now = Moment(monotonic: MonotonicClock.now(), wall: machinery.clock.now())
         if let (source, isTaken) = replica.handleCountingUse(input, at: now, into: &effects) {
             machinery.verifier.note(refused: isTaken ? 0 : 1, taken: isTaken ? 1 : 0, of: source)
@@ -177,6 +184,11 @@ actor ReplicaLoop {
             perform(effect, of: sender, credit: credit)
         }
         effects.removeAll(keepingCapacity: true)
+    }
+
+    private var reachedHaltHeight: Height? {
+        guard let height = machinery.haltHeight else { return nil }
+        return replica.read { $0.finalizedHeight } >= height ? height : nil
     }
 
     private func fireTimers() {
@@ -200,6 +212,8 @@ actor ReplicaLoop {
         case .persist(let records, let instance, let sequence):
             machinery.votes.send(.append(records, instance: instance, sequence: sequence))
         case .sign(let intent):
+            // Peers may still need a finalize vote for the block at the halt height.
+            guard reachedHaltHeight == nil || intent.statement.kind == .finalize else { return }
             machinery.votes.send(.sign(intent))
         case .send(let message, let destination):
             send(message, to: destination, of: sender)
@@ -384,6 +398,18 @@ extension Replica {
         }
         handle(input, at: now, into: &effects)
         return (source, isWaiting(transaction.value.id))
+    }
+}
+
+extension ReplicaInput {
+    /// What a node at its halt height ignores. It handles the rest to serve lagging peers.
+    fileprivate var advancesChain: Bool {
+        if case .timer = self { return true }
+        if case .transaction = self { return true }
+        if case .received(.blockResponse, _) = self { return true }
+        if case .received(.rangeResponse, _) = self { return true }
+        guard case .received(let message, _) = self else { return false }
+        return message.channel == .proposals || message.channel == .transactions
     }
 }
 

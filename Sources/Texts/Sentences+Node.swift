@@ -64,6 +64,9 @@ extension Sentences {
         node.halted
             The node has been in a safety halt since epoch {epoch}.
             - Send it to another node.
+        node.halt_height
+            The node has stopped at its configured halt height, block {number}.
+            - Send it to another node, or wait until the chain resumes.
         node.outdated
             The chain runs protocol version {number}, which this node does not support.
             - Send it to another node.

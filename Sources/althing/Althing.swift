@@ -28,7 +28,8 @@ import Terminal
             CommandGroup(
                 name: "Operator",
                 subcommands: [
-                    InitCommand.self, NodeCommand.self, ValidatorCommand.self, DoctorCommand.self,
+                    InitCommand.self, NodeCommand.self, ValidatorCommand.self, SignerCommand.self,
+                    DoctorCommand.self,
                     MonitorCommand.self, BackupCommand.self, SnapshotCommand.self,
                     DatabaseCommand.self, DocumentsCommand.self,
                 ]),
@@ -82,7 +83,7 @@ import Terminal
         throw CommandError(
             "signature.rule",
             "\(violation), unlike the rest of the chain",
-            hint: "install a compatible libsodium: 1.0.18 or 1.0.20", exit: .refused)
+            hint: "this binary is faulty; reinstall or rebuild it", exit: .refused)
     }
 
     /// Refuses words of another encoding, whose letters would be lost for ever in a title or a

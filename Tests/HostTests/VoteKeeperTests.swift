@@ -66,6 +66,7 @@ import Testing
         case .replica(.signed(let vote)): "signed \(vote.value.kind)"
         case .replica(.refused(_, let kind, _)): "refused \(kind)"
         case .replica(.epochBegan(let start)): "epoch \(start.instance.epoch)"
+        case .sign(let vote): "remote \(vote.request)"
         case .replica: "something else"
         }
     }

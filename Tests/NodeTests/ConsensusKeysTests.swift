@@ -11,8 +11,10 @@ import Testing
     private final class Waiting: Sendable {
         let seed = Mutex<UInt8?>(nil)
 
-        func read() -> SigningKey? {
-            seed.withLock { $0 }.map { TestNetwork.consensusKey($0) }
+        func read() -> [ConsensusKey] {
+            [1, seed.withLock { $0 }].compactMap { $0 }.map {
+                ConsensusKey(TestNetwork.consensusKey($0))
+            }
         }
     }
 
@@ -30,8 +32,7 @@ import Testing
 
     @Test func `a rotated key signs from the epoch on that knows it, without a new start`() throws {
         let waiting = Waiting()
-        let keys = ConsensusKeys(
-            own: TestNetwork.consensusKey(1), readNext: { waiting.read() })
+        let keys = ConsensusKeys { (waiting.read(), nil) }
         let epochs = try [[1, 5], [1, 5], [2, 5], [5], [3, 5]].enumerated().map {
             try Self.instance(UInt64($0), $1)
         }
@@ -57,6 +58,6 @@ import Testing
         waiting.seed.withLock { $0 = 3 }
         keys.begin(epochs[4])
         #expect(signer(4) == expected[2])
-        #expect(keys.publicKeys == [expected[2], expected[0]])
+        #expect(keys.publicKeys == [expected[2], expected[1], expected[0]])
     }
 }

@@ -233,7 +233,7 @@ import Testing
             configuration.watchMilliseconds = 600_000
             let second = try Node(
                 configuration: configuration, home: home, genesis: network.genesis,
-                consensusKey: TestNetwork.consensusKey(0), networkKey: TestNetwork.networkKey(9),
+                signing: .local(TestNetwork.keys(0)), networkKey: TestNetwork.networkKey(9),
                 logger: network.logger)
             let failure = await #expect(throws: NodeFailure.self) { try await second.run() }
             #expect(failure?.description.contains("in use elsewhere") == true, "\(failure)")

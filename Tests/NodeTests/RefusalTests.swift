@@ -39,6 +39,7 @@ import Texts
         (.busy, "pool.busy", true),
         (.stopping, "node.stopping", true),
         (.halted(in: Epoch(2)), "node.halted", false),
+        (.haltHeight(Height(7)), "node.halt_height", false),
         (.outdated(ProtocolVersion(number: 9, hash: hash, since: .zero)), "node.outdated", false),
     ]
     private static let expired =

@@ -151,9 +151,9 @@ struct TestNetwork {
             do throws(NodeError) {
                 let node = try Node(
                     configuration: member.configuration, home: member.home, genesis: genesis,
-                    consensusKey: TestNetwork.consensusKey(member.seed),
+                    signing: .local(TestNetwork.keys(member.seed), isRecordLost: lostSignerRecord),
                     networkKey: TestNetwork.networkKey(networkSeed ?? member.seed),
-                    logger: logger ?? self.logger, lostSignerRecord: lostSignerRecord,
+                    logger: logger ?? self.logger,
                     onListening: { await port.set($0) })
                 return (node, port)
             } catch {
@@ -163,6 +163,10 @@ struct TestNetwork {
                 usleep(10_000)
             }
         }
+    }
+
+    static func keys(_ seed: UInt8) -> ConsensusKeys {
+        ConsensusKeys { ([ConsensusKey(consensusKey(seed))], nil) }
     }
 
     /// Below the ports that the system gives to outgoing connections: one of those could take the

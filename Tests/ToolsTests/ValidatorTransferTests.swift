@@ -69,6 +69,37 @@ import Testing
         }
     }
 
+    @Test func `a rotated key and a record of many years move too`() throws {
+        let homes = try Homes()
+        let record = [UInt8](repeating: 1, count: SealedKey.secretBytesMax + 1)
+        try homes.old.writeKey(.nextConsensus, seed: [UInt8](repeating: 9, count: 32))
+        try PrivateFile.replace(homes.old.signedVotes, bytes: record)
+        _ = try homes.export()
+        #expect(bring(try homes.transfer(), to: homes.new) == "ok")
+        #expect(try homes.new.readSeed(.nextConsensus) == homes.old.readSeed(.nextConsensus))
+        #expect(FileManager.default.contents(atPath: homes.new.signedVotes) == Data(record))
+    }
+
+    @Test func `an export that lost its last votes is refused`() throws {
+        let homes = try Homes()
+        _ = try homes.export()
+        let bytes = try #require(FileManager.default.contents(atPath: homes.file))
+        try PrivateFile.replace(homes.file, bytes: Array(bytes.dropLast()))
+        #expect(code { _ = try homes.transfer() } == "validator.transfer")
+    }
+
+    @Test func `an export of format 2 imports`() throws {
+        let homes = try Homes()
+        let seeds = [UInt8](repeating: 7, count: 32) + [UInt8](repeating: 8, count: 32)
+        let front: [UInt8] = [2] + Self.genesis.bytes + seeds
+        let sealed = try SealedKey(
+            sealing: front + [3, 1, 2, 3], password: Self.password, cost: .least)
+        try PrivateFile.create(homes.file, bytes: sealed.bytes)
+        #expect(bring(try homes.transfer(), to: homes.new) == "ok")
+        #expect(try homes.new.readSeed(.consensus) == homes.old.readSeed(.consensus))
+        #expect(FileManager.default.contents(atPath: homes.new.signedVotes) == Data([1, 2, 3]))
+    }
+
     @Test func `key and record arrive together, and the old home starts no more`() throws {
         let homes = try Homes()
         #expect(code { try homes.old.checkPresent() } == "ok")

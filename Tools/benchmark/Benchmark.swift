@@ -26,7 +26,7 @@ struct Benchmark: AsyncParsableCommand {
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case core, state, stake, governance, contracts, gas, latency, throughput, restart, join
-        case growth, community
+        case growth, community, signer
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -128,6 +128,9 @@ struct Benchmark: AsyncParsableCommand {
             showsRestart: quick)
         if parts.contains(.latency) { try await latency.measure(into: &report) }
         if parts.contains(.throughput) { try await throughput.measure(into: &report) }
+        if only.contains(.signer) {
+            try await SignerFigures(latency: latency, rounds: 3).measure(into: &report)
+        }
         if only.contains(.growth) {
             try await GrowthFigures(
                 sizes: quick ? [10_000, 100_000] : [10_000, 1_000_000, 10_000_000],

@@ -15,12 +15,15 @@ public struct NodeHome: Sendable {
         case nextConsensus
         /// Is the node's identity towards its peers.
         case network
+        /// Authenticates the node to its remote signer.
+        case signerClient
 
         var file: String {
             switch self {
             case .consensus: "signer/consensus.json"
             case .nextConsensus: "signer/next-consensus.json"
             case .network: "network.json"
+            case .signerClient: "signer/client.json"
             }
         }
     }
@@ -55,6 +58,7 @@ public struct NodeHome: Sendable {
             } catch {
                 throw CommandError("file.write", "cannot create the directory \(folder)")
             }
+            try adopt(folder)
         }
     }
 
@@ -78,6 +82,27 @@ public struct NodeHome: Sendable {
         } catch {
             throw CommandError("file.write", "cannot write \(file): \(error)")
         }
+        try adopt(file)
+    }
+
+    /// Gives a file that root has written to the home's owner, whose node could not read it.
+    public func adopt(_ file: String) throws {
+        var home = stat()
+        guard stat(path, &home) == 0, geteuid() == 0, home.st_uid != 0 else { return }
+        guard lchown(file, home.st_uid, home.st_gid) == 0 else {
+            throw CommandError("file.write", "cannot give \(file) to the owner of \(path)")
+        }
+    }
+
+    /// The consensus keys that have a file, oldest first.
+    public var consensusKeys: [Key] {
+        [.consensus, .nextConsensus].filter { exists(file(of: $0)) }
+    }
+
+    /// Takes a key out of use, and keeps its file under another name.
+    public func archive(_ key: Key) throws {
+        guard exists(file(of: key)) else { return }
+        _ = try setAside(file(of: key), of: readKey(key).publicKey)
     }
 
     /// Puts the key that waits in the place of the consensus key, which is kept under its own name.

@@ -7,42 +7,72 @@ import Terminal
 /// A consensus key with the record of what it signed, and the key by which peers know its node, on
 /// their way to another machine. They go together: a key without its record could sign what
 /// conflicts with an earlier vote, and votes from an unknown node are not heard.
-public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
-    private static let version: UInt8 = 2
+///
+/// The file is a `SealedKey` followed by the record, which grows with every epoch and is not secret.
+/// The sealed part holds the record's hash. In version 2 it held the record, and no next key.
+public struct ValidatorTransfer: Equatable, Sendable {
+    private static let version: UInt8 = 3
+    private static let fileBytesMax = 128 << 20
 
     /// The chain that the record is about.
     public let genesisHash: Digest
-    let seed: [UInt8]
-    let networkSeed: [UInt8]
-    let record: [UInt8]
+    public let seed: [UInt8]
+    /// The key of a rotation, which may already be the one that votes.
+    public var nextSeed: [UInt8]?
+    public let networkSeed: [UInt8]
+    public let record: [UInt8]
 
-    init(genesisHash: Digest, seed: [UInt8], networkSeed: [UInt8], record: [UInt8]) {
+    init(
+        genesisHash: Digest, seed: [UInt8], nextSeed: [UInt8]? = nil, networkSeed: [UInt8],
+        record: [UInt8]
+    ) {
         self.genesisHash = genesisHash
         self.seed = seed
+        self.nextSeed = nextSeed
         self.networkSeed = networkSeed
         self.record = record
     }
 
-    public init(from reader: inout ByteReader) throws(DecodeError) {
+    /// - Parameter trailer: the bytes after the sealed part.
+    init(secret: [UInt8], trailer: [UInt8]) throws(DecodeError) {
+        var reader = ByteReader(secret.span.bytes)
         let version = try reader.readUInt8()
-        guard version == ValidatorTransfer.version else {
-            throw .unknownTag(type: "ValidatorTransfer", tag: UInt64(version))
-        }
         genesisHash = try Digest(from: &reader)
         seed = try reader.readBytes(count: 32)
         networkSeed = try reader.readBytes(count: 32)
-        record = try reader.readByteVector(limit: SealedKey.secretBytesMax)
+        if version == 2, trailer.isEmpty {
+            record = try reader.readByteVector(limit: SealedKey.secretBytesMax)
+        } else if version == Self.version, try reader.read() == Digest(.signedVote, trailer) {
+            record = trailer
+            nextSeed = try reader.readBool() ? try reader.readBytes(count: 32) : nil
+        } else {
+            throw .invalidValue(type: "ValidatorTransfer")
+        }
+        try reader.finish()
     }
 
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(ValidatorTransfer.version)
-        writer.write(genesisHash)
-        writer.writeBytes(seed)
-        writer.writeBytes(networkSeed)
-        writer.writeByteVector(record)
+    var secret: [UInt8] {
+        var writer = ByteWriter()
+        writer.write(Self.version, genesisHash)
+        writer.writeBytes(seed + networkSeed)
+        writer.write(Digest(.signedVote, record), nextSeed != nil)
+        writer.writeBytes(nextSeed ?? [])
+        return writer.bytes
     }
 
     public var publicKey: PublicKey { SigningKey(seed: seed).publicKey }
+
+    public var publicKeys: [PublicKey] {
+        [seed, nextSeed].compactMap { $0.map { SigningKey(seed: $0).publicKey } }
+    }
+
+    public func check(genesisHash: Digest) throws {
+        guard self.genesisHash == genesisHash else {
+            throw CommandError(
+                "validator.other_chain", "the key was exported from a different chain",
+                hint: "compare the genesis files of both nodes", exit: .refused)
+        }
+    }
 
     // MARK: Files
 
@@ -50,16 +80,9 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
     func write(
         to file: String, password: [UInt8], cost: SealedKey.Cost = .standard
     ) throws {
-        let secret = encoded()
-        guard secret.count <= SealedKey.secretBytesMax else {
-            throw CommandError(
-                "validator.record_long", "the signing record is too large: \(record.count) bytes",
-                hint: "run the node for a few epochs, so that it prunes old votes",
-                exit: .refused)
-        }
         do {
             let sealed = try SealedKey(sealing: secret, password: password, cost: cost)
-            try PrivateFile.create(file, bytes: sealed.bytes)
+            try PrivateFile.create(file, bytes: sealed.bytes + record)
         } catch PrivateFile.Failure.exists {
             throw CommandError(
                 "file.exists", "\(file) already exists; nothing was changed", exit: .refused)
@@ -73,11 +96,14 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
     /// - Parameter passwords: asked only if the file is one; one of them opens it.
     public init(file: String, passwords: () throws -> [[UInt8]]) throws {
         let bytes = try GivenText.bytes(
-            file: file, atMost: 2 * SealedKey.secretBytesMax, missing: "file.read")
+            file: file, atMost: Self.fileBytesMax, missing: "file.read")
         let damaged = CommandError(
-            "validator.transfer", "\(file) was not created by `validator export`",
+            "validator.transfer", "\(file) is damaged or was not created by `validator export`",
             hint: "copy it again from the old machine", exit: .usage)
-        guard let sealed = try? SealedKey(bytes: bytes) else { throw damaged }
+        var reader = ByteReader(bytes.span.bytes)
+        guard let front = try? SealedKey(from: &reader).bytes,
+            let sealed = try? SealedKey(bytes: front)
+        else { throw damaged }
         let secret: [UInt8]
         do {
             secret = try sealed.open(passwords: try passwords())
@@ -85,7 +111,10 @@ public struct ValidatorTransfer: CanonicalCodable, Equatable, Sendable {
             throw CommandError(
                 "keys.wrong_password", "wrong password for \(file)", exit: .refused)
         }
-        guard let transfer = try? ValidatorTransfer(decoding: secret) else { throw damaged }
+        let trailer = Array(bytes.dropFirst(front.count))
+        guard let transfer = try? ValidatorTransfer(secret: secret, trailer: trailer) else {
+            throw damaged
+        }
         self = transfer
     }
 }
@@ -120,8 +149,9 @@ extension NodeHome {
                 "file.exists", "\(file) already exists; nothing was changed", exit: .refused)
         }
         let transfer = ValidatorTransfer(
-            genesisHash: genesisHash, seed: seed, networkSeed: networkSeed,
-            record: Array(record))
+            genesisHash: genesisHash, seed: seed,
+            nextSeed: consensusKeys.contains(.nextConsensus) ? try readSeed(.nextConsensus) : nil,
+            networkSeed: networkSeed, record: Array(record))
         try create(tombstone, text: "\(transfer.publicKey) was exported to \(file)\n")
         do {
             try transfer.write(to: file, password: password, cost: cost)
@@ -154,24 +184,25 @@ extension NodeHome {
         _ transfer: ValidatorTransfer, genesisHash: Digest, hasSigned: () throws -> Bool,
         isCovered: ([UInt8]) throws -> Bool
     ) throws {
-        guard transfer.genesisHash == genesisHash else {
-            throw CommandError(
-                "validator.other_chain", "the key was exported from a different chain",
-                hint: "compare the genesis files of both nodes", exit: .refused)
-        }
+        try transfer.check(genesisHash: genesisHash)
         let lock = try NodeLock(self)
         defer { lock.release() }
         let file = file(of: .consensus)
         if exists(file) {
             let own = try readKey(.consensus).publicKey
-            if own != transfer.publicKey || !exists(tombstone) {
-                try checkUnused(own, transfer.publicKey, hasSigned)
+            // The validator may have rotated its key while it was away.
+            let network = try? readSeed(.network)
+            let isSameValidator =
+                transfer.publicKeys.contains(own) || network == transfer.networkSeed
+            if !isSameValidator || !exists(tombstone) {
+                try checkUnused(own, transfer.publicKeys, hasSigned)
             } else if exists(signedVotes), try !isCovered(transfer.record) {
                 // The key has been here since that file was written, and left by a later one.
                 throw CommandError(
                     "validator.record_older",
                     "the file's signing record is older than \(signedVotes)",
-                    hint: "import the most recent export: this one could cause double-signing",
+                    hint: "import the most recent export: this one could cause double-signing. "
+                        + "If it is the most recent, import it into a new home",
                     exit: .refused)
             }
         }
@@ -181,6 +212,9 @@ extension NodeHome {
         } catch {
             throw CommandError("file.write", "cannot write \(signedVotes): \(error)")
         }
+        try adopt(signedVotes)
+        try archive(.nextConsensus)
+        if let next = transfer.nextSeed { try writeKey(.nextConsensus, seed: next) }
         try putKey(.network, seed: transfer.networkSeed)
         try putKey(.consensus, seed: transfer.seed)
         unlink(tombstone)
@@ -198,9 +232,9 @@ extension NodeHome {
     }
 
     private func checkUnused(
-        _ own: PublicKey, _ imported: PublicKey, _ hasSigned: () throws -> Bool
+        _ own: PublicKey, _ imported: [PublicKey], _ hasSigned: () throws -> Bool
     ) throws {
-        guard own != imported else {
+        guard !imported.contains(own) else {
             throw CommandError(
                 "validator.key_present", "this home already has the key \(own)",
                 hint: "importing would discard the record of votes signed since the export",

@@ -213,6 +213,9 @@ extension ReadinessJSON {
             ?? "The latest finalized block is \(status.finalityAge / 1_000) seconds old."
         let isOnlyValidator = validatorCount == 1 && status.validatorIndex != nil
         let isAlone = status.peerCount == 0 && !isOnlyValidator
+        let halt =
+            status.halt?.message
+            ?? status.haltedAt.map { "The node has stopped at its halt height, block \($0)." }
         let checks = [
             Check(
                 name: "started", ok: status.isStarted,
@@ -231,7 +234,7 @@ extension ReadinessJSON {
             Check(
                 name: "disk", ok: !status.isDiskLow,
                 reason: status.isDiskLow ? "The disk is almost full." : nil),
-            Check(name: "halt", ok: status.halt == nil, reason: status.halt?.message),
+            Check(name: "halt", ok: halt == nil, reason: halt),
             Check(
                 name: "genesis", ok: status.beginsAt == nil,
                 reason: status.beginsAt.map { "The chain starts at \(TimeText.print($0))." }),

@@ -55,6 +55,8 @@ public struct NodeStatus: Sendable {
     public var isOutdated: Bool
     /// Why it stopped by itself in an earlier run or cannot go on, as long as that stands.
     public var halt: HaltNotice?
+    /// The configured halt height, once the node has stopped there.
+    public var haltedAt: Height?
     /// The port at which it takes peers.
     public var peerPort: UInt16?
     /// The first block that it keeps.

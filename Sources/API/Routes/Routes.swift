@@ -7,6 +7,9 @@ public enum Routes {
     public static let ready = Route<ReadinessJSON>(
         "/readyz", "Readiness probe: whether the node is in sync.", [.verbose]
     ).or(ReadinessJSON.self, status: 503)
+    public static let health = Route<HealthJSON>(
+        "/healthz", "Health probe: whether the validator is voting, and if not, why."
+    ).or(HealthJSON.self, status: 503)
     public static let metrics = Route<String>(
         "/metrics", "Prometheus metrics.",
         mediaType: "text/plain")
@@ -61,6 +64,9 @@ public enum Routes {
         mediaType: "application/octet-stream")
     public static let upgrade = Route<UpgradeJSON>.ofState(
         "/v1/upgrade", "Protocol version and upgrade readiness.")
+    public static let upgradePreview = Route<UpgradePreviewJSON>(
+        "/v1/upgrades/:version", "What a protocol version changes, including shifts of power.",
+        [.text("version", "Version hash.", format: "hash")])
 
     // MARK: Transactions
 

@@ -44,6 +44,17 @@ extension Handlers {
             }
             return UpgradeJSON(view, monikers: monikers, software: node.software)
         }
+        table.answer(Routes.upgradePreview) { _, context in
+            let version = try context.digest("version")
+            let state = await node.state()
+            let shifts = Revision(version: version).map {
+                Queries.powerShifts(upgradingTo: $0, over: state)
+            }
+            // The elections read every validator.
+            gate.charge(10, to: context.client)
+            return UpgradePreviewJSON(
+                version, from: Queries.revision(over: state), shifts ?? [], node.chain)
+        }
     }
 
     private func streams(_ request: Request) async throws -> Page<StreamJSON> {

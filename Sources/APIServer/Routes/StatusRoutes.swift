@@ -1,12 +1,15 @@
 import API
 import Chain
+import Discovery
 import HTTPTypes
 import HummingbirdCore
 import Ledger
 import NIOCore
+import Sockets
 
 extension Handlers {
-    func addStatusRoutes(to table: inout RouteTable) {
+    /// - Parameter isPrivate: whether these are the routes of the metrics listener.
+    func addProbes(to table: inout RouteTable, isPrivate: Bool) {
         table.respond(Routes.live) { _, _ in textResponse("ok\n") }
         table.respond(Routes.ready) { request, _ in
             // `?verbose` stands without a value.
@@ -16,7 +19,13 @@ extension Handlers {
                 isVerbose: isVerbose)
             return jsonResponse(view, status: view.ready ? .ok : .serviceUnavailable)
         }
-        table.respond(Routes.metrics) { _, _ in
+        table.respond(Routes.health) { request, context in
+            if !isPrivate { try requireOperator(request, context) }
+            let health = node.health()
+            return jsonResponse(health, status: health.healthy ? .ok : .serviceUnavailable)
+        }
+        table.respond(Routes.metrics) { request, context in
+            if !isPrivate { try requireOperator(request, context) }
             var text = PrometheusText(namespace: metricsNamespace)
             for family in await node.metrics() + gate.metrics + connections.metrics
                 + process.families
@@ -26,6 +35,18 @@ extension Handlers {
             return textResponse(
                 text.text, type: "text/plain; version=0.0.4; charset=utf-8")
         }
+    }
+
+    /// With a metrics listener, the API shows operational data only to this machine's commands.
+    private func requireOperator(_ request: Request, _ context: APIContext) throws(Problem) {
+        let isLocal =
+            context.client.isLoopback || context.client == IPAddress(context.channel?.localAddress)
+        let isProxied = !request.headers.values(of: "X-Forwarded-For").isEmpty
+        if hasMetricsListener, !isLocal || isProxied { throw .unknownRoute }
+    }
+
+    func addStatusRoutes(to table: inout RouteTable) {
+        addProbes(to: &table, isPrivate: false)
         table.answer(Routes.status) { _, _ in
             let status = await node.status()
             return StatusJSON(
@@ -36,8 +57,9 @@ extension Handlers {
             ChainJSON(node.chain, Queries.parameters(over: await node.state()))
         }
         table.answer(Routes.mempool) { _, _ in MempoolJSON(await node.status()) }
-        table.answer(Routes.peers) { request, _ in
-            try page(of: await node.peers().map { PeerJSON($0) }, request.query)
+        table.answer(Routes.peers) { request, context in
+            try requireOperator(request, context)
+            return try page(of: await node.peers().map { PeerJSON($0) }, request.query)
         }
     }
 }

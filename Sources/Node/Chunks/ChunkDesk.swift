@@ -17,6 +17,8 @@ public struct SnapshotFetched: Error, Sendable {}
 /// How far the fetching of a snapshot is, for those who only look.
 public final class FetchProgress: Sendable {
     private let value = Mutex<SnapshotProgress?>(nil)
+    /// The height at which state sync last failed for lack of a recent checkpoint.
+    let blockedAt = Mutex<Height?>(nil)
 
     public internal(set) var current: SnapshotProgress? {
         get { value.withLock { $0 } }
@@ -217,6 +219,8 @@ actor ChunkDesk {
                 "Rejected a peer's snapshot: \(problem.text).",
                 metadata: ["peer": "\(PeerID(peer).short)"])
         case .forgeable:
+            let height = node.head()?.height
+            progress.blockedAt.withLock { $0 = height }
             logger.warning(
                 "Rejected a snapshot: state sync needs a recent checkpoint.",
                 metadata: [
@@ -243,7 +247,7 @@ extension ChunkDesk {
     /// The desk of a node that has a state.
     init(_ parts: AccessParts, _ settings: DiskSettings, home: HomeFolder) {
         var sync = SnapshotSync<SystemFiles>.Configuration(genesis: parts.genesis)
-        sync.checkpoint = settings.checkpoint
+        sync.checkpoint = settings.trustedCheckpoint
         sync.mayJump = settings.retention != .archive
         self.init(
             sync, home: home, blocks: parts.blocks, documents: parts.documents,
@@ -252,7 +256,8 @@ extension ChunkDesk {
                 network: parts.network, clock: parts.clock,
                 head: {
                     let current = parts.view.current
-                    return parts.abstention == nil
+                    // A snapshot could lie beyond the halt height.
+                    return parts.abstention == nil && parts.machinery.haltHeight == nil
                         ? (current.head.height, current.instance.checkpoint) : nil
                 },
                 progress: parts.fetching, logger: parts.machinery.logger))

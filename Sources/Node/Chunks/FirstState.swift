@@ -30,7 +30,7 @@ public final class FirstState: Service {
                 genesis, PeersFile(path: home.peers), isValidator: false),
             key: networkKey, logger: logger)
         var sync = SnapshotSync<SystemFiles>.Configuration(genesis: genesis)
-        sync.checkpoint = configuration.disk.checkpoint
+        sync.checkpoint = configuration.disk.trustedCheckpoint
         // Any snapshot is better than none, however close to the genesis it is.
         sync.lead = 0
         desk = ChunkDesk(

@@ -28,6 +28,8 @@ actor BlockDisk {
     private let feed: FinalityFeed
     private let metrics: NodeMetrics
     private let clock: WallClock
+    /// Also while the node cannot vote, since the chain counts those votes as missed.
+    private var assignedSeat: (epoch: Epoch, index: UInt16?)?
     private var outputs: [BlockKeeper<NodeTables>.Output] = []
 
     init(
@@ -113,9 +115,12 @@ actor BlockDisk {
         let height = block.header.height.lowered(by: BlockDisk.lateVotesBlocks)
         let seats = Queries.missingVotes(
             at: height, in: instance.epoch, of: instance.validators, over: state)
+        if assignedSeat?.epoch != instance.epoch {
+            assignedSeat = (instance.epoch, epochs.assignedSeat(in: instance, over: state))
+        }
         metrics.committed(
             block, seats.map { MissingVotes(height: height, seats: $0) },
-            seat: epochs.seat(in: instance), at: clock.now())
+            seat: assignedSeat?.index, at: clock.now())
     }
 
     /// A validator may have another network key or endpoint now.

@@ -79,7 +79,7 @@ extension HomeFolder {
         let folder = snapshots.fetched
         // An archive of a chain that was founded anew has no other way to its first state.
         guard settings.retention != .archive || genesis.continuation != nil,
-            let manifest = folder.wanted(under: settings.checkpoint), folder.manifest != nil
+            let manifest = folder.wanted(under: settings.trustedCheckpoint), folder.manifest != nil
         else { return }
         if manifest.header.genesisHash == genesis.hash, try isBehind(manifest.header) {
             // The tree takes about as much as the entries, and tables are merged beside each other.

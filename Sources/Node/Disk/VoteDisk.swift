@@ -10,16 +10,18 @@ actor VoteDisk {
     private let jobs: Mailbox<VoteJob>
     private let loop: Mailbox<LoopInput>
     private let metrics: NodeMetrics
+    private let remote: Mailbox<RemoteVote>?
     private var keeper: VoteKeeper<SystemFiles, NodeTables>
     private var outputs: [VoteKeeper<SystemFiles, NodeTables>.Output] = []
 
     init(
         jobs: Mailbox<VoteJob>, loop: Mailbox<LoopInput>, metrics: NodeMetrics,
-        keeper: consuming VoteKeeper<SystemFiles, NodeTables>
+        remote: Mailbox<RemoteVote>?, keeper: consuming VoteKeeper<SystemFiles, NodeTables>
     ) {
         self.jobs = jobs
         self.loop = loop
         self.metrics = metrics
+        self.remote = remote
         self.keeper = keeper
     }
 
@@ -52,6 +54,7 @@ actor VoteDisk {
         for output in outputs {
             switch output {
             case .replica(let input): loop.send(.replica(input))
+            case .sign(let vote): remote?.send(vote)
             case .failed(let error): loop.send(.fatal(.storage(error)))
             }
         }

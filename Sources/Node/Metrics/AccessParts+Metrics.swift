@@ -114,8 +114,10 @@ extension AccessParts {
     /// Of the validator whose key this home has; nothing for a node that only follows.
     private func aboutOwnValidator(_ values: NodeMetrics.Values) -> [MetricFamily] {
         let current = view.current
-        guard let key = epochs.consensusKey(in: current.instance) else { return [] }
-        let seat = epochs.seat(in: current.instance)
+        guard let key = epochs.consensusKey(in: current.instance, over: current.snapshot) else {
+            return []
+        }
+        let seat = epochs.assignedSeat(in: current.instance, over: current.snapshot)
         let counts = seat.flatMap { seat in
             Queries.participation(in: current.instance.epoch, over: current.snapshot).flatMap {
                 $0.seats.indices.contains(Int(seat)) ? ($0, Int(seat)) : nil
@@ -189,6 +191,9 @@ extension AccessParts {
                 name: "consensus_vote_sync_seconds",
                 help: "Time to sync a vote to disk.",
                 content: .histogram(values.voteSyncs.metric)),
+            MetricFamily(
+                name: "signer_request_seconds", help: "Time for the remote signer to sign a vote.",
+                content: .histogram(values.signerRequests.metric)),
         ]
     }
 
@@ -251,7 +256,6 @@ extension AccessParts {
 
     private func aboutPeers() -> [MetricFamily] {
         let statistics = network.statistics
-        let leads = network.peers.map(\.clockLead).sorted()
         return [
             .gauge("p2p_peers", "Connected peers.", .init(network.connectedPeers.count)),
             .gauge(
@@ -264,7 +268,7 @@ extension AccessParts {
             .gauge(
                 "p2p_clock_offset_seconds",
                 "Clock offset from the median peer; positive when ahead.",
-                .init(milliseconds: leads.isEmpty ? 0 : leads[leads.count / 2])),
+                .init(milliseconds: network.clockLead)),
             .counter(
                 "p2p_peer_receive_bytes_total", "Bytes received from peers.",
                 .init(statistics.bytesReceived)),

@@ -37,6 +37,7 @@ final class NodeMetrics: Sendable {
         var blockIntervals = DurationCounts()
         var finality = DurationCounts()
         var voteSyncs = DurationCounts()
+        var signerRequests = DurationCounts()
         /// How long the last blocks took until they were final here, in milliseconds.
         var finalityTimes: [UInt64] = []
 
@@ -64,6 +65,11 @@ final class NodeMetrics: Sendable {
         /// one that has it.
         var missedBlocks: UInt64 = 0
         var lastVotedHeight: Height?
+        /// One bit for each of the last `window` blocks that it missed although it could vote.
+        var recentMisses: UInt32 = 0
+        static let window = 20
+        /// Consecutive missed blocks, by seat.
+        var streaks: [UInt16: Int] = [:]
     }
 
     private static let finalityTimesMax = 20
@@ -117,6 +123,9 @@ final class NodeMetrics: Sendable {
                 emptyViews: header.view.lowered(by: 1).lowered(by: header.parentView.value).value,
                 offenders: block.body.evidence.map(\.evidence.signer))
             if let missing { values.attendance.note(missing, seat: seat) }
+            if seat == nil || values.isSyncing || values.isWatching {
+                values.attendance.recentMisses = 0
+            }
         }
     }
 }
@@ -130,9 +139,12 @@ struct MissingVotes: Sendable {
 extension NodeMetrics.Attendance {
     fileprivate mutating func note(_ votes: MissingVotes, seat: UInt16?) {
         missing = votes.seats
+        streaks = missing.reduce(into: [:]) { [streaks] in $0[$1] = streaks[$1, default: 0] + 1 }
         guard let seat else { return }
+        recentMisses = (recentMisses << 1) & (1 << Self.window - 1)
         if votes.seats.contains(seat) {
             missedBlocks += 1
+            recentMisses |= 1
         } else {
             lastVotedHeight = votes.height
         }

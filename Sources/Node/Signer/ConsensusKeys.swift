@@ -1,99 +1,100 @@
 import Chain
-import Consensus
 import Cryptography
 import Host
 import Synchronization
 
-/// The keys that a validator votes with: the one that it has, and the one that a rotation gives it.
-///
-/// Every epoch's set names one of them, and that one signs there. So a rotation costs no vote, and
-/// nobody has to be there when the epoch begins that knows the new key.
-final class ConsensusKeys: Sendable {
-    private struct State: ~Copyable {
-        var next: SigningKey?
-        /// Which key signs, for the last instances that had a seat.
-        var signers: [(instance: Digest, key: PublicKey)] = []
+/// A consensus key whose secret is in this process or with the remote signer.
+public final class ConsensusKey: Sendable {
+    public let publicKey: PublicKey
+    private let secret: SigningKey?
+
+    public init(_ key: consuming SigningKey) {
+        publicKey = key.publicKey
+        secret = .some(key)
+    }
+
+    init(remote key: PublicKey) {
+        publicKey = key
+        secret = nil
+    }
+
+    public func sign(_ message: [UInt8]) -> Signature? {
+        switch secret {
+        case .some(let key): key.sign(message)
+        case .none: nil
+        }
+    }
+}
+
+/// Every consensus key that the node has had since it started. Each epoch's validator set selects
+/// the one that signs, so a rotation needs no restart and costs no vote.
+public final class ConsensusKeys: Sendable {
+    /// Returns the keys that are readable now, oldest first, and why any other is not.
+    public typealias Loader = @Sendable () -> (keys: [ConsensusKey], problem: String?)
+
+    private struct State {
+        var keys: [ConsensusKey] = []
+        var stored: [PublicKey] = []
+        var problem: String?
+        /// For the latest instances with a seat.
+        var signers: [(instance: Digest, key: ConsensusKey)] = []
     }
 
     private static let instancesMax = 4
 
-    private let own: SigningKey
-    private let readNext: @Sendable () -> SigningKey?
-    private let state: Mutex<State>
+    private let load: Loader
+    private let state = Mutex(State())
 
-    /// - Parameter readNext: the key that waits in the home; nil if there is none.
-    init(own: consuming SigningKey, readNext: @escaping @Sendable () -> SigningKey? = { nil }) {
-        self.own = own
-        self.readNext = readNext
-        state = Mutex(State(next: readNext()))
+    public init(load: @escaping Loader) {
+        self.load = load
+        reload()
     }
 
-    /// Prepares for an instance: a new key may have come to the home since the last one.
-    func begin(_ instance: Instance) {
-        let validators = instance.validators
-        let ownKey = own.publicKey
+    func reload() {
+        let found = load()
         state.withLock { state in
-            var key = validators.index(of: ownKey) == nil ? nil : ownKey
-            if key == nil {
-                if !ConsensusKeys.isSeated(state.next, in: validators) {
-                    let waiting = readNext()
-                    // After `switch-key` none waits, and the one that is here goes on.
-                    if ConsensusKeys.publicKey(of: waiting) != nil { state.next = waiting }
-                }
-                if ConsensusKeys.isSeated(state.next, in: validators) {
-                    key = ConsensusKeys.publicKey(of: state.next)
-                }
-            }
-            guard let key, !state.signers.contains(where: { $0.instance == instance.id }) else {
-                return
-            }
-            state.signers.append((instance.id, key))
-            if state.signers.count > ConsensusKeys.instancesMax { state.signers.removeFirst() }
+            let known = Set(state.keys.map(\.publicKey))
+            state.keys += found.keys.filter { !known.contains($0.publicKey) }
+            state.stored = found.keys.map(\.publicKey)
+            state.problem = found.problem
         }
     }
 
-    /// The key that signs in an instance that was begun; nil if the validator has no seat there.
-    func key(in instance: Digest) -> PublicKey? {
-        state.withLock { $0.signers.first { $0.instance == instance }?.key }
+    /// Selects the key for an instance.
+    func begin(_ instance: Instance) {
+        reload()
+        state.withLock { state in
+            guard !state.signers.contains(where: { $0.instance == instance.id }),
+                let key = state.keys.first(where: {
+                    instance.validators.index(of: $0.publicKey) != nil
+                })
+            else { return }
+            state.signers = state.signers.suffix(Self.instancesMax - 1) + [(instance.id, key)]
+        }
     }
 
-    /// The newest first: the chain knows the validator by the key that it was given last.
-    var publicKeys: [PublicKey] {
-        let next = state.withLock { ConsensusKeys.publicKey(of: $0.next) }
-        return [next, own.publicKey].compactMap { $0 }
+    /// Nil if the validator has no seat in the instance, or the node lacks that seat's key.
+    func key(in instance: Digest) -> PublicKey? { signer(in: instance)?.publicKey }
+
+    /// Newest first.
+    var publicKeys: [PublicKey] { state.withLock { $0.keys.reversed().map(\.publicKey) } }
+
+    var problem: String? { state.withLock { $0.problem } }
+
+    /// Whether a key exists only in memory, because its file has gone.
+    func isDeleted(_ key: PublicKey) -> Bool {
+        state.withLock { state in
+            state.problem == nil && !state.stored.contains(key)
+                && state.keys.contains { $0.publicKey == key }
+        }
     }
 
-    var ownKey: PublicKey { own.publicKey }
-
-    /// Nil if no key that is here has the seat.
     func sign(_ message: [UInt8], in instance: Digest) -> Signature? {
-        guard let key = key(in: instance) else { return nil }
-        if key == own.publicKey { return own.sign(message) }
-        return state.withLock { state in
-            ConsensusKeys.sign(message, as: key, with: state.next)
-        }
+        signer(in: instance)?.sign(message)
     }
 
-    private static func sign(
-        _ message: [UInt8], as wanted: PublicKey, with key: borrowing SigningKey?
-    ) -> Signature? {
-        switch key {
-        case .some(let key): key.publicKey == wanted ? key.sign(message) : nil
-        case .none: nil
-        }
-    }
-
-    private static func publicKey(of key: borrowing SigningKey?) -> PublicKey? {
-        switch key {
-        case .some(let key): key.publicKey
-        case .none: nil
-        }
-    }
-
-    private static func isSeated(
-        _ key: borrowing SigningKey?, in validators: ValidatorSet
-    ) -> Bool {
-        publicKey(of: key).map { validators.index(of: $0) != nil } ?? false
+    private func signer(in instance: Digest) -> ConsensusKey? {
+        state.withLock { $0.signers.first { $0.instance == instance }?.key }
     }
 }
 

@@ -28,6 +28,8 @@ final class SimulatedNode {
 
     // The machine.
     let disk: NodeDisk
+    /// Nil if the node signs locally.
+    var signer: SimulatedSigner?
     /// Whether the record of what the key signed was lost since the last start.
     var hasLostRecord = false
     var isUp = false
@@ -163,6 +165,9 @@ public struct NodeFacts: Hashable, Sendable {
     /// Rare situations, counted so that regression tests can assert that they reached them.
     public var restartsBetweenCommits: UInt64 = 0
     public var restartsWithoutCertifiedBlock: UInt64 = 0
+    public var signerCrashes: UInt64 = 0
+    public var lostSignerReplies: UInt64 = 0
+    public var fencedRequests: UInt64 = 0
     /// How often its adversary did anything but what the honest code would have done.
     public var lies: UInt64 = 0
     /// Transactions that proposals named since the last start, and those that were not here.

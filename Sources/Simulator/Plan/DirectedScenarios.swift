@@ -2,7 +2,7 @@
 /// it: what the mutation check goes through beside the swarm.
 extension ScenarioTable {
     static let directed: [Scenario] = [
-        hailstorm, unsynced, awayForEpochs, stalled, failures, slowNetwork,
+        hailstorm, unsynced, awayForEpochs, stalled, failures, slowNetwork, remoteSigner,
     ]
 
     static let hailstorm = Scenario(
@@ -70,6 +70,26 @@ extension ScenarioTable {
         return plan
     } judge: { outcome, judge in
         judge.require(outcome.nodes.contains { $0.rangesReplayed > 0 }, "nobody fetched a range")
+    }
+
+    static let remoteSigner = Scenario(
+        "remote-signer", "Remote signers crash and lose replies while their nodes fail over."
+    ) { random, setting in
+        var plan = WorldPlan(seed: setting.seed, validators: setting.validators ?? 4)
+        (plan.latency, plan.blockInterval, plan.milliseconds) = (10, 100, 40_000)
+        plan.epochs = WorldPlan.Epochs(length: 16, seats: plan.validators)
+        plan.signerRowsMax = 16
+        plan.faults = (0..<plan.validators).map { .remoteSigner(node: $0, lossPermille: 100) }
+        plan.faults += [.lostLog(node: 0), .crashes(perMinuteThousandths: 2_000)]
+        plan.faults += (1...8).map {
+            .crash(node: 0, at: $0 * 4_000 + random.within(0...999), downMilliseconds: 50)
+        }
+        return plan
+    } judge: { outcome, judge in
+        judge.require(outcome.nodes.contains { $0.signerCrashes > 0 }, "no signer crashed")
+        judge.require(outcome.nodes.contains { $0.lostSignerReplies > 0 }, "no reply was lost")
+        judge.require(outcome.nodes.contains { $0.fencedRequests > 0 }, "no request was fenced")
+        judge.require(outcome.evidence == 0, "a validator double-signed")
     }
 
     static let failures = Scenario(

@@ -46,6 +46,9 @@ public enum Fault: Hashable, Sendable {
     /// A node loses its signer's record, and its log too, at its first crash after this moment: it
     /// must be silent until the next epoch (S41).
     case lostSigner(node: Int, from: UInt64)
+    /// A validator signs remotely. Requests and replies are lost, and the signer loses power, at
+    /// this rate. With `lostLog`, each crash of the node is a failover to a standby.
+    case remoteSigner(node: Int, lossPermille: UInt64)
     /// Everything that a node computes takes so many times longer.
     case slowNode(node: Int, factor: UInt64)
     /// Now and then the process of a node, or one of its threads, stands still for up to so long.
@@ -86,6 +89,7 @@ public enum Fault: Hashable, Sendable {
         case .readErrors: "read-errors"
         case .lostLog: "lost-log"
         case .lostSigner: "lost-signer"
+        case .remoteSigner: "remote-signer"
         case .slowNode: "slow-node"
         case .stalls: "stalls"
         case .newNetworkKey: "new-key"
@@ -102,7 +106,7 @@ public enum Fault: Hashable, Sendable {
         case .clockStep(let node, _, _), .crash(let node, _, _), .crashAt(_, let node, _),
             .dead(let node, _), .lostLog(let node), .lostSigner(let node, _),
             .slowNode(let node, _), .newNetworkKey(let node, _), .smallDisk(let node, _),
-            .jumps(let node), .stalls(let node, _):
+            .jumps(let node), .stalls(let node, _), .remoteSigner(let node, _):
             [node]
         case .scripted(let fault): fault.nodes
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .partition, .clockSkew,

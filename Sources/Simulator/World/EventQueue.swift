@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import Host
 import Replica
 
 /// Something that will happen at a moment of virtual time.
@@ -29,6 +30,8 @@ indirect enum Occurrence: Sendable {
     case silence(Int, connection: UInt64)
     /// The new keys of seats, with the ones by which the replica knows them.
     case newKeys([PublicKey: PublicKey])
+    /// The remote signer's reply to the oldest request; nil if the request timed out.
+    case signerReply(SignerReply?)
 
     // To a machine, whether its process runs or not.
 
@@ -38,6 +41,8 @@ indirect enum Occurrence: Sendable {
     case restart
     case clockStep(milliseconds: Int64)
     case newNetworkKey
+    /// A request reaches the remote signer. `isAwaited` is false after its timeout.
+    case signerRequest(VoteRequest, session: Digest, isAwaited: Bool)
 
     // To the world.
 

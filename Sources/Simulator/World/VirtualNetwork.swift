@@ -60,7 +60,8 @@ struct VirtualNetwork: Sendable {
                 slowDown(node, milliseconds: milliseconds, megabits: megabits)
             case .scripted, .partitions, .partition, .clockSkew, .clockDrift, .clockStep,
                 .crashes, .crash, .crashAt, .dead, .slowSyncs, .syncErrors, .readErrors,
-                .newNetworkKey, .lostLog, .lostSigner, .slowNode, .stalls, .smallDisk, .jumps:
+                .newNetworkKey, .lostLog, .lostSigner, .slowNode, .stalls, .smallDisk, .jumps,
+                .remoteSigner:
                 continue
             }
         }

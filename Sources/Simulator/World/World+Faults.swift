@@ -41,6 +41,8 @@ extension World {
             scheduleMachines(.newNetworkKey, of: member, at: at)
         case .slowNode(let member, let factor):
             for node in nodes where node.member == member { node.slowness = max(1, factor) }
+        case .remoteSigner(let member, let loss):
+            nodes[member].signer = SimulatedSigner(lossPermille: loss, seed: plan.seed, of: member)
         case .scripted(let fault): startScript(fault)
         case .jitter, .loss, .duplication, .bandwidth, .partitions, .lastingCut, .clockSkew,
             .clockDrift, .crashes, .crashAt, .slowSyncs, .syncErrors, .readErrors, .lostLog,

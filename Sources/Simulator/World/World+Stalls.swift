@@ -43,7 +43,7 @@ extension Occurrence {
         case .timer, .input, .chore, .frame, .dial, .disconnected, .silence, .newKeys, .crash,
             .randomCrash, .stall, .restart, .clockStep, .newNetworkKey, .repartition, .partition,
             .reconnection, .client, .burst, .privateTransaction, .hail, .hailOverdue, .sample,
-            .tick:
+            .tick, .signerRequest, .signerReply:
             .process
         }
     }

@@ -51,7 +51,7 @@ extension World {
             genesis: cast.genesis.summary)
         let keys = node.consensusKey.map { OwnKeys($0) }
         var signer: VoteSigner<NodeDisk>?
-        if let keys {
+        if let keys, node.signer == nil {
             signer = try VoteSigner(
                 keys: keys, record: SimulatedNode.signedVotes, on: node.disk,
                 missing: chain.missingRecord(
@@ -59,11 +59,13 @@ extension World {
                 rowsMax: plan.signerRowsMax)
         }
         node.hasLostRecord = false
+        let (local, remote) = (signer?.history, try openSession(of: node))
+        let history = local ?? remote
         let epochs = EpochSource(
             blocks: blocks, keys: keys, networkKey: node.networkKey,
-            silentSince: signer?.silentSince, software: plan.software(of: node.member))
+            silentSince: history?.silentSince, software: plan.software(of: node.member))
         node.epochs = epochs
-        let recovery = signer?.complete(chain.recovery, of: chain.instance) ?? chain.recovery
+        let recovery = history?.complete(chain.recovery, of: chain.instance) ?? chain.recovery
         var start = epochs.resume(chain.instance, over: chain.state, recovery)
         start.excluded = excluded(in: start.instance, byState: start.excluded)
         node.published = chain.state
@@ -95,7 +97,7 @@ extension World {
         if !chain.past.isEmpty { node.facts.restartsBetweenCommits += 1 }
         if lacksCertifiedBlock(recovery) { node.facts.restartsWithoutCertifiedBlock += 1 }
         let stored = chain.past + chain.undecided
-        node.voteKeeper = chain.keeper(signer: signer)
+        node.voteKeeper = chain.keeper(signer: signer, remote: remote)
         take(epochs.newKeys(in: start.instance, over: node.published), by: node)
         give(.start(blocks: stored), to: node)
         dialEverybody(from: node)

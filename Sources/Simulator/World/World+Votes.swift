@@ -78,6 +78,7 @@ extension World {
         for output in outputs where node.isUp {
             switch output {
             case .failed(let error): checker.fail("log", "node \(node.member): \(error)")
+            case .sign(let vote): signRemotely(vote, by: node)
             case .replica(.epochBegan(let start)): begin(start, by: node)
             case .replica(let input):
                 // The word binds, whether or not a sync lies behind it: the replica acts on it.

@@ -217,6 +217,9 @@ public final class World {
         case .clockStep(let milliseconds): node.skew += milliseconds
         case .newNetworkKey: renewKey(of: node)
         case .newKeys(let keys): take(keys, by: node)
+        case .signerRequest(let request, let session, let isAwaited):
+            serve(request, in: session, isAwaited: isAwaited, for: node)
+        case .signerReply(let reply): receive(reply, at: node)
         case .repartition: repartition()
         case .partition(let partition): beginPartition(partition)
         case .reconnection: endPartition()

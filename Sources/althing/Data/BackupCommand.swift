@@ -96,6 +96,7 @@ struct BackupCommand: ParsableCommand {
                     hint: "choose a directory outside the home, preferably on another disk",
                     exit: .usage)
             }
+            removeLeftovers(beside: target.path)
             let part = NodeHome("\(target.path).part-\(getpid())")
             defer { try? FileManager.default.removeItem(atPath: part.path) }
             try part.makeFolders()
@@ -117,6 +118,26 @@ struct BackupCommand: ParsableCommand {
                 "The database copy is not verified. Check it before you delete an older backup:",
                 "  " + Shell.command(["db", "check", "--home", target.path]),
             ])
+        }
+
+        /// A killed run leaves its unfinished backup behind, with the keys in it.
+        private func removeLeftovers(beside target: String) {
+            let parent = (target as NSString).deletingLastPathComponent
+            for name in (try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? [] {
+                let part = NodeHome("\(parent)/\(name)")
+                guard let id = name.wholeMatch(of: /.+\.part-(\d+)/).flatMap({ pid_t($0.1) }),
+                    kill(id, 0) != 0, errno == ESRCH, part.folders.allSatisfy(part.exists),
+                    // Another name may be a finished backup, or belong to another machine.
+                    part.path == "\(target).part-\(id)" || isUnfinishedCopy(part)
+                else { continue }
+                try? FileManager.default.removeItem(atPath: part.path)
+            }
+        }
+
+        private func isUnfinishedCopy(_ part: NodeHome) -> Bool {
+            guard let key = try? part.readKey(.network).publicKey else { return false }
+            return key == (try? options.files.readKey(.network).publicKey)
+                && !part.exists("\(part.path)/\(database)") && !part.exists(part.signedVotes)
         }
 
         /// - Returns: the height of the database, if there is one.
@@ -157,7 +178,7 @@ struct BackupCommand: ParsableCommand {
             try checkWhole(backup)
             try checkSame(backup, home)
             if home.exists(home.path) { try home.checkOwner() }
-            try home.checkPresent()
+            if !backup.usesRemoteSigner { try home.checkPresent() }
             try home.makeFolders()
             var missing = (files(in: backup) + [database]).filter {
                 backup.exists("\(backup.path)/\($0)") && !home.exists("\(home.path)/\($0)")
@@ -249,6 +270,7 @@ struct BackupCommand: ParsableCommand {
         private func report(_ restored: [String], _ home: NodeHome) {
             let lacksRecord =
                 home.exists(home.file(of: .consensus)) && !home.exists(home.signedVotes)
+                && !home.usesRemoteSigner
             let json = JSON.object([
                 "restored": .array(restored.map(JSON.string)), "lacksRecord": .bool(lacksRecord),
             ])
@@ -266,13 +288,15 @@ struct BackupCommand: ParsableCommand {
             }
             options.output.note([
                 "The signing record is missing. Make sure that no other node has the key. Then "
-                    + "run this, where URL is another validator's API:",
+                    + "run this, where URL is another validator's API, or a follower's if yours "
+                    + "is the only validator:",
                 "  "
                     + Shell.command([
                         "validator", "resume", "--node-home", home.path, "--node", "URL",
                     ]),
                 "A non-validator can start with the command below. So can a chain's only "
-                    + "validator, but it will replace every block created after the backup:",
+                    + "validator if no other node has its blocks; it then replaces every block "
+                    + "created after the backup:",
                 "  " + Shell.command(start + ["--i-lost-state"]),
             ])
         }

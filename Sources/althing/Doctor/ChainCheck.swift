@@ -4,6 +4,7 @@ import Codec
 import Cryptography
 import Foundation
 import GenesisTool
+import Host
 import Node
 import Terminal
 
@@ -16,6 +17,8 @@ struct ChainCheck {
     let own: String?
     /// The API of another node, if the operator named one.
     let other: String?
+    /// Nil unless the home has a remote signer that replies.
+    var signer: SignerStatus?
 
     func run(_ checkup: inout Checkup) async {
         if let own { await checkOwn(at: own, &checkup) }
@@ -32,6 +35,16 @@ struct ChainCheck {
     private func client(_ base: String) throws -> Client { try Client(base: base, patience: 10) }
 
     private var networkKey: String? { try? home.readKey(.network).publicKey.hex }
+
+    /// A signer's active node runs under the validator's network key instead of its own.
+    private func isOwn(_ nodeID: String) -> Bool {
+        nodeID == networkKey || signer?.isActive == true && nodeID == signer?.networkKey.hex
+    }
+
+    private var consensusKeys: [PublicKey] {
+        guard !home.usesRemoteSigner else { return signer?.keys ?? [] }
+        return home.consensusKeys.compactMap { try? home.readKey($0).publicKey }
+    }
 
     private var checkpoint: Checkpoint? {
         try? NodeSettings.load(home.configuration).disk.checkpoint
@@ -50,7 +63,8 @@ struct ChainCheck {
                     + "\(process.id)`, then "
                     + Shell.command(["node", "start", "--home", home.path]))
         }
-        guard status.nodeID == networkKey, process != nil else {
+        let isUnknown = home.usesRemoteSigner && signer == nil
+        guard isOwn(status.nodeID) || isUnknown, process != nil else {
             return checkup.wrong(
                 "node",
                 "the node at \(base) uses a different home directory"
@@ -69,8 +83,7 @@ struct ChainCheck {
                     + "installed",
                 cure: "restart the node")
         }
-        await checkReadiness(client, &checkup)
-        await checkClock(client, &checkup)
+        await checkHealth(client, hasPeers: status.peers.value > 0, &checkup)
         await checkProtocol(client, &checkup)
     }
 
@@ -85,32 +98,18 @@ struct ChainCheck {
                 + "of votes can drain the treasury; upgrade to version 3 once it is released")
     }
 
-    /// What `/readyz` says, each check with what helps.
-    private func checkReadiness(_ client: Client, _ checkup: inout Checkup) async {
-        guard let answer = try? await client.readiness() else {
+    private func checkHealth(_ client: Client, hasPeers: Bool, _ checkup: inout Checkup) async {
+        guard let health = try? await client.health() else {
             return checkup.unknown("ready", "not reported by the node")
         }
-        for check in answer.checks ?? [] where !check.ok {
-            checkup.wrong(
-                printable(check.name), printable(check.reason ?? "check failed"),
-                cure: ReadinessAdvice.of(check.name))
+        for problem in health.problems { checkup.add(problem) }
+        if (try? await client.readiness())?.ready == true {
+            checkup.fine("ready", "the node is in sync")
         }
-        if answer.ready { checkup.fine("ready", "the node is in sync") }
-    }
-
-    /// By how much clocks may differ before leaders have to be waited for.
-    static let clockMillisecondsMax: Int64 = 500
-
-    private func checkClock(_ client: Client, _ checkup: inout Checkup) async {
-        let metrics = try? await client.metrics()
-        guard let lead = metrics?.milliseconds("p2p_clock_offset_seconds"),
-            metrics?.integer("p2p_peers") ?? 0 > 0
-        else { return checkup.unknown("clock", "no peer has reported its time") }
-        let difference = "\(lead.magnitude) ms \(lead < 0 ? "behind" : "ahead of") its peers"
-        guard lead.magnitude > ChainCheck.clockMillisecondsMax else {
-            return checkup.fine("clock", "in sync with peers")
-        }
-        checkup.wrong("clock", "the clock is \(difference)", cure: "timedatectl set-ntp true")
+        if health.voting { checkup.fine("voting", "the validator is voting") }
+        guard !checkup.has(.clock) else { return }
+        guard hasPeers else { return checkup.unknown("clock", "no peer has reported its time") }
+        checkup.fine("clock", "in sync with peers")
     }
 
     // MARK: Another node
@@ -124,7 +123,7 @@ struct ChainCheck {
         } catch {
             return checkup.wrong("others", error)
         }
-        guard status.nodeID != networkKey || process == nil else {
+        guard !isOwn(status.nodeID) || process == nil else {
             return checkup.unknown("others", "that URL is this node itself")
         }
         if let genesis = try? GenesisFile.read(home.genesis), genesis.hash != status.genesisHash {
@@ -141,7 +140,23 @@ struct ChainCheck {
         if process == nil {
             await checkUse(client, hasSeat: status.validator.index != nil, &checkup)
         }
-        await checkRecord(client, &checkup)
+        for key in consensusKeys.reversed() {
+            guard let validator = try? await client.validator(withKey: key) else { continue }
+            checkRegistration(validator, &checkup)
+            if !home.usesRemoteSigner { await checkRecord(client, validator, &checkup) }
+            return
+        }
+    }
+
+    /// What a stopped or lagging node cannot report itself.
+    private func checkRegistration(_ validator: ValidatorJSON, _ checkup: inout Checkup) {
+        if !consensusKeys.contains(validator.publicKey), !checkup.has(.keyMissing) {
+            let message = "The key here is retired: the chain expects \(validator.publicKey)."
+            checkup.add(.init(.keyMissing, message))
+        }
+        if validator.jail != nil, !checkup.has(.jailed) {
+            checkup.add(.init(.jailed, "The validator is jailed."))
+        }
     }
 
     /// - Parameter newest: the checkpoint that the other node is at.
@@ -218,10 +233,10 @@ struct ChainCheck {
     /// Blocks that are looked at for votes of the key: a record from a backup lacks all of them.
     private static let blocksMax = 20
 
-    private func checkRecord(_ client: Client, _ checkup: inout Checkup) async {
-        guard let key = try? home.readKey(.consensus).publicKey,
-            let validator = try? await client.get(Routes.validator, key.hex),
-            let seat = validator.seat, seat.publicKey == key,
+    private func checkRecord(_ client: Client, _ validator: ValidatorJSON, _ checkup: inout Checkup)
+        async
+    {
+        guard let seat = validator.seat, consensusKeys.contains(seat.publicKey),
             let heads = try? await client.list(Routes.blocks, limit: ChainCheck.blocksMax)
         else { return }
         for head in heads where head.epoch == seat.epoch {
@@ -229,7 +244,7 @@ struct ChainCheck {
                 block.finalization?.signers.contains(seat.index) ?? false
             else { continue }
             // Read after the vote was seen, so that a record that goes on has it.
-            guard let last = SignerRecord.lastVote(in: home) else { return }
+            guard let last = SignerRecord.lastVote(in: home.signedVotes) else { return }
             guard last >= (head.epoch, head.view) else {
                 return checkup.wrong(
                     "record",

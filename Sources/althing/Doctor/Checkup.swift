@@ -1,10 +1,11 @@
+import API
 import Terminal
 
 /// What was looked at, and what was found.
 struct Finding: JSONConvertible, Equatable {
     enum State: String {
         case fine, wrong
-        /// Nobody could tell now; it is no fault.
+        /// Undetermined or worth a look, but not a fault.
         case unknown
     }
 
@@ -39,6 +40,16 @@ struct Checkup {
     mutating func wrong(_ check: String, _ message: String, cure: String?) {
         findings.append(Finding(check: check, state: .wrong, message: message, cure: cure))
     }
+
+    /// Only a critical problem is a fault.
+    mutating func add(_ problem: HealthJSON.Issue) {
+        findings.append(
+            Finding(
+                check: printable(problem.cause), state: problem.isCritical ? .wrong : .unknown,
+                message: printable(problem.message), cure: printable(problem.advice)))
+    }
+
+    func has(_ cause: HealthCause) -> Bool { findings.contains { $0.check == cause.rawValue } }
 
     /// What another command would say of it.
     mutating func wrong(_ check: String, _ error: any Error) {

@@ -31,10 +31,12 @@ struct DoctorCommand: AsyncParsableCommand {
         let home = NodeHome(Home.path(home))
         var checkup = Checkup()
         let settings = HomeCheck(home: home).run(&checkup)
+        let signer = settings == nil ? nil : HomeCheck(home: home).checkRemoteSigner(&checkup)
         let process = DatabaseHolder.find(in: home)
         MachineCheck(home: home, settings: settings, process: process).run(&checkup)
         let own = settings == nil ? nil : Profile.ownNode(home: home.path)
-        await ChainCheck(home: home, process: process, own: own, other: node).run(&checkup)
+        await ChainCheck(home: home, process: process, own: own, other: node, signer: signer).run(
+            &checkup)
         show(checkup)
         let faults = checkup.faults
         guard faults.isEmpty else {
@@ -47,7 +49,8 @@ struct DoctorCommand: AsyncParsableCommand {
 
     private static func isCommand(_ cure: String) -> Bool {
         let first = cure.prefix { $0 != " " }
-        return first.hasSuffix("althing") || ["chmod", "chown", "timedatectl"].contains(first)
+        return first.hasSuffix("althing")
+            || ["chmod", "chown", "rm", "timedatectl"].contains(first)
     }
 
     private func show(_ checkup: Checkup) {

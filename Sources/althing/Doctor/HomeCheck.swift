@@ -2,6 +2,7 @@ import Chain
 import Cryptography
 import Foundation
 import GenesisTool
+import Host
 import Node
 import Terminal
 
@@ -114,8 +115,10 @@ struct HomeCheck {
 
     private func checkKeys(_ checkup: inout Checkup) {
         do {
-            try home.checkPresent()
             _ = try home.readKey(.network)
+            guard !home.usesRemoteSigner else { return }
+            try home.checkPresent()
+            for key in home.consensusKeys { _ = try home.readKey(key) }
             let key = try home.readKey(.consensus).publicKey
             guard home.exists(home.signedVotes) else {
                 checkup.wrong(
@@ -135,12 +138,35 @@ struct HomeCheck {
         }
     }
 
+    /// - Returns: nil unless the home has a remote signer that replies.
+    func checkRemoteSigner(_ checkup: inout Checkup) -> SignerStatus? {
+        do {
+            guard let status = try home.signerStatus() else { return nil }
+            checkup.fine(
+                "signer", "remote; this node is \(status.isActive ? "active" : "a standby")")
+            let held = (status.keys + [status.networkKey]).map(\.hex)
+            let copies = keyFiles(in: "signer").filter { file in
+                let json = try? JSON(parsing: GivenText.read(file: file))
+                return json?["publicKey"]?.text.map(held.contains) ?? false
+            }
+            if !copies.isEmpty {
+                checkup.wrong(
+                    "plaintext", "this machine still has unencrypted copies of the signer's keys",
+                    cure: "rm " + copies.map(Shell.quoted).joined(separator: " "))
+            }
+            return status
+        } catch {
+            checkup.wrong("signer", error)
+            return nil
+        }
+    }
+
     /// A user who reads a key can vote with it, and one who writes the record can make it vote
     /// twice.
     private func checkPermissions(_ checkup: inout Checkup) {
         let secrets =
             [home.path + "/signer", home.path + "/keys"] + NodeHome.Key.allCases.map(home.file)
-            + [home.signedVotes] + keyFiles
+            + [home.signedVotes] + keyFiles(in: "keys")
         let open = secrets.filter { file in
             let target = URL(fileURLWithPath: file).resolvingSymlinksInPath().path
             let facts = try? FileManager.default.attributesOfItem(atPath: target)
@@ -152,11 +178,23 @@ struct HomeCheck {
                 cure: "chmod go= " + open.map(Shell.quoted).joined(separator: " "))
             return
         }
-        checkup.fine("permissions", "only the owner can access the keys")
+        let owner = Self.owner(of: home.path)
+        let foreign = secrets.filter { home.exists($0) && Self.owner(of: $0) != owner }
+        guard let owner, owner != 0, !foreign.isEmpty else {
+            return checkup.fine("permissions", "only the owner can access the keys")
+        }
+        checkup.wrong(
+            "permissions", "the node's user does not own \(foreign.joined(separator: ", "))",
+            cure: "chown \(owner) " + foreign.map(Shell.quoted).joined(separator: " "))
     }
 
-    private var keyFiles: [String] {
-        let folder = home.path + "/keys"
+    private static func owner(of path: String) -> uid_t? {
+        var facts = stat()
+        return stat(path, &facts) == 0 ? facts.st_uid : nil
+    }
+
+    private func keyFiles(in name: String) -> [String] {
+        let folder = "\(home.path)/\(name)"
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         return names.sorted().filter { $0.hasSuffix(".json") }.map { "\(folder)/\($0)" }
     }

@@ -1,6 +1,5 @@
 import Chain
 import Foundation
-import GenesisTool
 import Host
 import Storage
 
@@ -9,13 +8,13 @@ enum SignerRecord {
     /// The place of the last vote; nil if the record is empty or cannot be read.
     ///
     /// Opening a record cuts off what a crash left unfinished, so that a copy is opened.
-    static func lastVote(in home: NodeHome) -> (Epoch, View)? {
+    static func lastVote(in record: String) -> (Epoch, View)? {
         let manager = FileManager.default
         let copy = manager.temporaryDirectory.appendingPathComponent(UUID().uuidString).path
         defer { unlink(copy) }
-        guard (try? manager.copyItem(atPath: home.signedVotes, toPath: copy)) != nil,
-            let record = try? SignedVoteFile(path: copy, on: SystemFiles(), createIfMissing: false)
+        guard (try? manager.copyItem(atPath: record, toPath: copy)) != nil,
+            let file = try? SignedVoteFile(path: copy, on: SystemFiles(), createIfMissing: false)
         else { return nil }
-        return record.rows.map { ($0.vote.epoch, $0.vote.view) }.max { $0 < $1 }
+        return file.rows.map { ($0.vote.epoch, $0.vote.view) }.max { $0 < $1 }
     }
 }

@@ -13,6 +13,8 @@ struct ProposalView {
     var interfaces: [Digest: ContractInterface] = [:]
     /// The recipients of payments that are contracts.
     var paidContracts: [String] = []
+    /// What the proposed protocol upgrades change.
+    var upgradeLines: [String] = []
     var slateSigners: [AddressJSON: SignerSet] = [:]
 
     var text: ActionText {
@@ -244,7 +246,7 @@ struct ProposalView {
             proposal.options == nil
             ? decisionLines(proposal, isExecuted: proposal.status == .executed)
             : optionLines(proposal)
-        return lines
+        return lines + upgradeLines
             + paidContracts.map {
                 "warning   \(printable($0)) is a contract; plain payments to it are usually lost"
             }
@@ -422,6 +424,11 @@ extension ProposalView {
                 Routes.account, slate.account.text
             )
             .authority.signers
+        }
+        // An executed upgrade may still await its activation.
+        for case .decision(.upgrade(_, let version, _, _)) in proposal.actions
+        where !proposal.isOver || proposal.status == .executed {
+            view.upgradeLines += await client.previewLines(of: version)
         }
         let recipients = JSON(sent: proposal.actions).values(named: "recipient").compactMap(\.text)
         for address in Set(recipients).sorted() where !proposal.isOver {

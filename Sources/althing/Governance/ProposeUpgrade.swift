@@ -149,3 +149,22 @@ extension UpgradeJSON {
         return scheduled
     }
 }
+
+extension Client {
+    /// What a version changes, as the node reports it. Release 0.2 reports nothing.
+    func previewLines(of version: Digest) async -> [String] {
+        guard let preview = try? await trusting.get(Routes.upgradePreview, version.hex).value,
+            preview.known
+        else { return ["changes   the node cannot describe this version; read its release notes"] }
+        let shifts = preview.powerShifts.map {
+            let canStall = $0.afterBps >= 3_333 && $0.beforeBps < 3_333
+            return "power     \(printable($0.moniker)): "
+                + "\(PercentText.print(basisPoints: $0.beforeBps)) → "
+                + PercentText.print(basisPoints: $0.afterBps)
+                + (canStall ? ", enough to stall the chain alone" : "")
+        }
+        guard !preview.changes.isEmpty else { return [] }
+        return preview.changes.map { "changes   " + printable($0) }
+            + (shifts.isEmpty ? ["power     no validator's share changes at activation"] : shifts)
+    }
+}

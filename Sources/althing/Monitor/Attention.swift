@@ -23,9 +23,6 @@ struct Attention: Equatable, Sendable {
     }
 
     private static func ofNode(_ facts: MonitorFacts) -> [Attention] {
-        let halt = facts.status?.halt.map {
-            Attention(message: printable($0.message), advice: printable($0.advice))
-        }
         let missing = facts.metrics?.integer("consensus_missing_validators") ?? 0
         let absent =
             missing > 0 && facts.status?.standstill == nil
@@ -35,12 +32,9 @@ struct Attention: Equatable, Sendable {
                         + "if a third of the voting power is offline.",
                     advice: "List them: " + Shell.command(["validator", "list"]))
             ] : []
-        let failed = facts.checks.filter { !$0.ok && ($0.name != "halt" || halt == nil) }
-        return (halt.map { [$0] } ?? []) + absent
-            + failed.map {
-                Attention(
-                    message: printable($0.reason ?? $0.name), advice: ReadinessAdvice.of($0.name))
-            }
+        return facts.problems.map {
+            Attention(message: printable($0.message), advice: printable($0.advice))
+        } + absent
     }
 
     /// Of its turns in an epoch a validator may miss less than half; this much is worth a look.
@@ -49,7 +43,9 @@ struct Attention: Equatable, Sendable {
 
     private static func ofValidator(_ facts: MonitorFacts) -> [Attention] {
         var found: [Attention] = []
-        if let absence = facts.status?.validator.absence {
+        if let absence = facts.status?.validator.absence,
+            !facts.problems.contains(where: { $0.message.contains(absence.message) })
+        {
             found.append(
                 Attention(
                     message: "The validator is not elected: \(printable(absence.message)).",
@@ -85,15 +81,6 @@ struct Attention: Equatable, Sendable {
                     message: "The disk has \(free >> 20) MiB left.",
                     advice: "Free some disk space: the node stops when the disk is full."))
         }
-        if let lead = metrics.milliseconds("p2p_clock_offset_seconds"),
-            lead.magnitude > ChainCheck.clockMillisecondsMax
-        {
-            found.append(
-                Attention(
-                    message: "The clock is \(lead.magnitude) ms "
-                        + (lead < 0 ? "behind" : "ahead of") + " its peers.",
-                    advice: "timedatectl set-ntp true"))
-        }
         return found
     }
 
@@ -105,27 +92,6 @@ struct Attention: Equatable, Sendable {
                 message: "You have not voted on proposal \(id), \(title).",
                 advice: Shell.command(
                     ["gov", "vote", id, "yes"] + (facts.voter.map { ["--from", $0] } ?? [])))
-        }
-    }
-}
-
-/// What helps against each failing check of `/readyz`.
-enum ReadinessAdvice {
-    static func of(_ check: String) -> String? {
-        switch check {
-        case "started": "Wait a moment."
-        case "behind":
-            "The node syncs automatically; check that its height increases. If other nodes have "
-                + "not reached its checkpoint either, use the checkpoint that `node status` "
-                + "prints on a trusted node."
-        case "peers": "Check that the p2p.listen port is reachable and open in the firewall."
-        case "finality": "Contact the operators of the offline validators."
-        case "version":
-            "Install a release that supports the protocol version, and restart the node."
-        case "disk": "Free some disk space."
-        case "halt": "For recovery steps, run: " + Shell.command(["node", "status"])
-        case "genesis": "Wait until then."
-        default: nil
         }
     }
 }

@@ -15,7 +15,7 @@ struct MonitorFacts: Sendable {
     let node: String
     var status: StatusJSON?
     var metrics: MetricsAnswer?
-    var checks: [ReadinessJSON.Check] = []
+    var problems: [HealthJSON.Issue] = []
     var validators: [ValidatorJSON] = []
     /// Those that are open.
     var proposals: [Proposal] = []
@@ -56,7 +56,7 @@ struct MonitorSource {
         do {
             facts.status = try await client.get(Routes.status).value
             facts.metrics = try await client.metrics()
-            facts.checks = try await client.readiness().checks ?? []
+            facts.problems = try await client.health().problems
             noteFinality()
             if round % MonitorSource.slowRounds == 0 { try await refreshSlow() }
             round += 1

@@ -81,16 +81,7 @@ extension NodeCommand.Config {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
-            let lock = EditLock(options.file)
-            defer { lock?.release() }
-            let old = try NodeSettings.text(options.file)
-            let new: String
-            do {
-                new = try NodeConfiguration.changing(toml: old, key, to: value)
-            } catch {
-                throw NodeSettings.invalid(error, options.file)
-            }
-            try new.save(as: options.file)
+            try NodeSettings.change(key, to: value, in: NodeHome(Home.nodePath(options.home)))
         }
     }
 
@@ -103,6 +94,9 @@ extension NodeCommand.Config {
 
         func run() throws {
             _ = try NodeSettings.load(options.file)
+            for (name, advice) in NodeSettings.unknownVariables {
+                Console.note("warning: \(name) is not a setting" + (advice.map { "; " + $0 } ?? ""))
+            }
         }
     }
 }
@@ -124,6 +118,28 @@ enum NodeSettings {
         } catch {
             throw invalid(error, file)
         }
+    }
+
+    static var unknownVariables: [(name: String, advice: String?)] {
+        let known = NodeConfiguration.keys.map(NodeConfiguration.environmentVariable)
+        return NodeConfiguration.unknownVariables(in: ProcessInfo.processInfo.environment).map {
+            ($0, didYouMean($0, in: known))
+        }
+    }
+
+    static func change(_ key: String, to value: String, in home: NodeHome) throws {
+        let file = home.configuration
+        let lock = EditLock(file)
+        defer { lock?.release() }
+        let old = try text(file)
+        let new: String
+        do {
+            new = try NodeConfiguration.changing(toml: old, key, to: value)
+        } catch {
+            throw invalid(error, file)
+        }
+        try new.save(as: file)
+        try home.adopt(file)
     }
 
     static func text(_ file: String) throws -> String {

@@ -33,14 +33,14 @@ struct LaunchOptions: ParsableArguments {
             }
             return chain
         }
-        let key = try home.readKey(.consensus).publicKey
+        let key = home.usesRemoteSigner ? nil : try home.readKey(.consensus).publicKey
         let chain = try read(genesis ?? home.genesis)
         guard !home.exists(home.genesis) else {
             _ = try read(home.genesis)
             return
         }
         try GenesisFile.write(chain, to: home.genesis)
-        if try !chain.validatorSet().validators.contains(where: { $0.key == key }) {
+        if let key, try !chain.validatorSet().validators.contains(where: { $0.key == key }) {
             Console.note("warning: the genesis has no entry for this node; it starts as a follower")
         }
     }

@@ -31,7 +31,11 @@ struct NodeCommand: ParsableCommand {
                 try await Task.sleep(for: .seconds(1))
             }
             let status = try await client.get(Routes.status)
-            options.output.show(status, id: "\(status.height)") { lines(status.value) }
+            let isTable = !options.output.quiet && options.output.format == .table
+            let health = isTable ? try? await client.reportedHealth() : nil
+            options.output.show(status, id: "\(status.height)") {
+                lines(status.value) + (health.map(lines) ?? notices(status.value))
+            }
         }
 
         private func line(_ status: StatusJSON) -> String {
@@ -60,7 +64,22 @@ struct NodeCommand: ParsableCommand {
             if let oldest = status.oldestHeight, oldest > Height(1) {
                 lines.append("blocks     stored from \(oldest) onward")
             }
-            // Why the node's validator is not elected.
+            return lines
+        }
+
+        private func lines(_ health: HealthJSON) -> [String] {
+            ["voting     \(health.votingText)"]
+                + health.problems.flatMap {
+                    [
+                        printable($0.severity).padding(to: 11, gap: 1) + printable($0.message),
+                        "what to do \(printable($0.advice))",
+                    ]
+                }
+        }
+
+        /// What the status itself reports, for a node whose health probe is not available.
+        private func notices(_ status: StatusJSON) -> [String] {
+            var lines: [String] = []
             if let absence = status.validator.absence {
                 lines.append("elected    no: \(printable(absence.message))")
                 lines += absence.advice.map { ["what to do \(printable($0))"] } ?? []

@@ -11,7 +11,7 @@ import Terminal
 import UnixSignals
 
 /// Runs the node of a home in this process until a signal stops it. A node that has fetched a
-/// snapshot ends, and the next one begins with that state.
+/// snapshot or changed its role at the signer ends, and the next one starts in its place.
 struct NodeRun {
     /// What a command hears that shows how far the node is.
     struct Observer: Sendable {
@@ -22,29 +22,46 @@ struct NodeRun {
     }
 
     let home: NodeHome
-    let configuration: NodeConfiguration
+    var configuration: NodeConfiguration
     var lostState = false
     var observer = Observer()
+    var signer: SignerConnection?
 
     func run() async throws {
         let genesis = try home.checkedGenesis()
-        try home.checkPresent()
+        if lostState {
+            try home.requireLocalSigner(
+                otherwise: "omit --i-lost-state. If the signer's record is lost or must be "
+                    + "discarded, move it aside and run `signer resume` on the signer's machine")
+        }
+        var run = self
+        run.signer = try configuration.operations.signer.map {
+            try home.signerConnection($0, chain: genesis.chainID)
+        }
+        // Read once, because a fetched snapshot is only installed under the same checkpoint.
+        run.configuration.disk.savedCheckpoint =
+            SavedCheckpoint(HomeFolder(path: home.path), genesis, configuration.disk).read()
+        try await run.runNodes(of: genesis)
+    }
+
+    private func runNodes(of genesis: Genesis) async throws {
+        if signer == nil { try home.checkPresent() }
         let level = Logger.Level(rawValue: configuration.logLevel) ?? .info
         let logger = Logger(label: "althing") { [configuration, observer] label in
             LogOutput(
                 label: label, format: configuration.logFormat, logLevel: level,
                 admits: observer.admits)
         }
-        for name in NodeConfiguration.unknownVariables(in: ProcessInfo.processInfo.environment) {
-            let known = NodeConfiguration.keys.map(NodeConfiguration.environmentVariable)
+        for (name, advice) in NodeSettings.unknownVariables {
             logger.warning(
                 "Ignoring the environment variable \(name): no such setting.",
-                metadata: didYouMean(name, in: known).map { ["advice": "\($0)"] })
+                metadata: advice.map { ["advice": "\($0)"] })
         }
         // A node lives on when the terminal closes that it was started from.
         signal(SIGHUP, SIG_IGN)
         var patience = ContinuousClock.now
         var lostState = lostState
+        var fencings = 0
         while true {
             do {
                 let service = try Self.whileSignalsKill {
@@ -56,6 +73,12 @@ struct NodeRun {
                 // The operator has spoken of the data of then: a lone validator must not take a
                 // snapshot for the end of its chain.
                 lostState = false
+            } catch let change as RoleChange {
+                // Fenced repeatedly while it stays the active node.
+                fencings = change != .fenced ? 0 : .now < patience ? fencings + 1 : 1
+                guard fencings < 4 else { throw duplicateClient }
+                logger.notice("\(change.rawValue)")
+                patience = .now + .seconds(60)
             } catch NodeError.storage(.locked) where ContinuousClock.now < patience {
                 // A job of the node before is still at work, and has its database.
                 try await Task.sleep(for: .milliseconds(50))
@@ -63,6 +86,14 @@ struct NodeRun {
                 throw StartCommandError.of(error, home: home)
             }
         }
+    }
+
+    private var duplicateClient: CommandError {
+        CommandError(
+            "signer.client_in_use", "another node uses this node's client ID at the signer",
+            hint: "stop that copy, or make this node a standby: delete "
+                + "\(home.file(of: .signerClient)), then run `signer connect` and `signer allow`",
+            exit: .halted)
     }
 
     /// Nobody listens for signals while a database is made, which may take a minute and which no
@@ -83,19 +114,17 @@ struct NodeRun {
     {
         let folder = HomeFolder(path: home.path)
         let announce = Self.announcement(at: configuration.api.host, logger)
-        let isValidator = home.exists(home.file(of: .consensus))
         do {
             let node = try Node(
                 configuration: configuration, home: folder, genesis: genesis,
-                consensusKey: isValidator ? try home.readKey(.consensus) : nil,
-                networkKey: try home.readKey(.network), logger: logger,
-                lostSignerRecord: lostState, nextKey: try waitingKey(of: home)
+                signing: try signing(lostState: lostState), networkKey: try home.readKey(.network),
+                logger: logger
             ) { [observer] port in
                 observer.listens(port)
                 await announce(port)
             }
             // The key may have left before the folders were this process's.
-            try home.checkPresent()
+            if signer == nil { try home.checkPresent() }
             observer.fetches(node.fetching)
             observer.tellsAddress(node.addressNote)
             return node
@@ -110,6 +139,8 @@ struct NodeRun {
                 configuration: configuration, home: folder, genesis: genesis,
                 networkKey: try home.readKey(.network), logger: logger)
             observer.fetches(first.fetching)
+            _ = ServiceManager(socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])?
+                .sayReady("Waiting for a snapshot.")
             return first
         }
     }
@@ -130,12 +161,23 @@ struct NodeRun {
         }
     }
 
-    /// Reads the key that a rotation gives the validator, which may come while the node runs.
-    private func waitingKey(of home: NodeHome) throws -> @Sendable () -> SigningKey? {
-        let file = home.file(of: .nextConsensus)
-        // One that is damaged is told now, and not by the votes that are missing later.
-        if home.exists(file) { _ = try home.readKey(.nextConsensus) }
-        return { home.exists(file) ? try? home.readKey(.nextConsensus) : nil }
+    private func signing(lostState: Bool) throws -> Signing {
+        if let signer { return .remote(signer) }
+        guard !home.consensusKeys.isEmpty else { return .none }
+        // Report a damaged key now, rather than through missed votes later.
+        for key in home.consensusKeys { _ = try home.readKey(key) }
+        let keys = ConsensusKeys { [home] in
+            var found: (keys: [ConsensusKey], problem: String?) = ([], nil)
+            for key in home.consensusKeys {
+                do {
+                    found.keys.append(ConsensusKey(try home.readKey(key)))
+                } catch {
+                    found.problem = (error as? CommandError)?.message ?? "\(error)"
+                }
+            }
+            return found
+        }
+        return .local(keys, isRecordLost: lostState)
     }
 
     private func run(_ service: any Service, _ logger: Logger) async throws {
@@ -160,14 +202,14 @@ struct NodeRun {
                 hint: "install a release that supports this version and restart the node",
                 exit: .refused)
         } catch NodeFailure.keyInUse(let vote) {
-            throw StartCommandError.of(vote, home: home.path)
+            throw StartCommandError.of(vote, home: home.path, isRemote: signer != nil)
         } catch NodeFailure.otherHistory(let history) {
             throw StartCommandError.of(.otherHistory(history), home: home)
         } catch let failure as NodeFailure {
             throw CommandError(
                 "node.halted", "the node stopped: \(failure)",
                 hint: failure.advice, exit: .halted)
-        } catch  where !(error is SnapshotFetched) {
+        } catch  where !(error is SnapshotFetched || error is RoleChange) {
             throw CommandError(
                 "node.failed", "the node stopped: \(error)",
                 hint: PortAdvice.hint(for: error, configuration, home: home))

@@ -13,8 +13,16 @@ enum PortAdvice {
         let text = "\(error)"
         guard text.contains("is in use") else { return nil }
         let isOfPeers = text.contains("peer port")
-        let key = isOfPeers ? "p2p.listen" : "api.listen"
-        let taken = isOfPeers ? configuration.listen : configuration.api
+        let (key, taken) =
+            if isOfPeers {
+                ("p2p.listen", configuration.listen)
+            } else if let metrics = configuration.operations.metrics,
+                text.hasPrefix("Port \(metrics.port) ")
+            {
+                (OperationsSettings.metricsKey, metrics)
+            } else {
+                ("api.listen", configuration.api)
+            }
         return command(moving: key, from: taken, home: home, isFree: isFree).map {
             "choose another port: " + $0
         }

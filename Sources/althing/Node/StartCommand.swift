@@ -106,16 +106,15 @@ enum StartCommandError {
             CommandError(
                 "signer.record_missing", error.description,
                 hint: "restore the signing record from the validator's previous host. If it is "
-                    + "lost and no other host uses the key, start with --i-lost-state to vote "
-                    + "from the next epoch (immediately, for a chain's only validator). If "
-                    + "the chain has stalled without this validator, run this to vote "
-                    + "immediately (URL is another validator's API): " + resume(home.path),
+                    + "lost and no other host uses the key, start with --i-lost-state to sit out "
+                    + "an epoch, or run this to vote immediately (URL is another validator's API, "
+                    + "or a follower's if yours is the only validator): " + resume(home.path),
                 exit: .refused)
         case .signerRecordDamaged:
             CommandError(
                 "signer.record_damaged", error.description,
-                hint: "restore the signing record from a copy; without it, this key could "
-                    + "double-sign",
+                hint: "without its record this key could double-sign. Move the file aside, then "
+                    + "run (URL is another validator's API): " + resume(home.path),
                 exit: .refused)
         }
     }
@@ -128,7 +127,7 @@ enum StartCommandError {
     }
 
     /// A vote that the record does not have: this home is from a backup, or not the only one.
-    static func of(_ vote: UnknownVote, home: String) -> CommandError {
+    static func of(_ vote: UnknownVote, home: String, isRemote: Bool = false) -> CommandError {
         guard vote.isBeyondRecord else {
             return CommandError(
                 "node.keyInUse",
@@ -142,7 +141,10 @@ enum StartCommandError {
                 + "with this validator's key: \(vote)",
             hint: "stop the other host if there is one. After restoring a backup, make sure that "
                 + "all other validators are running, then update the signing record (URL is "
-                + "another validator's API): " + resume(home),
+                + "another validator's API, or a follower's if yours is the only validator): "
+                + (isRemote
+                    ? Shell.command(["signer", "resume", "--home", "SIGNER-HOME", "--node", "URL"])
+                    : resume(home)),
             exit: .halted)
     }
 

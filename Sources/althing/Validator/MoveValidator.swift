@@ -4,6 +4,7 @@ import Cryptography
 import GenesisTool
 import Host
 import KeyTool
+import Node
 import Storage
 import Terminal
 
@@ -13,9 +14,9 @@ extension ValidatorCommand {
             commandName: "export",
             abstract: "Export a validator's keys to migrate it to another machine.",
             discussion: """
-                The password-encrypted file contains the consensus key, its double-sign record and \
-                the network key. Stop the node first. After the export, the old node refuses to \
-                start.
+                The password-encrypted file contains the consensus keys, their double-sign record \
+                and the network key. Stop the node first. After the export, the old node refuses \
+                to start.
 
                 Example:
                   althing validator export moving.key --node-home ~/v5
@@ -31,24 +32,32 @@ extension ValidatorCommand {
 
         func run() throws {
             let home = NodeHome(nodeHome)
+            try home.requireLocalSigner(otherwise: "to move the validator, use `signer promote`")
             try home.checkPresent()
             let genesis = try GenesisFile.readChecked(home.genesis)
+            try home.whileStopped { try Self.markEmptiedRecord(of: home) }
             let key = try home.exportValidator(
                 genesisHash: genesis.hash, to: file,
                 password: try password.newPassword(for: file))
             Console.write(file)
-            Console.note("exported the key \(key) to \(file); \(home.path) can no longer start")
-            let next = home.file(of: .nextConsensus)
-            if home.exists(next) {
-                Console.note(
-                    "a key rotation is pending: also copy \(next) to the new home's signer "
-                        + "directory"
-                )
-            }
+            let others = home.consensusKeys.count > 1 ? " and its successor" : ""
+            Console.note(
+                "exported the key \(key)\(others) to \(file); \(home.path) can no longer start")
             Console.note(
                 "next: move the file to the new machine, import it, and delete it. Two nodes with "
                     + "the same key are slashed; "
                     + Shell.command(["validator", "import", file, "--node-home", "HOME"]))
+        }
+
+        /// The next host would take a truncated record for proof that the key never voted.
+        private static func markEmptiedRecord(of home: NodeHome) throws {
+            guard (try? SystemFiles().read(home.signedVotes)) == [],
+                bytes(below: HomeFolder(path: home.path).voteLog) > 0
+            else { return }
+            _ = try SignedVoteFile(
+                path: home.signedVotes, on: SystemFiles(), loss: LossMark(time: .now))
+            try home.adopt(home.signedVotes)
+            Console.note("warning: the signing record is empty, so the key will sit out this epoch")
         }
     }
 
@@ -74,6 +83,7 @@ extension ValidatorCommand {
 
         func run() throws {
             let home = NodeHome(nodeHome)
+            try home.requireLocalSigner(otherwise: "pass the file to `signer init --import`")
             let genesis = try GenesisFile.readChecked(home.genesis)
             let transfer = try ValidatorTransfer(file: file) {
                 try password.passwords(for: file)
@@ -92,8 +102,8 @@ extension ValidatorCommand {
                     }
                 })
             Console.write(transfer.publicKey.hex)
-            Console.note(
-                "\(home.path) now has the key \(transfer.publicKey) and will sign when it starts")
+            let keys = transfer.publicKeys.map { "the key \($0)" }.joined(separator: " and ")
+            Console.note("\(home.path) now has \(keys) and will sign when it starts")
             Console.note(
                 "if the address has changed: althing validator edit --endpoint HOST:PORT --from "
                     + "NAME")

@@ -32,10 +32,13 @@ struct ResumeCheck {
     let stoppedBy: Timestamp
     /// The index of the key in the present set; nil if it has no seat there.
     let seat: UInt16?
+    /// Whether that is the only seat, so that a stall proves that nobody uses the key.
+    var isAlone = false
 
     /// - Parameter status: what the node says of itself.
     func judge(_ status: StatusJSON) -> Verdict {
         guard status.timeMs < stoppedBy.advanced(by: Self.clockMilliseconds) else { return .moving }
+        if isAlone, status.standstill != nil, status.validator.index == nil { return .standing }
         guard let missing = status.standstill?.missing else { return .waiting }
         let others = missing.filter { $0.index != seat }
         guard others.isEmpty else {

@@ -25,6 +25,9 @@ extension ValidatorCommand {
         func run() async throws {
             let desk = try await StakeDesk(options, isForOne: true)
             let own = try desk.ownValidator()
+            if node.proof == nil, !options.dryRun {
+                try await archiveRetiredKey(in: node.home(options), own, desk.builder.client)
+            }
             let proven = try provenKey(try desk.chain.address(own.operator), desk)
             guard proven.key != own.publicKey else {
                 throw CommandError(
@@ -43,21 +46,40 @@ extension ValidatorCommand {
                         + "\(desk.staking.nextElection.epoch)",
                     "new key      \(proven.key), \(node.place(options))",
                     "then         the node switches keys automatically, without a restart",
+                    "backups      earlier backups lack the new key; create a new one",
                 ])
+        }
+
+        /// An old backup can bring back a next key that the chain would not accept a second time.
+        private func archiveRetiredKey(
+            in home: NodeHome, _ own: ValidatorJSON, _ client: Client
+        ) async throws {
+            guard !home.usesRemoteSigner, let next = try? home.readKey(.nextConsensus).publicKey,
+                next != own.publicKey,
+                try await client.validator(withKey: next)?.operator == own.operator
+            else { return }
+            let needed = [own.seat?.publicKey, own.nextSeat?.publicKey, own.publicKey]
+            guard needed.contains(next) else { return try home.archive(.nextConsensus) }
+            guard !needed.contains(try home.readKey(.consensus).publicKey) else {
+                throw CommandError(
+                    "validator.key_in_use", "both keys of \(home.path) are still in use",
+                    hint: "try again in the next epoch", exit: .refused)
+            }
+            _ = try home.switchConsensusKey()
         }
 
         private func provenKey(_ account: Address, _ desk: StakeDesk) throws -> ProvenKey {
             let chainID = desk.chain.chainID
             if let proof = try node.proofFile(for: account, desk.chain) { return proof.key }
             let home = node.home(options)
-            if options.dryRun, !home.exists(home.file(of: .nextConsensus)) {
+            if options.dryRun, home.usesRemoteSigner || !home.exists(home.file(of: .nextConsensus))
+            {
                 // Another key will be made when it is meant.
                 return ProvenKey(
                     SigningKey(seed: SecureRandom.bytes(count: 32)), chainID: chainID,
                     operatorAddress: account)
             }
-            return ProvenKey(
-                try home.nextKey(), chainID: chainID, operatorAddress: account)
+            return try home.provenKey(for: account, on: chainID, rotates: true)
         }
     }
 
@@ -81,14 +103,15 @@ extension ValidatorCommand {
 
         func run() async throws {
             let home = NodeHome(nodeHome)
+            try home.requireLocalSigner(
+                otherwise: "no action is needed: it switches keys automatically")
             let next = try home.readKey(.nextConsensus).publicKey
-            let client = try options.client()
-            let validator: ValidatorJSON
-            do {
-                validator = try await client.get(Routes.validator, next.hex).value
-            } catch let error as CommandError where error.exit == .notFound {
+            guard let validator = try await options.client().validator(withKey: next),
+                validator.publicKey == next
+            else {
                 throw CommandError(
-                    "validator.key_not_rotated", "the new key \(next) is not registered on chain",
+                    "validator.key_not_rotated",
+                    "the new key \(next) is not the one registered on chain",
                     hint: "register it first: "
                         + NextCommand.text(
                             ["validator", "rotate-key", "--node-home", home.path], from: ["NAME"]),
@@ -111,6 +134,17 @@ extension ValidatorCommand {
         static func lastEpoch(of next: PublicKey, _ validator: ValidatorJSON) -> Epoch? {
             [validator.nextSeat, validator.seat].compactMap(\.self)
                 .first { $0.publicKey != next }?.epoch
+        }
+    }
+}
+
+extension Client {
+    /// The validator that has, or ever had, a consensus key.
+    func validator(withKey key: PublicKey) async throws -> ValidatorJSON? {
+        do {
+            return try await get(Routes.validator, key.hex).value
+        } catch let error as CommandError where error.exit == .notFound {
+            return nil
         }
     }
 }

@@ -14,15 +14,6 @@ struct ValidatorProof {
 }
 
 extension ValidatorProof {
-    /// From the keys of a home.
-    init(
-        _ key: borrowing SigningKey, of home: NodeHome, chainID: ChainID, account: Address,
-        _ profile: ProfileOptions
-    ) throws {
-        self.key = ProvenKey(key, chainID: chainID, operatorAddress: account)
-        self.profile = try profile.profile(of: home)
-    }
-
     /// From a file that `validator prove` wrote.
     init(file: String) throws {
         let text = try GivenText.read(file: file, missing: "file.read")
@@ -124,9 +115,10 @@ extension ValidatorCommand {
             let genesis = try GenesisFile.readChecked(home.genesis)
             let account = try Keystore.open(home: nil)
                 .account(`operator`, prefix: genesis.prefix).address
-            let key = next ? try home.nextKey() : try home.consensusKey(makesMissing: true)
-            let proof = try ValidatorProof(
-                key, of: home, chainID: genesis.chainID, account: account, profile)
+            let profile = try profile.profile(of: home)
+            let proof = ValidatorProof(
+                key: try home.provenKey(for: account, on: genesis.chainID, rotates: next),
+                profile: profile)
             guard let writeTo else { return Console.write(proof.json.pretty) }
             try (proof.json.pretty + "\n").save(as: writeTo)
         }
@@ -153,7 +145,8 @@ struct NodeHomeOptions: ParsableArguments {
 
     /// Where the keys are, for people.
     func place(_ options: WriteOptions) -> String {
-        proof.map { "where \($0) was created" } ?? home(options).path
+        proof.map { "where \($0) was created" }
+            ?? (home(options).usesRemoteSigner ? "the signer of " : "") + home(options).path
     }
 
     /// The proof of `--proof`, if it is for this account; nil without the flag.

@@ -58,9 +58,9 @@ extension ValidatorCommand {
         private func proof(_ account: Address, _ chain: ChainInfo) throws -> ValidatorProof {
             guard let proof = try node.proofFile(for: account, chain) else {
                 let home = node.home(options)
-                return try ValidatorProof(
-                    try home.consensusKey(makesMissing: !options.dryRun), of: home,
-                    chainID: chain.chainID, account: account, profile)
+                let key = try home.provenKey(
+                    for: account, on: chain.chainID, rotates: false, makesMissing: !options.dryRun)
+                return ValidatorProof(key: key, profile: try profile.profile(of: home))
             }
             return ValidatorProof(key: proof.key, profile: try profile.changed(proof.profile))
         }
@@ -152,7 +152,7 @@ extension ValidatorCommand {
             set("website", &profile.website, to: website)
             set("contact", &profile.contact, to: contact)
             if let networkHome {
-                profile.networkKey = try NodeHome(networkHome).readKey(.network).publicKey
+                profile.networkKey = try NodeHome(networkHome).validatorNetworkKey()
                 lines.append("network key  → \(profile.networkKey)")
             }
             let rate = try commission.map { try PercentText.basisPoints($0, "--commission") }
@@ -256,7 +256,7 @@ struct ProfileOptions: ParsableArguments {
     }
 
     func profile(of home: NodeHome) throws -> ValidatorProfile {
-        let networkKey = try home.readKey(.network).publicKey
+        let networkKey = try home.validatorNetworkKey()
         let settings = try NodeSettings.load(home.configuration, environment: [:])
         // Where it listens says nothing if that is everywhere, or a port yet to be chosen.
         let listens = settings.listen

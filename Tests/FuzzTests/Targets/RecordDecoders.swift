@@ -15,6 +15,12 @@ extension FuzzTarget {
         + voiceRecords + contractRecords
         // An input names its decoder by its place, so that a new one stands last.
         + [Decoder(VoteKind.self)] + documentRecords + rightsRecords + archiveRecords
+        + signerRecords
+
+    private static let signerRecords = [
+        Decoder(SignerRequest.self), Decoder(SignerReply.self), Decoder(SignerStatus.self),
+        Decoder(VoteRequest.self), Decoder(SigningHistory.self),
+    ]
 
     private static let archiveRecords = [
         Decoder(ArchiveRequest.self), Decoder(ArchivePage.self), Decoder(ArchivePart.self),

@@ -1,5 +1,8 @@
 /// Rules by which Prometheus tells an operator that something needs a person, and what to do.
 ///
+/// A binary operator drops series whose labels differ. Rules that combine metrics must ignore
+/// `cause` or `validator_address` where only one side has it.
+///
 /// Source: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/
 enum AlertRules {
     /// - Parameters:
@@ -23,7 +26,9 @@ enum AlertRules {
                   summary: "{{ $labels.instance }} is unreachable."
                   description: Check the node's log, then run `althing doctor`.
               - alert: AlthingNoBlocks
-                expr: althing_consensus_finality_age_seconds > 60
+                expr: >-
+                  althing_consensus_finality_age_seconds
+                  and ignoring (cause) althing_health_problem{cause="finality"} == 1
                 for: 1m
                 labels: {severity: critical}
                 annotations:
@@ -32,20 +37,22 @@ enum AlertRules {
                     Run `althing node status` to see whether the chain is stalled and which
                     validators are offline.
               - alert: AlthingHalted
-                expr: althing_consensus_halted == 1
+                expr: althing_health_problem{cause="halt"} == 1
                 labels: {severity: critical}
                 annotations:
-                  summary: "{{ $labels.instance }} halted for safety."
+                  summary: "{{ $labels.instance }} halted for safety or at its halt height."
                   description: >-
                     Do not restart it automatically. Run `althing node status` for instructions.
               - alert: AlthingOutdated
-                expr: althing_consensus_outdated == 1
+                expr: althing_health_problem{cause="version"} == 1
                 labels: {severity: critical}
                 annotations:
                   summary: "{{ $labels.instance }} does not support the chain's protocol version."
                   description: Install a release that supports it, then restart the node.
               - alert: AlthingBehind
-                expr: althing_consensus_blocks_behind > 5
+                expr: >-
+                  althing_consensus_blocks_behind
+                  and ignoring (cause) althing_health_problem{cause="behind"} == 1
                 for: 5m
                 labels: {severity: warning}
                 annotations:
@@ -53,7 +60,24 @@ enum AlertRules {
                   description: >-
                     The node syncs automatically. If the lag grows, check disk and CPU load and run
                     `althing doctor`.
-
+              - alert: AlthingCheckpointMissing
+                expr: althing_health_problem{cause="checkpoint_missing"} == 1
+                for: 1m
+                labels: {severity: critical}
+                annotations:
+                  summary: "{{ $labels.instance }} cannot sync without a recent checkpoint."
+                  description: >-
+                    Set `snapshots.checkpoint` to the checkpoint that `althing node status` prints
+                    on a trusted node, then restart.
+              - alert: AlthingHistoryUnverified
+                expr: althing_health_problem{cause="history_unverified"} == 1
+                for: 1m
+                labels: {severity: warning}
+                annotations:
+                  summary: "{{ $labels.instance }} synced old history without a recent checkpoint."
+                  description: >-
+                    It may be following a forged chain. Set `snapshots.checkpoint` to the checkpoint
+                    that `althing node status` prints on a trusted node, then restart.
               - alert: AlthingValidatorsMissing
                 expr: althing_consensus_missing_validators > 0
                 for: 5m
@@ -64,9 +88,34 @@ enum AlertRules {
                     The chain stalls if a third of the voting power is offline. Find them with
                     `althing validator list` and contact their operators.
 
+              # Upgrades.
+              - alert: AlthingUpgradePending
+                expr: althing_upgrade_pending == 1
+                labels: {severity: info}
+                annotations:
+                  summary: >-
+                    Protocol upgrade proposal {{ $labels.proposal }} is at stage
+                    {{ $labels.stage }}.
+                  description: Review its changes with `althing gov show {{ $labels.proposal }}`.
+              - alert: AlthingUpgradeUnsupported
+                expr: althing_health_problem{cause="upgrade_unsupported"} == 1
+                labels: {severity: warning}
+                annotations:
+                  summary: "{{ $labels.instance }} does not support a pending protocol upgrade."
+                  description: >-
+                    Install a release that supports it before it activates. `althing node status`
+                    names the proposal.
+              - alert: AlthingHaltHeightSet
+                expr: althing_health_problem{cause="halt_height"} == 1
+                labels: {severity: warning}
+                annotations:
+                  summary: "{{ $labels.instance }} will halt at its configured halt height."
+                  description: >-
+                    If no halt is planned, set `node.haltHeight` to 0 and restart the node.
+
               # The validator.
               - alert: AlthingJailed
-                expr: althing_consensus_validator_jailed == 1
+                expr: althing_health_problem{cause="jailed"} == 1
                 labels: {severity: critical}
                 annotations:
                   summary: The validator on {{ $labels.instance }} is jailed.
@@ -89,7 +138,8 @@ enum AlertRules {
               - alert: AlthingMissedVotes
                 expr: >-
                   increase(althing_consensus_validator_missed_blocks[10m])
-                  > 0.05 * increase(althing_consensus_height[10m])
+                  > ignoring (validator_address) group_left ()
+                  0.05 * increase(althing_consensus_height[10m])
                 for: 5m
                 labels: {severity: warning}
                 annotations:
@@ -97,14 +147,66 @@ enum AlertRules {
                     {{ $labels.instance }} missed {{ $value | humanize }} votes in ten minutes.
                   description: Check its peers, clock and disk with `althing doctor`.
               - alert: AlthingNotVoting
-                expr: althing_consensus_watching == 1
+                expr: >-
+                  (althing_health_should_vote == 1 and althing_health_voting == 0)
+                  or max without (cause) (althing_health_problem{cause="missing_votes"}) == 1
+                for: 2m
+                labels: {severity: critical}
+                annotations:
+                  summary: The validator on {{ $labels.instance }} should be voting but is not.
+                  description: It risks being jailed. Run `althing doctor` for the cause.
+              - alert: AlthingNotElected
+                expr: althing_health_problem{cause="not_elected"} == 1
                 for: 5m
                 labels: {severity: warning}
                 annotations:
-                  summary: The validator on {{ $labels.instance }} has not started voting.
+                  summary: The validator on {{ $labels.instance }} is not in the validator set.
+                  description: Run `althing validator status` for the reason.
+              - alert: AlthingKeyMissing
+                expr: althing_health_problem{cause="key_missing"} == 1
+                for: 1m
+                labels: {severity: critical}
+                annotations:
+                  summary: "{{ $labels.instance }} lacks the consensus key that the chain expects."
                   description: >-
-                    It is still in its startup listening period. Check that it can reach the other
-                    validators.
+                    Restore the key or rotate to a new one. Run `althing doctor` for the steps.
+              - alert: AlthingKeyUnreadable
+                expr: althing_health_problem{cause="key_unreadable"} == 1
+                for: 1m
+                labels: {severity: critical}
+                annotations:
+                  summary: "{{ $labels.instance }} cannot read a key file."
+                  description: >-
+                    Run `althing node status` to find the file, then check its owner, mode and
+                    contents.
+              - alert: AlthingNetworkKeyWrong
+                expr: althing_health_problem{cause="network_key"} == 1
+                for: 1m
+                labels: {severity: critical}
+                annotations:
+                  summary: The network key of {{ $labels.instance }} is not the registered one.
+                  description: >-
+                    Restore `network.json`, or register the new key with
+                    `althing validator edit --network-home`.
+              - alert: AlthingValidatorsUnreachable
+                expr: althing_health_problem{cause="validators_unreachable"} == 1
+                for: 1m
+                labels: {severity: critical}
+                annotations:
+                  summary: >-
+                    {{ $labels.instance }} is not directly connected to a quorum of validators.
+                  description: >-
+                    Votes are not relayed, so a validator cannot run behind sentry nodes. Allow P2P
+                    connections to and from the other validators.
+              - alert: AlthingSignerDown
+                expr: althing_health_problem{cause="signer_down"} == 1
+                for: 30s
+                labels: {severity: critical}
+                annotations:
+                  summary: "{{ $labels.instance }} cannot use its remote signer."
+                  description: >-
+                    Check that the signer is running and reachable, and that `althing signer status`
+                    lists this node.
               - alert: AlthingSignerRefuses
                 expr: increase(althing_consensus_refused_votes_total[10m]) > 0
                 labels: {severity: critical}
@@ -122,18 +224,19 @@ enum AlertRules {
 
               # The machine.
               - alert: AlthingFewPeers
-                expr: althing_p2p_peers < 2 / 3 * (althing_consensus_validators - 1)
-                for: 5m
-                labels: {severity: warning}
+                expr: althing_health_problem{cause="peers"} == 1
+                for: 1m
+                labels: {severity: critical}
                 annotations:
-                  summary: "{{ $labels.instance }} has only {{ $value }} peers."
+                  summary: "{{ $labels.instance }} has no peers."
                   description: >-
-                    Check that its P2P port is reachable. `althing node peers` lists its
-                    connections.
+                    Check `p2p.peers` and the firewall. `althing node peers` lists its connections.
               - alert: AlthingClockWrong
-                expr: abs(althing_p2p_clock_offset_seconds) > 0.5
-                for: 5m
-                labels: {severity: warning}
+                expr: >-
+                  abs(althing_p2p_clock_offset_seconds)
+                  and ignoring (cause) althing_health_problem{cause="clock"} == 1
+                for: 1m
+                labels: {severity: critical}
                 annotations:
                   summary: The clock of {{ $labels.instance }} is {{ $value }} seconds off.
                   description: Check time synchronization with `timedatectl` or `chronyc tracking`.

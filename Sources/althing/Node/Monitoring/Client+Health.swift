@@ -17,9 +17,29 @@ extension Client {
         return try JSONDecoder().decode(ReadinessJSON.self, from: body)
     }
 
+    /// Release 0.2 has no health probe, so its readiness checks stand in.
+    func health() async throws -> HealthJSON {
+        if let health = try await reportedHealth() { return health }
+        return HealthJSON(problems: try await readiness().problems)
+    }
+
+    /// Nil if the node or its proxy does not publish the probe.
+    func reportedHealth() async throws -> HealthJSON? {
+        let body = try await body(at: Routes.health.path([]))
+        return try? JSONDecoder().decode(HealthJSON.self, from: body)
+    }
+
     private func body(at path: String) async throws -> Data {
         guard let url = URL(string: base + path), let node = NodeConnection(base, patience: 10)
         else { throw URLError(.badURL) }
         return try await node.reply(to: URLRequest(url: url)).body
+    }
+}
+
+extension HealthJSON {
+    var votingText: String {
+        if voting { return "yes" }
+        if shouldVote { return "NO, although the validator has a seat" }
+        return role == "validator" ? "no: no seat in this epoch" : "no: a \(printable(role))"
     }
 }

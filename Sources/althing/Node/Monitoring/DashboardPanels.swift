@@ -36,7 +36,20 @@ struct DashboardPanel {
 }
 
 extension DashboardSection {
-    static let all = [chain, validators, node, machine]
+    static let all = [health, chain, validators, node, machine]
+
+    private static let health = DashboardSection(
+        title: "Health",
+        panels: [
+            DashboardPanel("Problems", .count, ("{{cause}}", "althing_health_problem{$node} == 1")),
+            DashboardPanel(
+                "Voting", .count, ("should vote", "althing_health_should_vote{$node}"),
+                ("voting", "althing_health_voting{$node}")),
+            DashboardPanel(
+                "Pending upgrades", .count,
+                ("proposal {{proposal}}, {{stage}}", "althing_upgrade_pending{$node}")),
+            .durations("Remote signer latency", "althing_signer_request_seconds"),
+        ])
 
     private static let chain = DashboardSection(
         title: "Chain",

@@ -1,0 +1,66 @@
+import Chain
+import Cryptography
+import Ledger
+
+/// What a protocol version would change, compared with the active one.
+public struct UpgradePreviewJSON: Codable, Sendable {
+    /// Shares of the total voting power, in basis points.
+    public struct Shift: Codable, Sendable {
+        public let moniker: String
+        public let `operator`: AddressJSON
+        public let beforeBps: UInt16
+        public let afterBps: UInt16
+    }
+
+    public let version: Digest
+    @Nullable public var name: String?
+    /// Whether the node has the version's rules. If not, the lists are empty.
+    public let known: Bool
+    public let changes: [String]
+    public let powerShifts: [Shift]
+
+    public init(
+        _ version: Digest, from active: Revision, _ shifts: [PowerShift], _ chain: ChainDescription
+    ) {
+        let target = Revision(version: version)
+        self.version = version
+        name = target?.name
+        known = target != nil
+        changes = Revision.allCases.filter { $0 > active && $0 <= target ?? active }
+            .flatMap(\.changes)
+        powerShifts = shifts.map {
+            Shift(
+                moniker: $0.validator.moniker, operator: chain.text($0.validator.operatorAddress),
+                beforeBps: $0.before, afterBps: $0.after)
+        }
+    }
+}
+
+extension Revision {
+    /// A summary for voters of <doc:StateAndEncoding#Protocol-versions>.
+    fileprivate var changes: [String] {
+        switch self {
+        case .one: []
+        case .two:
+            [
+                "Removes the cap on a validator's voting power, and picks leaders by power.",
+                "Activates new stake gradually, up to 20 times a validator's self-bond.",
+                "Adds minimum balances, and an outflow limit for constitution spends.",
+                "Pauses voting and unbonding periods while the chain is stalled.",
+                "Enables smart contracts, tokens, key changes, guardians and session keys.",
+            ]
+        case .three:
+            [
+                "Caps the staking yield, which lowers rewards and treasury income if little is "
+                    + "staked.",
+                "Stops redelegations from activating new stake early.",
+                "Limits mints, spends of every token, and how fast treasury limits can rise.",
+                "Protects emergency cancellations from petitions, and requires a constitution "
+                    + "vote to cut validator seats.",
+                "Requires deposits for new account records, and bounds fees and minimum stakes.",
+                "Enables debate, ranked proposals, budgets, grants, vesting, invitations and "
+                    + "profiles.",
+            ]
+        }
+    }
+}

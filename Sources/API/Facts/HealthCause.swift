@@ -1,0 +1,74 @@
+/// A reason for an operator's attention. The raw values appear in `/healthz`, logs and metrics.
+public enum HealthCause: String, CaseIterable, Sendable {
+    // The checks of `/readyz`.
+    case started, genesis, behind, peers, finality, version, disk, halt
+
+    case watching, jailed, clock
+    case keyMissing = "key_missing"
+    case keyUnreadable = "key_unreadable"
+    case networkKey = "network_key"
+    case recordLost = "record_lost"
+    case notElected = "not_elected"
+    case validatorsUnreachable = "validators_unreachable"
+    case missingVotes = "missing_votes"
+    case checkpointMissing = "checkpoint_missing"
+    case historyUnverified = "history_unverified"
+    case signerDown = "signer_down"
+    case haltHeight = "halt_height"
+    case upgradePending = "upgrade_pending"
+    case upgradeUnsupported = "upgrade_unsupported"
+
+    var severity: String {
+        switch self {
+        case .watching, .upgradePending: "info"
+        case .notElected, .historyUnverified, .haltHeight, .upgradeUnsupported: "warning"
+        case .started, .genesis, .behind, .peers, .finality, .version, .disk, .halt, .jailed,
+            .clock, .keyMissing, .keyUnreadable, .networkKey, .recordLost, .validatorsUnreachable,
+            .missingVotes, .checkpointMissing, .signerDown:
+            "critical"
+        }
+    }
+
+    /// What to do, unless a problem has more specific advice.
+    public var advice: String {
+        switch self {
+        case .started, .watching: "Wait a moment."
+        case .genesis: "Wait until then."
+        case .behind:
+            "The node syncs automatically; check that its height increases. If other nodes have "
+                + "not reached its checkpoint either, use the checkpoint that `node status` "
+                + "prints on a trusted node."
+        case .peers: "Check that the p2p.listen port is reachable and open in the firewall."
+        case .finality: "Contact the operators of the offline validators."
+        case .version, .upgradeUnsupported:
+            "Install a release that supports the protocol version, and restart the node."
+        case .disk: "Free some disk space."
+        case .halt: "For recovery steps, run `althing node status`."
+        case .jailed, .notElected: "For details, run `althing validator status`."
+        case .clock: "timedatectl set-ntp true"
+        case .keyMissing:
+            "Restore that key from a newer backup and restart, or register a new one: althing "
+                + "validator rotate-key --node-home HOME --from NAME"
+        case .keyUnreadable:
+            "Make the node's user the file's owner, or restore the file from a backup."
+        case .networkKey:
+            "Restore the registered key, or register this one: althing validator edit "
+                + "--network-home HOME --from NAME"
+        case .recordLost:
+            "To vote sooner and avoid jail, stop the node and run: althing validator resume "
+                + "--node-home HOME --node URL"
+        case .validatorsUnreachable:
+            "Allow direct connections to and from all validators. Votes are not relayed, so a "
+                + "validator cannot run behind sentries."
+        case .missingVotes: "Check the node's peers, clock, disk and CPU load."
+        case .checkpointMissing, .historyUnverified:
+            "Take the checkpoint from `althing node status` on a trusted node, set it, and "
+                + "restart: althing node config set snapshots.checkpoint EPOCH:HASH --home HOME"
+        case .signerDown: "Start the signer, and check signer.remote and the firewall."
+        case .haltHeight:
+            "To continue past it, run `althing node config set node.haltHeight 0 --home HOME` "
+                + "and restart the node."
+        case .upgradePending: "Review it with `althing gov show`."
+        }
+    }
+}

@@ -1,0 +1,105 @@
+import Chain
+import Codec
+import Consensus
+import Cryptography
+
+/// The content of a signing record.
+public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
+    enum RowType: UInt8 {
+        case vote = 1
+        case mark
+        case loss
+        case resumption
+
+        func frame(_ row: some CanonicalCodable, sequence: UInt64) -> [UInt8] {
+            let record = LogRecord(type: rawValue, sequence: sequence, payload: row.encoded())
+            return LogFrame.encode(record, instance: SigningHistory.frame)
+        }
+    }
+
+    /// More than the frame of any row has.
+    private static let appendBytesMax = 256
+    /// Takes the place of the instance in the frames; the rows name their own.
+    private static let frame = Digest(.signedVote, [])
+
+    var rows: [SignedVoteRow] = []
+    var marks: [PruneMark] = []
+    var loss: LossMark?
+    var resumed: ResumeMark?
+
+    /// One mark per epoch for decades.
+    private static let countMax = 1 << 20
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        rows = try reader.readList(limit: Self.countMax)
+        marks = try reader.readList(limit: Self.countMax)
+        (loss, resumed) = try reader.read()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeList(rows)
+        writer.writeList(marks)
+        writer.write(loss, resumed)
+    }
+
+    init(_ records: [LogRecord], _ path: String) throws(StorageError) {
+        for record in records {
+            do throws(DecodeError) {
+                switch RowType(rawValue: record.type) {
+                case .vote: rows.append(try SignedVoteRow(decoding: record.payload))
+                case .mark: marks.append(try PruneMark(decoding: record.payload))
+                case .loss: loss = try LossMark(decoding: record.payload)
+                case .resumption: resumed = try ResumeMark(decoding: record.payload)
+                case nil: throw .unknownTag(type: "row", tag: UInt64(record.type))
+                }
+            } catch {
+                throw .corruptLog(
+                    path: path, offset: 0, detail: "record \(record.sequence): \(error)")
+            }
+        }
+    }
+
+    /// Each append is synced before the next, so that a crash tears one row at most: more bytes
+    /// that are no rows were damaged later, and votes are lost with them.
+    static func scan(_ bytes: [UInt8], _ path: String) throws(StorageError) -> LogScan {
+        do throws(LogFrameError) {
+            let scan = try LogFrame.scan(bytes, instance: frame, isLastSegment: true)
+            guard bytes.count - scan.goodBytes < appendBytesMax else {
+                throw .corrupt(offset: scan.goodBytes)
+            }
+            return scan
+        } catch {
+            throw StorageError(error, path: path)
+        }
+    }
+
+    public var isEmpty: Bool { rows.isEmpty && marks.isEmpty && loss == nil && resumed == nil }
+
+    /// When the record was lost, if the key has to sit out the epochs that had started by then.
+    public var silentSince: Timestamp? { loss?.time }
+
+    /// Where the key resumed with an incomplete record, if it ever did.
+    public var resumption: Resumption? {
+        resumed.map { Resumption(epoch: $0.epoch, first: $0.first, last: $0.last) }
+    }
+
+    public var lastVote: (epoch: Epoch, view: View)? {
+        rows.map { ($0.vote.epoch, $0.view) }.max { $0 < $1 }
+    }
+
+    func isCovered(by other: SigningHistory) -> Bool {
+        var floors: [Digest: View] = [:]
+        for mark in other.marks { floors[mark.instance] = mark.view }
+        let known = Set(other.rows)
+        let hasRows = rows.allSatisfy { row in
+            known.contains(row) || floors[row.instance].map { row.view <= $0 } ?? false
+        }
+        let hasMarks = marks.allSatisfy { mark in
+            floors[mark.instance].map { mark.view <= $0 } ?? false
+        }
+        let hasLoss = loss.map { mark in other.loss.map { mark.time <= $0.time } ?? false } ?? true
+        let hasGap =
+            resumed.map { mark in other.resumed.map { mark.isCovered(by: $0) } ?? false } ?? true
+        return hasRows && hasMarks && hasLoss && hasGap
+    }
+}

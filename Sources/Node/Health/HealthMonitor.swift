@@ -1,0 +1,175 @@
+import API
+import APIServer
+import Chain
+import Cryptography
+import Host
+import Ledger
+import Logging
+import Networking
+import ServiceLifecycle
+import Storage
+import Synchronization
+
+/// Assesses a node's health (`HealthJSON`) for the probe, the metrics and the log.
+final class HealthMonitor: Sendable {
+    /// What is too expensive to read for every request.
+    private struct Survey {
+        var absence: AbsenceNotice?
+        var upgrades: [PendingUpgrade] = []
+        var isUnverified = false
+    }
+
+    /// Each of these means that the node is not effectively voting.
+    private static let obstacles: [HealthCause] = [
+        .started, .genesis, .behind, .peers, .version, .halt, .watching, .signerDown,
+        .missingVotes,
+    ]
+
+    private let parts: AccessParts
+    private let trust: HistoryTrust
+    private let survey = Mutex(Survey())
+
+    init(_ parts: AccessParts, _ trust: HistoryTrust) {
+        self.parts = parts
+        self.trust = trust
+    }
+
+    var current: HealthJSON {
+        let (status, survey) = (parts.status(), survey.withLock { $0 })
+        let validator = ValidatorHealth(parts)
+        var problems = signingProblems(status) + nodeProblems(status, survey)
+        // An old state says nothing about today's keys, jails or proposals.
+        if !problems.has(.behind) {
+            problems += validator?.problems ?? ValidatorHealth.problems(seenByStandby: parts)
+            problems += survey.absence.map { [$0.problem] } ?? []
+            problems += survey.upgrades.flatMap(\.problems)
+        }
+        let isStandby = parts.signing.remote.map { $0.session == nil } ?? false
+        return HealthJSON(
+            role: validator != nil ? "validator" : isStandby ? "standby" : "follower",
+            shouldVote: validator?.shouldVote ?? false,
+            voting: status.validatorIndex != nil && !Self.obstacles.contains(where: problems.has),
+            problems: problems)
+    }
+
+    private func signingProblems(_ status: NodeStatus) -> [HealthJSON.Issue] {
+        var problems: [HealthJSON.Issue] = []
+        if let failure = parts.signing.remote?.connection.failure {
+            problems.append(
+                .init(.signerDown, "The remote signer \(failure.message).", advice: failure.advice))
+        }
+        if let problem = parts.signing.keys?.problem {
+            problems.append(.init(.keyUnreadable, "Cannot load a consensus key: \(problem)."))
+        }
+        if status.isWatching {
+            problems.append(.init(.watching, "Checking for a duplicate signer before voting."))
+        }
+        return problems
+    }
+
+    private func nodeProblems(_ status: NodeStatus, _ survey: Survey) -> [HealthJSON.Issue] {
+        let validators = parts.view.current.instance.validators.count
+        var problems = ReadinessJSON(status, validatorCount: validators, isVerbose: true).problems
+        if status.haltedAt != nil, status.halt == nil {
+            // Lag and old blocks are only consequences.
+            return problems.filter { $0.cause == HealthCause.halt.rawValue }
+                .map { .init(.halt, $0.message, advice: HealthCause.haltHeight.advice) }
+        }
+        if let halt = status.halt {
+            problems.removeAll { $0.cause == HealthCause.halt.rawValue }
+            problems.insert(.init(.halt, halt.message, advice: halt.advice), at: 0)
+        }
+        if parts.fetching.blockedAt.withLock({ $0 }) == status.height {
+            let message =
+                "The node cannot sync: no peer serves the next block, and state sync needs a "
+                + "recent checkpoint."
+            problems.insert(.init(.checkpointMissing, message), at: 0)
+        } else if survey.isUnverified {
+            let message =
+                "No recent checkpoint vouches for this node's history, so former validators "
+                + "could have forged it (a long-range attack)."
+            problems.append(.init(.historyUnverified, message))
+        }
+        let lead = parts.network.clockLead
+        if lead.magnitude > Limits.clockDriftMillisecondsMax {
+            let direction = lead < 0 ? "behind" : "ahead of"
+            problems.append(
+                .init(.clock, "The clock is \(lead.magnitude) ms \(direction) its peers."))
+        }
+        if let height = parts.machinery.haltHeight {
+            problems.append(.init(.haltHeight, "The node will stop after block \(height)."))
+        }
+        return problems
+    }
+
+    /// Refreshes the survey and writes the log, once a second until the node stops.
+    func run(_ node: NodeAccess) async {
+        await cancelWhenGracefulShutdown { [self] in
+            var (trust, upgrades, log) = (trust, UpgradeWatch(), HealthLog())
+            var version = Queries.protocolVersion(over: parts.view.current.snapshot)
+            repeat {
+                let (status, state) = (parts.status(), parts.view.current.snapshot.forOthers())
+                let isSynced = !status.isSyncing && status.lag <= NodeStatus.lagMax
+                parts.signing.keys?.reload()
+                trust.update(parts, isSynced: isSynced)
+                let next = Survey(
+                    absence: await node.absence(after: status),
+                    upgrades: upgrades.pending(over: state, parts.epochs.software),
+                    isUnverified: trust.isUnverified)
+                survey.withLock { $0 = next }
+                announce(Queries.protocolVersion(over: state), after: &version)
+                for line in log.note(current.problems, at: MonotonicClock.now()) {
+                    parts.machinery.logger.log(
+                        level: line.level, "\(line.message)", metadata: line.metadata)
+                }
+            } while (try? await Task.sleep(for: .seconds(1))) != nil
+        }
+    }
+
+    private func announce(_ version: ProtocolVersion, after previous: inout ProtocolVersion) {
+        guard version != previous else { return }
+        previous = version
+        let name = Revision(version: version.hash)?.name ?? version.hash.hex
+        parts.machinery.logger.notice(
+            "Protocol version \(name) is active.", metadata: ["epoch": "\(version.since)"])
+    }
+
+    var metrics: [MetricFamily] {
+        let health = current
+        let problems = HealthCause.allCases.map {
+            MetricSample(.init(health.problems.has($0) ? 1 : 0), labels: [("cause", $0.rawValue)])
+        }
+        let upgrades = survey.withLock { $0.upgrades }.map {
+            MetricSample(
+                .init(1),
+                labels: [
+                    ("proposal", "\($0.proposal)"), ("version", $0.name), ("stage", $0.stage),
+                    ("supported", "\($0.isSupported)"),
+                ])
+        }
+        return [
+            .flag("health_should_vote", "1 while the validator has a seat.", health.shouldVote),
+            .flag("health_voting", "1 while the validator is voting.", health.voting),
+            MetricFamily(
+                name: "health_problem", help: "1 while /healthz reports this cause.",
+                content: .gauge(problems)),
+            MetricFamily(
+                name: "upgrade_pending", help: "1 for each proposed or scheduled upgrade.",
+                content: .gauge(upgrades)),
+        ]
+    }
+}
+
+extension [HealthJSON.Issue] {
+    fileprivate func has(_ cause: HealthCause) -> Bool { contains { $0.cause == cause.rawValue } }
+}
+
+extension AbsenceNotice {
+    fileprivate var problem: HealthJSON.Issue {
+        // Unjailing a validator that still cannot vote only earns a longer term.
+        let caution = reason == .jailed ? "Fix any other problem first; " : ""
+        return .init(
+            reason == .jailed ? .jailed : .notElected, "This validator is not elected: \(message).",
+            advice: advice.map { caution + $0 })
+    }
+}

@@ -1,0 +1,85 @@
+import Chain
+import Codec
+import Consensus
+import Cryptography
+import Host
+import Ledger
+import Logging
+import Storage
+
+/// Tracks whether anything vouches for a node's history (<doc:Snapshots#Trust>). Former validators
+/// can forge the blocks after a state that is older than the trusting period.
+struct HistoryTrust: Sendable {
+    let anchor: Anchor
+    private let checkpoint: Checkpoint?
+    private let trustingPeriod: UInt64?
+    private let file: SavedCheckpoint
+    /// Holds `cutoff`, so that a restart does not clear the warning.
+    private let markerPath: String
+    /// The history is unverified until it passes a checkpoint that is no older than this.
+    private var cutoff: Timestamp?
+    /// This validator's seat in the old state, and the next heights of that epoch.
+    private var seated: (index: UInt16, heights: ClosedRange<UInt64>)?
+    private var saved: Checkpoint?
+    private(set) var isUnverified = false
+
+    init(
+        _ home: HomeFolder, _ genesis: Genesis, _ settings: DiskSettings, _ signing: OpenedSigning,
+        at view: StateView.Published, _ clock: WallClock
+    ) {
+        file = SavedCheckpoint(home, genesis, settings)
+        if signing.discardsLaterBlocks { file.remove() }
+        checkpoint = signing.discardsLaterBlocks ? settings.checkpoint : settings.trustedCheckpoint
+        anchor = Anchor(checkpoint, on: genesis)
+        trustingPeriod = genesis.trustingMilliseconds
+        markerPath = home.data + "/unverified"
+        guard let oldest = trustingPeriod.map(clock.now().lowered) else { return }
+        guard view.head.timestamp < oldest else {
+            cutoff = try? SystemFiles().read(markerPath).map { try Timestamp(decoding: $0) }
+            return
+        }
+        cutoff = oldest
+        try? SystemFiles().store(oldest.encoded(), at: markerPath)
+        let keys = signing.keys?.publicKeys ?? []
+        let next = view.head.height.value + 1
+        seated = keys.compactMap { view.instance.validators.index(of: $0) }.first.map {
+            ($0, next...max(next, min(next + 256, view.instance.boundary.value)))
+        }
+    }
+
+    /// Saves each new checkpoint of a verified history.
+    mutating func update(_ parts: AccessParts, isSynced: Bool) {
+        let current = parts.view.current
+        guard trustingPeriod != nil, anchor.awaited(in: current.instance) == nil else { return }
+        if let cutoff, vouchedTime(parts) ?? Timestamp(0) >= cutoff {
+            self.cutoff = nil
+            try? SystemFiles().remove(markerPath)
+        }
+        if current.head.height.value > seated?.heights.upperBound ?? 0 { seated = nil }
+        isUnverified = cutoff != nil
+        guard !isUnverified, isSynced, let latest = current.instance.checkpoint, latest != saved
+        else { return }
+        saved = latest
+        do {
+            try file.write(latest)
+        } catch {
+            parts.machinery.logger.warning(
+                "Cannot save the checkpoint.", metadata: ["error": "\(error)"])
+        }
+    }
+
+    private func vouchedTime(_ parts: AccessParts) -> Timestamp? {
+        let end = checkpoint.flatMap { checkpoint in
+            parts.blocks.epochProof(checkpoint.epoch)?.end.flatMap {
+                $0.header.hash == checkpoint.hash ? $0.header : nil
+            }
+        }
+        // After a late launch or a long stall, a validator's own recent vote in the old epoch
+        // shows that it has missed no history.
+        let next = seated.flatMap { seat in
+            seat.heights.reversed().lazy.compactMap { parts.blocks.finalizedHead(at: Height($0)) }
+                .first { $0.certificate.value.bitmap.contains(seat.index) }?.header
+        }
+        return [end, next].compactMap { $0?.timestamp }.max()
+    }
+}

@@ -1,0 +1,56 @@
+import Chain
+import Texts
+
+/// The optional parts of a production setup, within `NodeConfiguration`. They are written to the
+/// settings file only when set.
+public struct OperationsSettings: Equatable, Sendable {
+    public static let signerKey = "signer.remote"
+    public static let metricsKey = "metrics.listen"
+    static let haltKey = "node.haltHeight"
+    static let keys = [haltKey, metricsKey, signerKey]
+
+    public var signer: NodeConfiguration.Peer?
+    public var metrics: NodeConfiguration.Endpoint?
+    /// The last block that the node executes.
+    public var haltHeight: Height?
+
+    func value(of key: String) -> String? {
+        switch key {
+        case Self.signerKey: signer?.description ?? ""
+        case Self.metricsKey: metrics?.description ?? ""
+        case Self.haltKey: haltHeight?.description ?? "0"
+        default: nil
+        }
+    }
+
+    /// - Returns: what is wrong with the text, or nil.
+    mutating func set(_ key: String, to text: String) -> String? {
+        switch key {
+        case Self.signerKey:
+            let peer = NodeConfiguration.Peer(text)
+            guard
+                text.isEmpty || peer.map({ EndpointText.problem("\($0.endpoint)") == nil }) == true
+            else { return "\(key): expected ID@HOST:PORT from `signer status`, not \(text)" }
+            signer = peer
+        case Self.metricsKey:
+            if !text.isEmpty, let problem = EndpointText.problem(text, isListener: true) {
+                return "\(key) `\(text)`: \(problem)"
+            }
+            metrics = NodeConfiguration.Endpoint(text)
+        case Self.haltKey:
+            guard let height = UInt64(text) else {
+                return "\(key): expected a block height, or 0 for none, not \(text)"
+            }
+            haltHeight = height == 0 ? nil : Height(height)
+        default: return "\(key): unknown key"
+        }
+        return nil
+    }
+
+    func added(to toml: String) -> String {
+        Self.keys.reduce(toml) { toml, key in
+            guard let value = value(of: key), value != Self().value(of: key) else { return toml }
+            return SettingsFile.changing(toml, key) { _ in SettingsFile.quoted(value) }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+import Chain
+import Consensus
+import Cryptography
+import Host
+
+/// Ends a node's run, so that it reloads as the active node or as a standby. The network identity
+/// and the signer's votes thus always enter through the ordinary startup recovery.
+public enum RoleChange: String, Error, Sendable {
+    case promoted = "The signer serves this node; reloading as the active validator."
+    case fenced = "The signer has ended this node's session; reloading."
+    case signerLost = "Lost the signer; following the chain until it returns."
+}
+
+/// The thread that talks to the remote signer (<doc:VoteDurability#Remote-signer>).
+actor RemoteSigner {
+    /// A node that is cut off cannot hear that it was fenced. It gives up the validator's network
+    /// identity after this time, which is shorter than its successor's startup watch.
+    private static let outageMillisecondsMax: UInt64 = 8_000
+    private static let heartbeatMilliseconds: UInt64 = 500
+    private static let retryMilliseconds: UInt64 = 100
+
+    private let thread = DedicatedThread(name: "althing.signer")
+    nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
+
+    /// Bounded by the votes of one outage.
+    nonisolated let votes = Mailbox<RemoteVote>(capacity: .max)
+    nonisolated let connection: SignerConnection
+    /// Nil on a standby.
+    nonisolated let session: Digest?
+    private var waiting: [RemoteVote] = []
+    private var nextHeartbeat = Instant.zero
+
+    init(_ connection: SignerConnection, session: Digest?) {
+        self.connection = connection
+        self.session = session
+    }
+
+    /// Works until the mailbox is closed. Votes are retried in order: the engine never asks twice.
+    func run(
+        _ loop: Mailbox<LoopInput>, _ metrics: NodeMetrics, signatures: SignatureCheck
+    ) throws(RoleChange) {
+        var lastReply = MonotonicClock.now()
+        var wake = lastReply.advanced(byMilliseconds: Self.heartbeatMilliseconds)
+        while let batch = votes.receive(until: wake) {
+            waiting += batch
+            if try heartbeat(), try signNext(loop, metrics, signatures) {
+                lastReply = MonotonicClock.now()
+                wake = waiting.isEmpty ? nextHeartbeat : lastReply
+                continue
+            }
+            let now = MonotonicClock.now()
+            let limit = lastReply.advanced(byMilliseconds: Self.outageMillisecondsMax)
+            if session != nil, now > limit { throw .signerLost }
+            wake = now.advanced(
+                byMilliseconds: session == nil ? Self.heartbeatMilliseconds : Self.retryMilliseconds
+            )
+        }
+    }
+
+    /// Whether the session is known to be current, so that no successor can have voted.
+    func holdsSession() -> Bool {
+        if case .status = try? connection.send(.status(session: session)) { true } else { false }
+    }
+
+    /// Learns of new keys and of a promotion. Returns false if the signer does not reply.
+    private func heartbeat() throws(RoleChange) -> Bool {
+        guard MonotonicClock.now() >= nextHeartbeat else { return true }
+        guard let reply = try send(.status(session: session)) else { return false }
+        if session == nil, case .status(let status) = reply, status.isActive { throw .promoted }
+        nextHeartbeat = MonotonicClock.now().advanced(byMilliseconds: Self.heartbeatMilliseconds)
+        return true
+    }
+
+    private func signNext(
+        _ loop: Mailbox<LoopInput>, _ metrics: NodeMetrics, _ signatures: SignatureCheck
+    ) throws(RoleChange) -> Bool {
+        guard let session, let vote = waiting.first else { return true }
+        let start = MonotonicClock.now()
+        guard let reply = try send(.sign(session: session, vote.request)) else { return false }
+        let time = MonotonicClock.now().nanoseconds - start.nanoseconds
+        loop.send(.replica(vote.outcome(of: reply, signatures: signatures)))
+        metrics.update { $0.signerRequests.add(microseconds: Int64(time / 1_000)) }
+        waiting.removeFirst()
+        return true
+    }
+
+    private func send(_ request: SignerRequest) throws(RoleChange) -> SignerReply? {
+        let reply = try? connection.send(request)
+        guard reply != .fenced else { throw .fenced }
+        return reply
+    }
+}

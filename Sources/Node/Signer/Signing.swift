@@ -1,0 +1,133 @@
+import Chain
+import Consensus
+import Cryptography
+import Host
+import Ledger
+import Logging
+import Storage
+
+/// How a node signs votes.
+public enum Signing: Sendable {
+    case none
+    /// With `isRecordLost`, the operator confirms that nothing else uses the keys.
+    case local(ConsensusKeys, isRecordLost: Bool = false)
+    case remote(SignerConnection)
+}
+
+/// What a starting node knows about its signer.
+struct OpenedSigning: Sendable {
+    /// Followers redial a validator at least every 30 seconds.
+    private static let followerWaitMilliseconds: UInt64 = 40_000
+
+    /// Both are nil on a follower or a standby.
+    private(set) var keys: ConsensusKeys?
+    private(set) var history: SigningHistory?
+    private(set) var remote: RemoteSigner?
+    /// The validator's network key, which a remote signer gives to the active node.
+    private(set) var networkSeed: [UInt8]?
+    /// Whether the only validator takes its own data for the end of the chain.
+    private(set) var discardsLaterBlocks = false
+
+    /// Locks the signer directory apart from the data: with an empty directory in place of the data
+    /// in use, two processes would each know half of what the key has signed.
+    static func lock(_ signing: Signing, in home: HomeFolder) throws(NodeError) -> DirectoryLock? {
+        if case .none = signing { return nil }
+        do {
+            return try DirectoryLock(home.signer)
+        } catch {
+            throw .storage(error)
+        }
+    }
+
+    /// - Parameter local: receives the signer of local keys.
+    init(
+        _ signing: Signing, in home: HomeFolder,
+        _ chain: borrowing OpenedChain<SystemFiles, NodeTables>, at now: Timestamp,
+        local: inout VoteSigner<SystemFiles>?
+    ) throws(NodeError) {
+        switch signing {
+        case .none: return
+        case .remote(let connection):
+            remote = RemoteSigner(connection, session: openSession(connection))
+        case .local(let keys, let isLost):
+            keys.begin(chain.instance)
+            let key = keys.key(in: chain.instance.id)
+            let missing = chain.missingRecord(isLost: isLost, of: key, at: now)
+            let signer = try Self.open(home.signedVotes, keys, missing)
+            if let key, signer.history.isEmpty, chain.hasVote(by: key) {
+                throw .signerRecordDamaged(
+                    .corrupt(path: home.signedVotes, detail: "it is empty, but the key has voted"))
+            }
+            if let mark = signer.history.resumption, signer.history.lastVote == nil {
+                // Unlike `validator resume`, this mark covers one view. It survives a restart.
+                discardsLaterBlocks = mark.epoch == chain.instance.epoch && mark.first == mark.last
+            }
+            (self.keys, history) = (keys, signer.history)
+            local = .some(signer)
+        }
+    }
+
+    /// Nil if the signer is down or serves another node.
+    private mutating func openSession(_ connection: SignerConnection) -> Digest? {
+        let session = Digest(SecureRandom.bytes(count: 32))
+        guard case .status(let status) = try? connection.send(.status(session: nil)),
+            status.isActive,
+            case .opened(let seed, let history) = try? connection.send(
+                .open(session: session), timeoutMilliseconds: 10_000)
+        else { return nil }
+        (networkSeed, self.history) = (seed, history)
+        keys = ConsensusKeys {
+            ((connection.lastStatus?.keys ?? []).map(ConsensusKey.init(remote:)), nil)
+        }
+        return session
+    }
+
+    private static func open(
+        _ path: String, _ keys: ConsensusKeys, _ missing: VoteSigner<SystemFiles>.MissingRecord
+    ) throws(NodeError) -> VoteSigner<SystemFiles> {
+        do {
+            return try VoteSigner(
+                keys: OwnKeys(keys), record: path, on: SystemFiles(), missing: missing)
+        } catch .missing(let path) {
+            throw .signerRecordMissing(path: path)
+        } catch .corruptLog(let path, let offset, let detail) {
+            throw .signerRecordDamaged(.corruptLog(path: path, offset: offset, detail: detail))
+        } catch {
+            throw .storage(error)
+        }
+    }
+
+    var remoteHistory: SigningHistory? { remote == nil ? nil : history }
+
+    func networkKey(or own: consuming SigningKey) -> SigningKey {
+        if let networkSeed { SigningKey(seed: networkSeed) } else { own }
+    }
+
+    /// How long the validator listens before it votes. With a gap in its record it must first hear
+    /// the votes that peers hold, which they repeat in each retry interval of a stall.
+    func watch(_ configured: UInt64, at view: StateView.Published, _ logger: Logger) -> UInt64 {
+        guard let resumption = history?.resumption, view.instance.epoch <= resumption.epoch else {
+            return configured
+        }
+        let parameters = view.rules.parameters
+        let watch = max(configured, 4 * parameters.retryInterval)
+        guard discardsLaterBlocks, parameters.rulesKind != .development else { return watch }
+        logger.warning(
+            "Waiting for followers with later blocks, then continuing from the local data.",
+            metadata: [
+                "height": "\(view.head.height)",
+                "advice": "if a follower is offline, stop now and use `althing validator resume`",
+            ])
+        return max(watch, Self.followerWaitMilliseconds)
+    }
+
+    func lostBlocks(
+        at view: StateView.Published, _ recovery: Recovery, _ blocks: BlockStore<NodeTables>
+    ) -> LostBlocks? {
+        LostBlocks(
+            keys?.publicKeys.first(where: view.instance.isAlone), in: view.instance,
+            at: view.head.height, votes: recovery.signedVotes.map(\.value),
+            forgotten: recovery.forgotten, isSilent: history?.silentSince != nil,
+            hasBlock: blocks.hasBlock)
+    }
+}
