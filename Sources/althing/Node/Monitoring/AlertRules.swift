@@ -148,7 +148,8 @@ enum AlertRules {
                   description: Check its peers, clock and disk with `althing doctor`.
               - alert: AlthingNotVoting
                 expr: >-
-                  (althing_health_should_vote == 1 and althing_health_voting == 0)
+                  (althing_health_should_vote == 1 and althing_health_voting == 0
+                  unless ignoring (cause) althing_health_problem{cause="genesis"} == 1)
                   or max without (cause) (althing_health_problem{cause="missing_votes"}) == 1
                 for: 2m
                 labels: {severity: critical}
