@@ -189,18 +189,17 @@ class Node:
     def wait_problem(self, cause):
         return self.wait(cause, lambda: self.problems().get(cause))
 
+    def has_vote(self, operator, after):
+        """Whether the operator's validator signed the latest block, and that is above `after`."""
+        seat, block = self.validator(operator)["seat"], self.get(f"blocks/{self.height()}")
+        if not seat or block["height"] <= after or block["epoch"] != seat["epoch"]:
+            return False
+        signers = (block.get("finalization") or {}).get("signers", [])
+        return seat["index"] in [block["proposer"], *signers]
+
     def wait_voting(self, operator=None):
-        """Waits for a new block that the operator's validator proposed or finalized."""
         start = self.cluster.height() + 2  # Earlier votes may still be in flight.
-
-        def signed():
-            seat, block = self.validator(operator)["seat"], self.get(f"blocks/{self.height()}")
-            if not seat or block["height"] <= start or block["epoch"] != seat["epoch"]:
-                return False
-            signers = (block.get("finalization") or {}).get("signers", [])
-            return seat["index"] in [block["proposer"], *signers]
-
-        self.wait("a vote", signed)
+        self.wait("a vote", lambda: self.has_vote(operator, after=start))
 
 
 class Cluster:

@@ -1,0 +1,240 @@
+"""Every documented procedure works after every other, without a double-sign or a fork.
+
+$ALTHING_TEST_SEEDS, such as "7 8", replaces the seeds of the trials `random_SEED`.
+"""
+
+import os
+import random
+import shutil
+import signal
+
+from cluster import equal, trial, wait_for
+from procedures_operator import Operator, error_code
+
+NOBODY = 65534
+
+
+def essential_validator(cluster, **options):
+    """Has 40% of the power: the chain waits for it, so it is never jailed."""
+    first, *_, last = cluster.found((100_000, 100_000, 100_000, 200_000), **options)
+    cluster.start()
+    return Operator(last, trusted=first)
+
+
+def minor_validator(cluster, **options):
+    """The chain continues without it and jails it; a warp ends the jail period."""
+    first, *_, last = cluster.found(kind="rehearsal", **options)
+    cluster.start()
+    return Operator(last, trusted=first)
+
+
+def sole_validator(cluster):
+    """A mainnet launches with at least four validators, so this one restarts without three."""
+    sole, follower, *_ = cluster.found((900_000, 1_000, 1_000, 1_000))
+    cluster.start(sole, follower)
+    follower.stop()
+    sole.stop()
+    sole.output("snapshot create last.snapshot")
+    cluster.output("genesis continue last.snapshot --without v2,v3,v4 --write-to sole.json")
+    (cluster.directory / "sole.json").replace(cluster.genesis)
+    follower = cluster.follower("follower")
+    for node in sole, follower:
+        node.output("snapshot restore last.snapshot --genesis genesis.json")
+    cluster.start(sole, follower)
+    seat = sole.validator()["seat"]
+    equal(seat["power"], seat["totalPower"])
+    return Operator(sole, trusted=follower)
+
+
+def wait_pruned(cluster):
+    for node in cluster.running():
+        node.wait_pruned()
+
+
+@trial(gate=True)
+def rotate_move_lose_data(cluster):
+    """On an old, pruned mainnet, a new home needs a checkpoint, but lost data does not."""
+    operator = essential_validator(cluster, age_days=30)
+    operator.rotate()
+    operator.wait_switched()
+    wait_pruned(cluster)
+    operator.lose_data()
+    equal(operator.recover(), [])
+    assert "history_unverified" not in operator.node.problems()
+    operator.move()
+    equal(operator.recover(), ["checkpoint_missing"])
+
+
+@trial
+def move_during_rotation(cluster):
+    operator = essential_validator(cluster, parameters={"consensus.epochLength": 40})
+    for _ in range(2):  # The second move returns to a home that has only older keys.
+        operator.rotate()
+        operator.move()
+        assert not operator.has_switched()
+        equal(operator.recover(), [])
+        operator.wait_switched()
+        equal(operator.recover(), [])
+
+
+def rotate_under_sudo(cluster):
+    first, *_, node = cluster.found((100_000, 100_000, 100_000, 200_000))
+    cluster.directory.chmod(0o755)
+    # The checkout may be private to root.
+    node.user, node.binary = NOBODY, shutil.copy(node.binary, cluster.directory / "althing")
+    for path in [node.home, *node.home.rglob("*")]:
+        os.chown(path, NOBODY, NOBODY)
+    cluster.start()
+    operator = Operator(node, trusted=first)
+    for _ in range(2):  # The second rotation also runs `switch-key`.
+        operator.rotate()
+        operator.wait_switched()
+        equal(operator.recover(), [])
+    node.stop()
+    cluster.output(f"validator export moving.key --node-home {node.home}")
+    cluster.output(f"validator import moving.key --node-home {node.home}")
+    equal(operator.recover(), [])
+    node.stop()
+    (node.home / "signer/signed-votes").unlink()
+    equal(operator.recover(), ["signer.record_missing"])
+    node.stop()
+    equal([path for path in node.home.rglob("*") if path.stat().st_uid != NOBODY], [])
+
+
+if os.geteuid() == 0:
+    trial(rotate_under_sudo)
+else:
+    print("skipped procedures:rotate_under_sudo: it needs root")
+
+
+@trial
+def restore_after_rotation(cluster):
+    operator = minor_validator(cluster)
+    for _ in range(2):  # The second backup also has a next key, which then becomes stale.
+        operator.back_up()
+        operator.rotate()
+        operator.wait_switched()
+        operator.restore()
+        equal(operator.recover()[:2], ["signer.record_missing", "validator.key_retired"])
+    operator.back_up()
+    operator.restore()
+    equal(set(operator.recover()) - {"jailed"}, {"signer.record_missing"})
+
+
+@trial
+def sole_validator_from_follower(cluster):
+    operator = sole_validator(cluster)
+    for rotates in False, True:
+        if rotates:
+            operator.rotate()
+        operator.back_up()
+        operator.wait_switched()
+        operator.trusted.wait_blocks(20)
+        cluster.assert_safe()
+        operator.restore()
+        equal(operator.recover(), ["signer.record_missing"])
+    wait_pruned(cluster)
+    operator.lose_data()
+    equal(operator.recover(), [])
+
+
+@trial
+def sole_validator_cannot_fork(cluster):
+    """`--i-lost-state` must not replace blocks, although the follower connects late."""
+    operator = sole_validator(cluster)
+    node, follower = operator.node, operator.trusted
+    operator.back_up()
+    follower.wait_blocks(20)
+    cluster.assert_safe()
+    follower.stop()
+    operator.restore()
+    node.start("--i-lost-state")
+    restored = node.height()
+    node.restart()
+    assert "Waiting for followers" in node.log()
+    # Outlast the four retry intervals for which any resumed validator listens.
+    node.wait("the usual watch to pass", lambda: node.status()["uptimeSeconds"] > 8)
+    equal(node.height(), restored)
+    follower.start()
+    equal(node.wait_exit(), 70)
+    equal(error_code(node.log()), "node.keyInUse")
+    operator.resume(node.log().rpartition("error[")[2])
+    equal(operator.recover(), [])
+
+
+@trial
+def start_without_checkpoint(cluster):
+    founder = essential_validator(cluster, age_days=30, settings={"disk.keep": "archive"}).node
+    founder.wait("a checkpoint", lambda: founder.status()["checkpoint"])
+    assert "history_unverified" not in founder.problems()
+    node = cluster.follower("follower").start()
+    node.wait("the warning", lambda: "cause=history_unverified" in node.log())
+    node.wait_height(founder.height())
+    node.restart()
+    problem = node.wait_problem("history_unverified")
+    saved = node.home / "signer/checkpoint"
+    assert not saved.exists(), "the node saved a checkpoint of an unverified history"
+    Operator(node, trusted=founder).remedy("history_unverified", problem["advice"])
+    node.wait("a saved checkpoint", saved.exists)
+    node.wait("full health", lambda: not node.problems())
+    cluster.assert_safe()
+
+
+@trial
+def emptied_record(cluster):
+    operator = essential_validator(cluster)
+    operator.node.wait_voting()
+    operator.node.kill()
+    (operator.node.home / "signer/signed-votes").write_bytes(b"")
+    equal(operator.recover(), ["signer.record_damaged"])
+
+
+@trial
+def killed_backup(cluster):
+    operator = essential_validator(cluster)
+    node, target = operator.node, cluster.directory / "killed"
+
+    def copied_keys():
+        return list(cluster.directory.glob("killed.part-*/signer/consensus.json"))
+
+    def kill_backup():
+        shutil.rmtree(target, ignore_errors=True)
+        arguments = [node.binary, "backup", "create", target, "--home", node.home]
+        process = cluster.spawn("backup", arguments)
+        while process.poll() is None and not copied_keys():
+            os.sched_yield()
+        process.kill()
+        return process.wait() == -signal.SIGKILL and copied_keys()
+
+    wait_for("a backup to be killed midway", kill_backup)
+    assert not target.exists()
+    node.output(f"backup create {target}")
+    equal(list(cluster.directory.glob("*.part-*")), [])
+    operator.backups.append(target)
+    operator.restore()
+    equal(operator.recover(), ["signer.record_missing"])
+
+
+def random_sequence(cluster, seed):
+    """Runs every procedure twice in random order. The seed modulo 3 selects the chain."""
+    generator = random.Random(seed)
+    setup = [sole_validator, minor_validator, essential_validator][seed % 3]
+    operator = setup(cluster) if setup is sole_validator else setup(cluster, age_days=30)
+    operator.back_up()
+    wait_pruned(cluster)
+    steps = 2 * ["rotate", "back_up", "restore", "move", "prune", "lose_data"]
+    generator.shuffle(steps)
+    for number, step in enumerate(steps, 1):
+        cluster.record(f"# seed {seed}: {' '.join(steps[:number])}")
+        getattr(operator, step)()
+        if step == "rotate" and setup is not minor_validator:
+            operator.back_up()  # Losing this key would stall the chain permanently.
+        if step == "rotate" and generator.random() < 0.5:
+            operator.wait_switched()
+        operator.recover()
+    operator.wait_switched()
+    operator.recover()
+
+
+for seed in map(int, os.environ.get("ALTHING_TEST_SEEDS", "1 2 3").split()):
+    trial(lambda cluster, seed=seed: random_sequence(cluster, seed), name=f"random_{seed}")

@@ -1,0 +1,173 @@
+"""An operator who runs the manual's procedures, and recovers only by following printed advice."""
+
+import re
+import shutil
+
+from cluster import equal, wait_for
+
+ADVICE_MAX = 12  # More than this in one recovery means that the advice goes in circles.
+
+
+def error_code(text):
+    codes = re.findall(r"error\[([\w.]+)\]", text)
+    assert codes, f"no error code in: {text[-2000:]}"
+    return codes[-1]
+
+
+class Operator:
+    def __init__(self, node, trusted):
+        self.cluster, self.name = node.cluster, node.name
+        self.node = node
+        self.trusted = trusted  # Another node, for transactions, checkpoints and `resume`.
+        self.previous = None  # The home that the validator last left.
+        self.backups = []
+        self.followed = []  # Error codes and health causes since the last `recover`.
+
+    def validator(self):
+        return self.trusted.validator(self.name)
+
+    def has_switched(self):
+        validator = self.validator()
+        return (validator["seat"] or {}).get("publicKey") == validator["publicKey"]
+
+    def wait_switched(self):
+        self.node.wait("the new key's seat", self.has_switched)
+
+    # Procedures. Each needs a running node; call `recover` afterwards.
+
+    def rotate(self):
+        old = self.validator()["publicKey"]
+        command = f"validator rotate-key --node-home {self.node.home} --from {self.name} --yes"
+        result = self.cluster.attempt(command, self.trusted)
+        if result.returncode:
+            equal(error_code(result.stderr), "validator.key_waits")
+            self.wait_switched()
+            self.follow(result.stderr, "validator switch-key")
+            self.cluster.output(command, self.trusted)
+        assert self.validator()["publicKey"] != old
+
+    def back_up(self):
+        self.backups.append(f"backup{len(self.backups)}")
+        self.node.output(f"backup create {self.backups[-1]}")
+
+    def restore(self):
+        """Loses the whole disk and restores the latest backup."""
+        self.node.kill()
+        shutil.rmtree(self.node.home)
+        self.node.output(f"backup restore {self.backups[-1]}")
+        # The backup may come from the machine before a move.
+        self.node.configure({"p2p.listen": self.node.peer, "api.listen": self.node.host})
+
+    def move(self):
+        """Migrates to a new home first, and from then on back and forth."""
+        old, new = self.node, self.previous or self.cluster.follower(f"{self.name}-moved")
+        equal(old.stop(), 0)
+        self.cluster.output(f"validator export moving.key --node-home {old.home}")
+        self.cluster.output(f"validator import moving.key --node-home {new.home}")
+        (self.cluster.directory / "moving.key").unlink()
+        equal(error_code(old.attempt("node start").stderr), "validator.exported")
+        self.previous, self.node = old, new
+
+    def prune(self):
+        equal(self.node.stop(), 0)
+        self.node.output("db prune")
+        self.node.output("db check")
+
+    def lose_data(self):
+        self.node.kill()
+        shutil.rmtree(self.node.home / "data")
+
+    # Recovery
+
+    def recover(self):
+        """Gets the validator healthy and voting. Returns the causes whose advice that took."""
+        self.followed = []
+        if not self.node.running:
+            self.node.start(wait=False)
+        start = self.trusted.height() + 2
+        while True:
+            cause, advice = wait_for("a vote or advice", lambda: self.diagnose(start), 240)
+            if cause == "voting":
+                break
+            self.followed.append(cause)
+            assert len(self.followed) <= ADVICE_MAX, f"the advice does not help: {self.followed}"
+            self.remedy(cause, advice)
+        if self.validator()["endpoint"] != self.node.peer:
+            self.cluster.send(
+                f"validator edit --endpoint {self.node.peer}", self.name, self.trusted
+            )
+        self.cluster.assert_safe()
+        return self.followed
+
+    def diagnose(self, start):
+        if not self.node.running:
+            return error_code(self.node.log()), self.node.log().rpartition("error[")[2]
+        health = self.node.health()
+        advice = {problem["cause"]: problem["advice"] for problem in health["problems"]}
+        if "checkpoint_missing" in advice:
+            return "checkpoint_missing", advice["checkpoint_missing"]
+        if "rotate-key" in advice.get("key_missing", ""):
+            return "key_missing", advice["key_missing"]
+        if not health["voting"] or not self.trusted.has_vote(self.name, after=start):
+            return None
+        # Four validators are the minimum, so a jailed one keeps its seat and still votes.
+        if self.validator()["jail"]:
+            return ("jailed", advice["jailed"]) if "jailed" in advice else None
+        return ("voting", None) if health["healthy"] else None
+
+    def remedy(self, cause, advice):
+        match cause:
+            case "signer.record_missing" | "node.keyInUse":
+                self.resume(advice)
+            case "signer.record_damaged":
+                assert "Move the file aside" in advice, advice
+                (self.node.home / "signer/signed-votes").rename(self.node.home / "damaged-record")
+                self.resume(advice)
+            case "checkpoint_missing" | "history_unverified":
+                self.follow(advice, "node config set")
+                self.node.stop()
+                self.node.start(wait=False)
+            case "key_missing":
+                self.follow(advice, "validator rotate-key", "--yes")
+                self.node.wait(
+                    "the new key",
+                    lambda: self.node.problems().get(cause, {}).get("advice") != advice,
+                )
+            case "jailed":
+                term = self.validator()["jail"]["untilMs"] - self.trusted.status()["timeMs"]
+                self.cluster.warp(max(0, term / 1000) + 1)
+                self.trusted.wait_blocks(5)
+                self.follow(advice, "validator unjail", f"--from {self.name} --yes")
+            case _:
+                raise AssertionError(f"unexpected refusal: {advice}")
+
+    def resume(self, advice):
+        if self.cluster.clock_offset:
+            # `resume` reads the system clock, so it takes any warped block for a new one.
+            self.trusted.wait_blocks(4)
+        result = self.follow(advice, "validator resume", "--yes", check=False)
+        if result.returncode == 0:
+            self.node.start(wait=False)
+            return
+        equal((result.returncode, error_code(result.stderr)), (6, "validator.key_retired"))
+        self.followed.append("validator.key_retired")
+        start = self.command(result.stderr, "node start")
+        self.node.start(start.removeprefix(f"node start --home {self.node.home}"))
+        self.follow(result.stderr, "validator rotate-key", "--yes")
+
+    def command(self, advice, name):
+        """Extracts the named command from the advice and fills in its placeholders."""
+        found = re.search(rf"althing ({name}[^\n`;]*)", advice)
+        assert found, f"the advice lacks `althing {name}`: {advice}"
+        values = {
+            "URL": self.trusted.api,
+            "HOME": str(self.node.home),
+            "NAME": self.name,
+            "EPOCH:HASH": self.trusted.status()["checkpoint"],
+        }
+        words = found[1].replace(" ~/", f" {self.cluster.directory}/").split()
+        return " ".join(values.get(word, word) for word in words)
+
+    def follow(self, advice, name, flags="", check=True):
+        command = f"{self.command(advice, name)} {flags}"
+        return self.cluster.attempt(command, self.trusted, check=check)
