@@ -11,7 +11,8 @@ import Testing
 /// The node is compromised in these tests: it asks for whatever would get the validator slashed.
 @Suite struct FencedSignerTests {
     private let genesis: StoredGenesis
-    private let (first, second) = (Digest(.handshake, [1]), Digest(.handshake, [2]))
+    private let first = Digest(.handshake, [1])
+    private let second = Digest(.handshake, [2])
 
     init() throws {
         genesis = try StoredGenesis(validators: 1)
