@@ -53,7 +53,9 @@ public enum GivenText {
         file path: String, atMost limit: Int, missing code: String = "file.missing"
     ) throws(CommandError) -> [UInt8] {
         var isFolder: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
+        let exists = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
+        // A file in a directory that we cannot enter is reported as denied below.
+        guard exists || access(path, F_OK) != 0 && errno == EACCES else {
             throw CommandError(code, "file not found: \(path)", exit: .notFound)
         }
         guard !isFolder.boolValue else {

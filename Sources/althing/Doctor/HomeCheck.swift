@@ -179,13 +179,14 @@ struct HomeCheck {
             return
         }
         let owner = Self.owner(of: home.path)
-        let foreign = secrets.filter { home.exists($0) && Self.owner(of: $0) != owner }
+        let files = secrets + [home.data]
+        let foreign = files.filter { home.exists($0) && Self.owner(of: $0) != owner }
         guard let owner, owner != 0, !foreign.isEmpty else {
             return checkup.fine("permissions", "only the owner can access the keys")
         }
         checkup.wrong(
             "permissions", "the node's user does not own \(foreign.joined(separator: ", "))",
-            cure: "chown \(owner) " + foreign.map(Shell.quoted).joined(separator: " "))
+            cure: "chown -R \(owner) " + foreign.map(Shell.quoted).joined(separator: " "))
     }
 
     private static func owner(of path: String) -> uid_t? {

@@ -42,6 +42,7 @@ struct InitCommand: ParsableCommand {
     func run() throws {
         let node = NodeHome(home)
         let isNew = !node.exists(node.configuration)
+        if isNew { try node.checkIsNoSignerHome() }
         guard isNew || genesis != nil else {
             throw CommandError(
                 "home.exists", "\(node.path) is already initialized; nothing was changed",

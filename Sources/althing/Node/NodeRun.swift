@@ -229,6 +229,7 @@ extension NodeHome {
                     + "chown -R", exit: .refused)
         }
         guard exists(configuration) else {
+            try checkIsNoSignerHome()
             let first = path + "/validator1"
             guard !exists(first) else {
                 throw CommandError(

@@ -9,6 +9,13 @@ import Terminal
 extension NodeHome {
     var usesRemoteSigner: Bool { (try? settings())?.operations.signer != nil }
 
+    func checkIsNoSignerHome() throws {
+        guard exists(path + "/keys.sealed") else { return }
+        throw CommandError(
+            "home.signer", "\(path) is a remote signer's home directory, not a node's",
+            hint: Shell.command(["signer", "status", "--home", path]), exit: .usage)
+    }
+
     func signerConnection(
         _ signer: NodeConfiguration.Peer, chain: ChainID
     ) throws -> SignerConnection {

@@ -86,7 +86,8 @@ struct SignerCommand: ParsableCommand {
         }
 
         private func checkUnused() throws {
-            let files = [home.keysFile, home.record, home.settingsFile]
+            let nodeSettings = NodeHome(home.path).configuration
+            let files = [home.keysFile, home.record, home.settingsFile, nodeSettings]
             guard let file = files.first(where: { access($0, F_OK) == 0 }) else { return }
             throw CommandError(
                 "signer.exists", "\(file) already exists; nothing was changed",

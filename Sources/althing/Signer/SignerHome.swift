@@ -28,6 +28,8 @@ struct SignerHome: ParsableArguments {
     /// Keeps other processes from signing or changing the keys.
     func lock() throws -> DirectoryLock {
         try NodeHome(path).checkOwner()
+        // `signer status` takes the lock for an instant.
+        do { return try DirectoryLock(path) } catch { usleep(50_000) }
         do {
             return try DirectoryLock(path)
         } catch .locked {
@@ -36,6 +38,15 @@ struct SignerHome: ParsableArguments {
                 exit: .refused)
         } catch {
             throw CommandError("signer.storage", error.description, exit: .storage)
+        }
+    }
+
+    var isLocked: Bool {
+        do {
+            _ = try DirectoryLock(path)
+            return false
+        } catch {
+            return error == .locked(path: path)
         }
     }
 

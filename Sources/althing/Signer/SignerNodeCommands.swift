@@ -127,7 +127,7 @@ extension SignerCommand {
             }
             Console.write("\(name) is the active node")
             Console.note(
-                "check that `node status` shows it voting, then announce its address: "
+                "announce its address, then check that `node status` shows it voting: "
                     + Shell.command([
                         "validator", "edit", "--endpoint", "HOST:PORT", "--from", "NAME",
                     ]))
@@ -170,9 +170,11 @@ extension SignerCommand {
 
         func run() throws {
             let settings = try home.settings()
+            let isRunning = home.isLocked
             let last = SignerRecord.lastVote(in: home.record)
             let json = JSON.object([
                 "address": .string(settings.address), "chainID": .string(settings.chainID.text),
+                "running": .bool(isRunning),
                 "nodes": settings.json["nodes"], "active": settings.json["active"],
                 "lastVote": last.map {
                     .object(["epoch": .number($0.value), "view": .number($1.value)])
@@ -182,6 +184,7 @@ extension SignerCommand {
             output.show(json, id: settings.address) {
                 [
                     "address    \(settings.address)", "chain      \(settings.chainID)",
+                    "running    " + (isRunning ? "yes" : "no"),
                     "last vote  " + (last.map { "view \($1) of epoch \($0)" } ?? "none"),
                 ]
                     + settings.nodes.map {

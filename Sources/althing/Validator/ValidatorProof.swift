@@ -102,7 +102,7 @@ extension ValidatorCommand {
         @Option(help: "The address of the operator's account.")
         var `operator`: String
 
-        @Flag(help: "Prove the next key for `rotate-key`, generating it if needed.")
+        @Flag(help: "Prove the next key for `rotate-key`. A remote signer always adds a key.")
         var next = false
 
         @Option(help: "The output file (default: standard output).")

@@ -60,6 +60,7 @@ extension NodeCommand {
 
         func run() async throws {
             let home = NodeHome(Home.nodePath(home))
+            try home.checkOwner()
             let client = try Client(base: url)
             let status = try await status(of: client)
             let isNew = !home.exists(home.genesis)
