@@ -13,7 +13,8 @@ struct PeerOrder: Sendable {
         hasher.update(instance)
         hasher.update(own ?? .max)
         let order = Shuffle.order(of: count, seed: hasher.finalize())
-        peers = order.filter { $0 != own }
+        // A sole validator asks its own seat, and the replica routes that request to a follower.
+        peers = order.filter { $0 != own || count == 1 }
     }
 
     /// The next `count` peers, at most all.

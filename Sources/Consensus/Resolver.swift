@@ -121,11 +121,9 @@ struct Resolver: Sendable {
     private func begin(
         _ need: Need, _ order: inout PeerOrder, own: UInt16?, count: Int, at now: Instant
     ) -> Pending? {
-        // A sole validator asks its own seat, and the replica routes that request to a follower.
-        let excluded = count == 1 ? nil : own
         var peers: [UInt16] = []
         for peer in need.preferred + order.next(count)
-        where peer != excluded && Int(peer) < count && !peers.contains(peer) {
+        where (peer != own || count == 1) && Int(peer) < count && !peers.contains(peer) {
             peers.append(peer)
         }
         guard !peers.isEmpty else { return nil }

@@ -258,6 +258,16 @@ import Testing
         #expect(resolver.count == Resolver.pendingMax / 2 + 1)
     }
 
+    @Test func `a sole validator requests the blocks that it has lost`() {
+        var resolver = Resolver()
+        var order = PeerOrder(instance: .zero, own: 0, count: 1)
+        let need = Need(subject: .block(.zero), preferred: [], mayBeUnderWay: false)
+        let asked = resolver.update([need], order: &order, own: 0, count: 1, at: .zero)
+        #expect(asked.map(\.1) == [0])
+        // A range sync takes its peer from the same order.
+        #expect(order.next(1) == [0])
+    }
+
     @Test func `P27 no certificate is acted on before it is durable`() throws {
         try start()
         try run("auto off")
