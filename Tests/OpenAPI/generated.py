@@ -139,6 +139,7 @@ values = {
     "name": "gov.depositBase",
     "root": attachment.root,
     "table": 0,
+    "version": "00" * 32,
 }
 for route, methods in httpx.get(f"{NODE}/v1/openapi.json").json()["paths"].items():
     if "get" in methods:

@@ -16,12 +16,13 @@ import Testing
 
     /// An epoch ends after the command's first look, and the key moves from seat 0 to seat 1.
     private static func answer(
-        _ request: StubNode.Request, on chain: Digest, signers: String
+        _ request: StubNode.Request, on chain: Digest, key: PublicKey, signers: String
     ) throws -> String {
         let epoch = min(request.count, 1)
         if request.line.hasPrefix("GET /v1/validators/") {
             let seat = try Sample.text(ValidatorJSON.Seat.self, #"{"index": \#(epoch)}"#)
-            return try Sample.text(ValidatorJSON.self, #"{"seat": \#(seat)}"#)
+            return try Sample.text(
+                ValidatorJSON.self, #"{"publicKey": "\#(key)", "seat": \#(seat)}"#)
         }
         if request.line == "GET /v1/status" {
             let time = epoch == 0 ? 1 : Timestamp.now.value + 60_000
@@ -42,8 +43,10 @@ import Testing
         let home = folder.path + "/home"
         try InitCommand.parse(["--home", home, "--genesis", Self.genesis, "-q"]).run()
         let chain = try GenesisFile.read(Self.genesis).hash
+        let key = try NodeHome(home).readKey(.consensus).publicKey
         let node = try StubNode { request in
-            (try? Self.answer(request, on: chain, signers: signers)).map { .answer(200, $0) }
+            (try? Self.answer(request, on: chain, key: key, signers: signers))
+                .map { .answer(200, $0) }
                 ?? .silence
         }
         let command = try ValidatorCommand.Resume.parse([

@@ -8,7 +8,7 @@ import Terminal
 /// their way to another machine. They go together: a key without its record could sign what
 /// conflicts with an earlier vote, and votes from an unknown node are not heard.
 ///
-/// The file is a `SealedKey` followed by the record, which grows with every epoch and is not secret.
+/// The file is a `SealedKey` followed by the record, which grows each epoch and is not secret.
 /// The sealed part holds the record's hash. In version 2 it held the record, and no next key.
 public struct ValidatorTransfer: Equatable, Sendable {
     private static let version: UInt8 = 3

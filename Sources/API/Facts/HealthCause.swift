@@ -68,7 +68,7 @@ public enum HealthCause: String, CaseIterable, Sendable {
         case .haltHeight:
             "To continue past it, run `althing node config set node.haltHeight 0 --home HOME` "
                 + "and restart the node."
-        case .upgradePending: "Review it with `althing gov show`."
+        case .upgradePending: "Review the proposal; `althing gov list` shows the open ones."
         }
     }
 }

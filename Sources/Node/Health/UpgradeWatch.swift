@@ -18,8 +18,9 @@ struct PendingUpgrade: Hashable, Sendable {
 
     var problems: [HealthJSON.Issue] {
         let subject = "Proposal \(proposal) (\(stage)) upgrades the protocol to version \(name)"
+        let show = ["althing", "gov", "show", "\(proposal)"].joined(separator: " ")
         let pending = HealthJSON.Issue(
-            .upgradePending, subject + ".", advice: "Review it: althing gov show \(proposal)")
+            .upgradePending, subject + ".", advice: "Review it: \(show)")
         // Anybody can submit a proposal, so only one with a full deposit is worth a warning.
         guard !isSupported, status != .draft, status != .deposit else { return [pending] }
         return [pending, .init(.upgradeUnsupported, subject + ", which this binary lacks.")]

@@ -15,7 +15,7 @@ struct ValidatorHealth {
     private let seats: [SeatView]
     private let seat: SeatView?
 
-    /// Nil for a follower or a standby. Any of a validator's keys identifies it, even a retired one.
+    /// Nil for a follower or a standby. Even a retired key identifies a validator.
     init?(_ parts: AccessParts) {
         let current = parts.view.current
         // A node that has lost its signer is still the one that should vote.
@@ -124,7 +124,7 @@ extension ValidatorHealth {
         return [
             .init(
                 .missingVotes, "The active node missed the last \(missed) blocks.",
-                advice: "Repair it, or fail over with `althing signer promote`.")
+                advice: "Repair it, or fail over with `althing signer promote NAME --home HOME`.")
         ]
     }
 }

@@ -116,7 +116,10 @@ struct OpenedSigning: Sendable {
             "Waiting for followers with later blocks, then continuing from the local data.",
             metadata: [
                 "height": "\(view.head.height)",
-                "advice": "if a follower is offline, stop now and use `althing validator resume`",
+                "advice": """
+                if a follower is offline, stop now and run: \
+                althing validator resume --node-home HOME --node URL
+                """,
             ])
         return max(watch, Self.followerWaitMilliseconds)
     }

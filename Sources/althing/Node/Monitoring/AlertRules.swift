@@ -96,7 +96,7 @@ enum AlertRules {
                   summary: >-
                     Protocol upgrade proposal {{ $labels.proposal }} is at stage
                     {{ $labels.stage }}.
-                  description: Review its changes with `althing gov show {{ $labels.proposal }}`.
+                  description: Review the proposal; `althing gov list` shows the open ones.
               - alert: AlthingUpgradeUnsupported
                 expr: althing_health_problem{cause="upgrade_unsupported"} == 1
                 labels: {severity: warning}
@@ -188,7 +188,7 @@ enum AlertRules {
                   summary: The network key of {{ $labels.instance }} is not the registered one.
                   description: >-
                     Restore `network.json`, or register the new key with
-                    `althing validator edit --network-home`.
+                    `althing validator edit --network-home HOME`.
               - alert: AlthingValidatorsUnreachable
                 expr: althing_health_problem{cause="validators_unreachable"} == 1
                 for: 1m
@@ -206,8 +206,8 @@ enum AlertRules {
                 annotations:
                   summary: "{{ $labels.instance }} cannot use its remote signer."
                   description: >-
-                    Check that the signer is running and reachable, and that `althing signer status`
-                    lists this node.
+                    Check that the signer is running and reachable, and that
+                    `althing signer status --home HOME` lists this node.
               - alert: AlthingSignerRefuses
                 expr: increase(althing_consensus_refused_votes_total[10m]) > 0
                 labels: {severity: critical}
