@@ -10,6 +10,13 @@ extension Ledger {
     public static func genesis(
         _ genesis: Genesis
     ) -> (changes: StateChanges, validators: ValidatorSet) {
+        self.genesis(genesis, seeding: [])
+    }
+
+    /// The same with more holders than a genesis may list, for benchmarks.
+    package static func genesis(
+        _ genesis: Genesis, seeding holders: [SeededHolder]
+    ) -> (changes: StateChanges, validators: ValidatorSet) {
         let problems = genesis.check()
         precondition(problems.isEmpty, "the genesis was checked: \(problems)")
         precondition(genesis.continuation == nil, "the genesis has all of its state")
@@ -18,19 +25,24 @@ extension Ledger {
         let validators: ValidatorSet
         do {
             validators = try genesis.validatorSet()
-            try GenesisState.write(genesis, validators: validators, into: &state)
+            try GenesisState.write(genesis, validators: validators, holders, into: &state)
         } catch {
             preconditionFailure("a genesis without problems is a state: \(error)")
         }
         let changes = StateTree.apply(
-            state.takeWrites(), version: Height.genesis.value, over: empty)
+            list: state.takeWriteList(), version: Height.genesis.value, over: empty)
         return (changes, validators)
     }
 }
 
+package typealias SeededHolder = (
+    balance: Amount, stake: GenesisDelegation, representation: RepresentationAction?
+)
+
 private enum GenesisState {
     static func write(
-        _ genesis: Genesis, validators: ValidatorSet, into state: inout State
+        _ genesis: Genesis, validators: ValidatorSet, _ holders: [SeededHolder],
+        into state: inout State
     ) throws {
         state.write(.chainFacts, genesis.facts)
         state.write(.parameters, genesis.parameters)
@@ -61,14 +73,34 @@ private enum GenesisState {
         if !genesis.community.isEmpty {
             Profiles.store(genesis.community, of: ModuleAccounts.treasury, in: &state)
         }
+        let block = BlockContext(
+            height: .genesis, view: .zero, parentView: .zero, headerTime: genesis.time,
+            parentTimestamp: genesis.time, proposer: 0,
+            gasLimit: genesis.parameters.blockGasLimit, revision: genesis.revision)
+        if !holders.isEmpty { try seed(holders, beside: genesis, at: block, into: &state) }
         if genesis.revision > .one {
             state.write(.upgrades(.version), ProtocolVersion(at: genesis.revision))
-            let block = BlockContext(
-                height: .genesis, view: .zero, parentView: .zero, headerTime: genesis.time,
-                parentTimestamp: genesis.time, proposer: 0,
-                gasLimit: genesis.parameters.blockGasLimit, revision: genesis.revision)
             Upgrades.begin(genesis.revision, at: block, in: &state)
         }
+    }
+
+    private static func seed(
+        _ holders: [SeededHolder], beside genesis: Genesis, at block: BlockContext,
+        into state: inout State
+    ) throws(Rejection) {
+        var unseeded = MemoryState()
+        unseeded.apply(Ledger.genesis(genesis).changes)
+        let rules = Rules(over: unseeded)
+        var supply = state.supply()
+        for (balance, stake, representation) in holders {
+            supply = supply.advanced(by: balance.value).advanced(by: stake.amount.value)
+            try state.credit(stake.delegator, balance)
+            try bond(stake.amount, of: stake.delegator, with: stake.validator, in: &state)
+            guard let representation else { continue }
+            let context = ActionContext(sender: stake.delegator, block: block, rules: rules)
+            try Representation.set(representation, context, in: &state)
+        }
+        state.write(.supply(.native), supply)
     }
 
     /// Self-bonds come first, so that every pool begins with its operator's. All of it is new

@@ -26,7 +26,7 @@ struct Benchmark: AsyncParsableCommand {
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case core, state, stake, governance, contracts, gas, latency, throughput, restart, join
-        case growth, community, signer
+        case growth, community, signer, voting, launch, audience, cold
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -59,7 +59,30 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "Only these parts.")
     var only: [Part] = []
 
+    @Option(help: "State sizes for voting and cold. (default: 50000 and 1000000)")
+    var holders: [Int] = []
+
+    @Option(help: "How many holders vote. (default: all)")
+    var turnout: Int?
+
+    @Option(help: "Only these voting workloads.")
+    var workload: [VotingFigures.Workload] = []
+
+    @Option(help: "Another binary to measure in turns, for voting, launch and audience.")
+    var baseline: [String] = []
+
+    @Option(help: "How often each binary is measured in those parts.")
+    var rounds = 1
+
     func validate() throws {
+        let sizes = holders + [turnout].compactMap(\.self)
+        guard sizes.allSatisfy((10_000...2_000_000).contains) else {
+            throw ValidationError("--holders and --turnout must be 10,000 to 2,000,000")
+        }
+        guard !only.contains(.cold) || holders.allSatisfy({ $0 >= 50_000 }) else {
+            throw ValidationError("--only cold needs at least 50,000 holders")
+        }
+        guard rounds > 0 else { throw ValidationError("--rounds must be at least 1") }
         guard (1...2_000).contains(batch) else {
             throw ValidationError("--batch is 1 to 2,000: a request has at most 1 MiB")
         }
@@ -113,10 +136,11 @@ struct Benchmark: AsyncParsableCommand {
         if parts.contains(.community) { CommunityFigures.measure(into: &report) }
         let own: [Part] = [.core, .state, .stake, .governance, .contracts, .community]
         guard parts.contains(where: { !own.contains($0) }) else { return }
-        let program = try program()
+        let program = try program(althing)
         let size = ClusterSize(validators: validators, idleAccounts: accounts)
         if parts.contains(.gas), !quick || only.contains(.gas) {
-            try await FullBlockFigures.measure(program: program, isQuick: quick, into: &report)
+            try await FullBlockFigures.measure(
+                program: program, idleAccounts: accounts, isQuick: quick, into: &report)
         }
         let latency = LatencyFigures(
             program: program, arrivals: arrivals, size: size, seconds: quick ? 6 : 30)
@@ -145,9 +169,37 @@ struct Benchmark: AsyncParsableCommand {
             try await JoinFigures(program: program, accounts: quick ? 50_000 : 1_000_000)
                 .measure(into: &report)
         }
+        try await measureVoting([program] + baseline.map(self.program), latency, into: &report)
     }
 
-    private func program() throws -> String {
+    private func measureVoting(
+        _ programs: [String], _ latency: LatencyFigures, into report: inout Report
+    ) async throws {
+        let sizes = holders.isEmpty ? quick ? [50_000] : [50_000, 1_000_000] : holders
+        let voting = VotingFigures(
+            programs: programs, rounds: rounds, blockInterval: blockInterval, window: window,
+            batch: batch)
+        for size in sizes where only.contains(.voting) {
+            let turnout = min(size, turnout ?? (quick ? 10_000 : size))
+            let holders = await Holders(count: size, signers: turnout)
+            for workload in workload.isEmpty ? VotingFigures.Workload.allCases : workload {
+                try await voting.measure(workload, holders, turnout: turnout, into: &report)
+            }
+        }
+        if only.contains(.launch) {
+            try await LaunchFigures.measure(
+                programs, rounds: rounds, delegators: quick ? 5_000 : 50_000, into: &report)
+        }
+        if only.contains(.audience) {
+            try await AudienceFigures(programs: programs, rounds: rounds, latency: latency)
+                .measure(into: &report)
+        }
+        if only.contains(.cold), let size = sizes.max() {
+            try await ColdBlockFigures.measure(program: programs[0], holders: size, into: &report)
+        }
+    }
+
+    private func program(_ althing: String?) throws -> String {
         let own = URL(fileURLWithPath: Bundle.main.executablePath ?? CommandLine.arguments[0])
         let path = althing ?? own.deletingLastPathComponent().path + "/althing"
         guard FileManager.default.isExecutableFile(atPath: path) else {

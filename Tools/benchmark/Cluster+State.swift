@@ -28,17 +28,25 @@ extension Cluster {
                 StateWrite(key: StateKey.account(address).bytes, value: account.encoded()))
         }
         writes.sort { BytesKey.precedes($0.key, $1.key) }
-        let paths = homes.map { HomeFolder(path: $0.path).database }
-        let blocks = BlockStore(NodeTables(database: try Database(path: paths[0])))
+        try install(seed(StateTree.apply(writes, version: 0, over: MemoryState())))
+    }
+
+    /// Gives every node a copy of a seeded database.
+    func install(_ seed: Database) throws {
+        for home in homes { try seed.checkpoint(at: HomeFolder(path: home.path).database) }
+    }
+
+    func seed(_ state: StateChanges) throws -> Database {
+        let blocks = BlockStore(NodeTables(database: try Database(path: folder + "/seed")))
         var rows: [RowWrite] = []
         blocks.putGenesisHash(genesis.hash, in: &rows)
-        blocks.tables.commit(StateTree.apply(writes, version: 0, over: MemoryState()), with: rows)
+        blocks.tables.commit(state, with: rows)
         // Else the first validator would begin by reading all of it from the log.
         blocks.tables.database.emptyLog()
         // A chain that has grown has merged its tables on the way. Without this every validator
         // would merge the whole state while it is measured.
         blocks.tables.database.compact()
-        for path in paths.dropFirst() { try blocks.tables.database.checkpoint(at: path) }
+        return blocks.tables.database
     }
 }
 

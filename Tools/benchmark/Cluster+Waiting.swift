@@ -29,6 +29,15 @@ extension Cluster {
         }
     }
 
+    /// Waits up to a minute for compactions, which would slow down the next measurement.
+    func waitUntilIdle() async throws {
+        for _ in 0..<120 {
+            let before = processorMicroseconds
+            try await Task.sleep(for: .milliseconds(500))
+            if processorMicroseconds - before < 100_000 { return }
+        }
+    }
+
     /// Starts a stopped node and waits until it calls itself ready.
     ///
     /// - Returns: the time from the start of the process, in microseconds.

@@ -11,11 +11,12 @@ final class Cluster {
     let genesis: Genesis
     let accounts: Accounts
     let client = HTTPClient()
-    private let program: String
+    private var program: String
     let folder: String
     let homes: [NodeHome]
     /// The bases of the APIs.
     let addresses: [String]
+    private let ports: [Int]
     private var processes: [Process?]
 
     /// Makes the homes; nothing runs yet.
@@ -23,36 +24,54 @@ final class Cluster {
     /// - Parameters:
     ///   - program: the path of `althing`.
     ///   - idleInterval: milliseconds between blocks while there is nothing to put in them.
+    ///   - followers: nodes without a seat, which come last.
     init(
-        program: String, blockInterval: UInt64, idleInterval: UInt64,
-        validators count: Int = 4, accounts: Accounts = Accounts(count: 1_000)
+        program: String, blockInterval: UInt64, idleInterval: UInt64, validators: Int = 4,
+        followers: Int = 0, accounts: Accounts = Accounts(count: 1_000),
+        defaults: Parameters = Parameters(kind: .development),
+        editGenesis: (inout Genesis) -> Void = { _ in }
     ) throws {
-        let ports = try FreePorts.take(2 * count)
-        let peerPorts = Array(ports[..<count])
+        let count = validators + followers
+        ports = try FreePorts.take(2 * count)
         self.program = program
         self.accounts = accounts
-        genesis = Members(ports: peerPorts).genesis(
+        var genesis = Members(ports: Array(ports[..<validators]), defaults: defaults).genesis(
             accounts: accounts,
             [("consensus.blockInterval", blockInterval), ("consensus.idleInterval", idleInterval)])
+        editGenesis(&genesis)
+        self.genesis = genesis
         addresses = ports[count...].map { "http://127.0.0.1:\($0)" }
         processes = [Process?](repeating: nil, count: count)
         let folder = NSTemporaryDirectory() + "althing-benchmark-\(UUID().uuidString)"
         self.folder = folder
         homes = (0..<count).map { NodeHome("\(folder)/validator\($0 + 1)") }
         Cleanup.shared.add(folder: folder)
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        try GenesisFile.write(genesis, to: folder + "/genesis.json")
+        try makeHomes()
+    }
+
+    /// Stops the nodes and returns them to the genesis, to run `program` next.
+    func reset(for program: String) async throws {
+        try await stopAll()
+        self.program = program
+        for home in homes { try FileManager.default.removeItem(atPath: home.path) }
+        try makeHomes()
+    }
+
+    private func makeHomes() throws {
         for (index, home) in homes.enumerated() {
             try home.makeFolders()
             try home.writeKey(.consensus, seed: Members.consensusSeed(index))
             try home.writeKey(.network, seed: Members.networkSeed(index))
             var configuration = NodeConfiguration()
             configuration.moniker = "validator\(index + 1)"
-            configuration.listen = NodeConfiguration.Endpoint(
-                host: "127.0.0.1", port: peerPorts[index])
+            configuration.listen = NodeConfiguration.Endpoint(host: "127.0.0.1", port: ports[index])
             configuration.api = NodeConfiguration.Endpoint(
-                host: "127.0.0.1", port: ports[count + index])
+                host: "127.0.0.1", port: ports[homes.count + index])
             try configuration.toml.write(
                 toFile: home.configuration, atomically: true, encoding: .utf8)
-            try GenesisFile.write(genesis, to: home.genesis)
+            try FileManager.default.copyItem(atPath: folder + "/genesis.json", toPath: home.genesis)
         }
     }
 
@@ -134,14 +153,19 @@ final class Cluster {
     // MARK: What the system says
 
     /// The most memory that one of the processes has resident, in bytes.
-    var residentBytesMax: Int64? {
-        processes.compactMap { $0.flatMap { Cluster.residentBytes($0.processIdentifier) } }.max()
+    var residentBytesMax: Int64? { memory("VmRSS:") }
+
+    /// The same at any time since they started.
+    var peakResidentBytes: Int64? { memory("VmHWM:") }
+
+    private func memory(_ field: String) -> Int64? {
+        processes.compactMap { $0.flatMap { Cluster.bytes(field, of: $0.processIdentifier) } }.max()
     }
 
-    private static func residentBytes(_ process: Int32) -> Int64? {
+    private static func bytes(_ field: String, of process: Int32) -> Int64? {
         guard
             let text = try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8),
-            let line = text.split(separator: "\n").first(where: { $0.hasPrefix("VmRSS:") }),
+            let line = text.split(separator: "\n").first(where: { $0.hasPrefix(field) }),
             let kilobytes = line.split(whereSeparator: { $0 == " " || $0 == "\t" }).dropFirst()
                 .first.flatMap({ Int64($0) })
         else { return nil }
@@ -149,8 +173,10 @@ final class Cluster {
     }
 
     /// The processor time that all processes have used so far, in microseconds.
-    var processorMicroseconds: Int64 {
-        processes.compactMap(\.self).reduce(0) { sum, process in
+    var processorMicroseconds: Int64 { processorMicroseconds(of: processes.indices) }
+
+    func processorMicroseconds(of nodes: Range<Int>) -> Int64 {
+        processes[nodes].compactMap(\.self).reduce(0) { sum, process in
             var (clock, time) = (clockid_t(), timespec())
             guard clock_getcpuclockid(process.processIdentifier, &clock) == 0,
                 clock_gettime(clock, &time) == 0

@@ -18,10 +18,13 @@ struct FullBlockFigures {
     /// Each transaction has a sender of its own, so that none waits for another.
     private var nextSender = 0
 
-    static func measure(program: String, isQuick: Bool, into report: inout Report) async throws {
+    static func measure(
+        program: String, idleAccounts: Int, isQuick: Bool, into report: inout Report
+    ) async throws {
         let cluster = try Cluster(
             program: program, blockInterval: blockInterval, idleInterval: blockInterval,
             accounts: Accounts(count: 5_000))
+        if idleAccounts > 0 { try cluster.writeState(accounts: idleAccounts, haveSigned: true) }
         var figures = FullBlockFigures(
             cluster: cluster, genesisHash: cluster.genesis.hash, blockCount: isQuick ? 3 : 10)
         try cluster.startAll()
@@ -59,7 +62,7 @@ struct FullBlockFigures {
         // A call has costs besides its rounds, so the estimate comes closer from below.
         for _ in 0..<5 {
             if gas > 0 { rounds = min(rounds * blockGas / Self.share / gas, program.roundsMax) }
-            gas = try await gasUsed(by: call(contract, rounds: rounds, gas: blockGas))
+            gas = try await cluster.gasUsed(by: call(contract, rounds: rounds, gas: blockGas))
         }
         // One more block takes the calls that are sent while the first is made.
         let calls = (0..<(blockCount + 1) * (blockGas / gas)).map { _ in
@@ -92,15 +95,6 @@ struct FullBlockFigures {
 
     // MARK: Questions
 
-    private func gasUsed(by transaction: SignedTransaction) async throws -> UInt64 {
-        let answer = try await cluster.client.post(
-            cluster.addresses[0], "/v1/txs/simulate", transaction.encoded())
-        guard answer.json?["code"]?.text == "ok", let gas = answer.json?["gasUsed"]?.integer else {
-            throw Self.refusal(answer)
-        }
-        return gas
-    }
-
     /// Sends all at once, and waits until each has succeeded.
     ///
     /// - Returns: the heights of their blocks.
@@ -122,8 +116,19 @@ struct FullBlockFigures {
             .integer ?? 0
     }
 
-    private static func refusal(_ answer: HTTPClient.Answer) -> CommandError {
+    fileprivate static func refusal(_ answer: HTTPClient.Answer) -> CommandError {
         let text = String(decoding: answer.body.prefix(1_000), as: UTF8.self)
-        return CommandError("benchmark.refused", "a call ended with \(answer.status): \(text)")
+        return CommandError(
+            "benchmark.refused", "the node responded with \(answer.status): \(text)")
+    }
+}
+
+extension Cluster {
+    func gasUsed(by transaction: SignedTransaction) async throws -> UInt64 {
+        let answer = try await client.post(addresses[0], "/v1/txs/simulate", transaction.encoded())
+        guard answer.json?["code"]?.text == "ok", let gas = answer.json?["gasUsed"]?.integer else {
+            throw FullBlockFigures.refusal(answer)
+        }
+        return gas
     }
 }

@@ -67,9 +67,6 @@ final class HTTPClient: Sendable {
         while let channel = idle.withLock({ $0[base]?.popLast() }) {
             if channel.isActive { return channel }
         }
-        guard let url = URL(string: base), let host = url.host, let port = url.port else {
-            throw CommandError("benchmark.address", "\(base) is not an address")
-        }
         return try await ClientBootstrap(group: loop).channelInitializer { channel in
             channel.eventLoop.makeCompletedFuture {
                 let pipeline = channel.pipeline.syncOperations
@@ -78,7 +75,14 @@ final class HTTPClient: Sendable {
                     NIOHTTPClientResponseAggregator(maxContentLength: Self.bodyBytesMax), Exchange()
                 )
             }
-        }.connect(to: SocketAddress(ipAddress: host, port: port)).get()
+        }.connect(to: Self.address(of: base)).get()
+    }
+
+    static func address(of base: String) throws -> SocketAddress {
+        guard let url = URL(string: base), let host = url.host, let port = url.port else {
+            throw CommandError("benchmark.address", "\(base) is not an address")
+        }
+        return try SocketAddress(ipAddress: host, port: port)
     }
 }
 

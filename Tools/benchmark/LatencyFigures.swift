@@ -1,4 +1,5 @@
 import ArgumentParser
+import Chain
 import Codec
 import Cryptography
 import Foundation
@@ -59,7 +60,7 @@ struct LatencyFigures {
     {
         let checksBefore = CoreFigures.verificationsPerSecond()
         let timeBefore = cluster.processorMicroseconds
-        let times = try await submit(&plan, to: cluster)
+        let times = try await submit(plan.next(transactionCount).map { $0.encoded() }, to: cluster)
         let time = cluster.processorMicroseconds - timeBefore
         let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
         func percentile(_ hundredths: Int) -> Int64 {
@@ -77,16 +78,17 @@ struct LatencyFigures {
             "of one node; one core checks \(checks) signatures a second")
     }
 
-    /// Transfers to the nodes in turn, each waiting for its end.
+    /// Includes one second of warm-up.
+    var transactionCount: Int { LatencyFigures.perSecond * (seconds + 1) }
+
+    /// Submits transactions to the validators in turn, and waits for the finality of each.
     ///
     /// - Returns: the times until the answers, in microseconds, ascending.
-    private func submit(_ transfers: inout Transfers, to cluster: Cluster) async throws -> [Int64] {
+    func submit(_ bodies: [[UInt8]], to cluster: Cluster) async throws -> [Int64] {
         let warmUp = LatencyFigures.perSecond
-        let count = LatencyFigures.perSecond * seconds + warmUp
-        let bodies = transfers.next(count).map { $0.encoded() }
-        let starts = arrivals.times(count: count)
+        let starts = arrivals.times(count: bodies.count)
         let client = cluster.client
-        let addresses = cluster.addresses
+        let addresses = cluster.addresses.prefix(cluster.genesis.validators.count)
         let times = try await withThrowingTaskGroup(of: (Int, Int64).self) { group in
             let start = ContinuousClock.now
             for (index, body) in bodies.enumerated() {

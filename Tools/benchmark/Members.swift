@@ -9,6 +9,7 @@ struct Members {
     let ports: [Int]
     /// How much more each bonds than the one before it.
     var bondStep: UInt64 = 0
+    var defaults = Parameters(kind: .development)
 
     private static func seed(_ kind: UInt8, _ index: Int) -> [UInt8] {
         [kind, UInt8(index)] + [UInt8](repeating: 0xBE, count: 30)
@@ -23,24 +24,26 @@ struct Members {
         ("consensus.blockInterval", 100), ("consensus.idleInterval", 1_000),
     ]
 
-    /// - Parameter values: the parameters that differ from those of a development chain.
+    /// - Parameter values: the parameters that differ from the defaults.
     func genesis(accounts: Accounts, _ values: [(String, UInt64)] = intervals) -> Genesis {
         guard let chainID = ChainID("benchmark") else {
             preconditionFailure("the name has the form of a chain's")
         }
-        var parameters = Parameters(kind: .development)
+        var parameters = defaults
         do throws(ParameterProblem) {
             for (name, value) in values { try parameters.set(name, to: .integer(value)) }
         } catch {
             preconditionFailure("the parameters exist: \(error)")
         }
+        // Mainnet rules count stake only up to 20 times the self-bond.
+        let selfBond: UInt64 = defaults.isRehearsal ? 3_000_000_000_000 : 10_000_000_000
         let entries = ports.enumerated().map { index, port in
             GenesisEntry(
                 chainID: chainID, operatorKey: SigningKey(seed: Members.seed(3, index)),
                 consensusKey: SigningKey(seed: Members.consensusSeed(index)),
                 networkKey: SigningKey(seed: Members.networkSeed(index)).publicKey,
                 endpoint: "127.0.0.1:\(port)", moniker: "validator\(index + 1)",
-                commission: 500, selfBond: Amount(10_000_000_000 + bondStep * UInt64(index)))
+                commission: 500, selfBond: Amount(selfBond + bondStep * UInt64(index)))
         }
         let now = UInt64(Date().timeIntervalSince1970) * 1_000
         return Genesis(

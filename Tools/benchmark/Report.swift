@@ -62,6 +62,24 @@ struct Report {
         }
     }
 
+    /// Measures the binaries in turns, so that a change in the machine's speed affects them all.
+    mutating func compare(
+        _ programs: [String], rounds: Int, _ circumstance: String,
+        _ measure: (String, inout Report) async throws -> Void
+    ) async rethrows {
+        var runs = programs.map { _ in Report(isQuick: isQuick) }
+        for _ in 0..<rounds {
+            for index in programs.indices { try await measure(programs[index], &runs[index]) }
+        }
+        for (index, run) in runs.enumerated() {
+            add(mediansOf: run, circumstance + (index == 0 ? "" : ", baseline \(index)"))
+        }
+    }
+
+    mutating func add(_ name: String, _ value: Int64, per base: Int64, _ note: String = "") {
+        add(name, thousandths: value * 1_000 / max(base, 1), digits: 3, "", note)
+    }
+
     /// In thousandths; nil for a figure that was not measured.
     func median(of name: String) -> Int64? {
         let all = values(of: name)

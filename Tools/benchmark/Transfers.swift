@@ -154,11 +154,13 @@ struct Transfers: Sendable {
 struct Batch: Sendable {
     let senders: [Int]
     let bytes: [UInt8]
+    let lastID: Digest?
 
     var count: Int { senders.count }
 
     init(_ transactions: [SignedTransaction], senders: [Int]) {
         self.senders = senders
+        lastID = transactions.last?.id
         var writer = ByteWriter(capacity: 256 * transactions.count)
         writer.writeList(transactions)
         bytes = writer.bytes
