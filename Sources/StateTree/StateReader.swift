@@ -60,6 +60,20 @@ public protocol StateReader: TreeReader {
 
     /// The first entry with lower <= key < upper in byte order.
     func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry?
+
+    /// The first `limit` such entries. A database reads them with one seek.
+    func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry]
+}
+
+extension StateReader {
+    public func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry] {
+        var (entries, lower) = ([StateEntry](), lower)
+        while entries.count < limit, let entry = firstEntry(from: lower, to: upper) {
+            entries.append(entry)
+            lower = successor(of: entry.key)
+        }
+        return entries
+    }
 }
 
 extension TreeReader {

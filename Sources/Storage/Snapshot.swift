@@ -44,6 +44,12 @@ public struct Snapshot: CommittedState {
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
+        let isCacheable = ScanCache.covers(from: lower, to: upper)
+        if isCacheable,
+            let known = cache.scans.scan(to: upper, at: status.version)?.firstEntry(from: lower)
+        {
+            return known
+        }
         let known = cache.searchStart(from: lower, at: status.version)
         let (start, isRemembered) = (known ?? lower, known != nil && use == .fill)
         guard start.lexicographicallyPrecedes(upper) else { return nil }
@@ -58,8 +64,23 @@ public struct Snapshot: CommittedState {
         if isRemembered, isLine || SkippedRows.count - before >= KnownGaps.skippedMin {
             cache.foundNothing(from: lower, to: row?.key ?? end, at: status.version)
         }
-        guard let row, BytesKey.precedes(row.key, upper) else { return nil }
-        return StateEntry(key: row.key, value: row.value)
+        let entry = row.map { StateEntry(key: $0.key, value: $0.value) }
+        if isCacheable, use == .fill {
+            cache.scans.found(scan(from: lower, entry, &iterator), to: upper, at: status.version)
+        }
+        return entry.flatMap { BytesKey.precedes($0.key, upper) ? $0 : nil }
+    }
+
+    /// Reads ahead from an account's first record, because the ledger asks for the others next.
+    private func scan(from lower: [UInt8], _ first: StateEntry?, _ rest: inout RowIterator) -> Scan
+    {
+        guard let first else { return Scan(lower: lower, isComplete: true) }
+        var entries = [first]
+        let limit = lower.count == KnownGaps.kindBytes + 32 ? 8 : 1
+        while entries.count < limit, let row = rest.next() {
+            entries.append(StateEntry(key: row.key, value: row.value))
+        }
+        return Scan(lower: lower, entries: entries, isComplete: entries.count < limit)
     }
 
     /// The entries with lower <= key < upper, at most `limit`.

@@ -7,7 +7,7 @@ import Synchronization
 ///
 /// A value is kept with the versions that it is known for, since the executor may read a state that
 /// is many commits old. Nodes never change under their key, so every reader may use them; of each
-/// path only the newest is kept. At most about 36 MiB.
+/// path only the newest is kept. At most about 48 MiB.
 final class StateCache: Sendable {
     enum Lookup {
         /// The value, or nil for a key that is known to be absent.
@@ -53,6 +53,7 @@ final class StateCache: Sendable {
     private let shards = (0..<shardCount).map { _ in Shard() }
     /// By their paths. A generation holds what a full block writes over ten million accounts.
     private let nodes = Mutex(RowCache<NodeEntry>(bytesMax: 12 << 20))
+    let scans = ScanCache()
     private let gaps = Mutex<(version: UInt64?, known: KnownGaps)>((nil, KnownGaps()))
 
     /// The seed is not that of the shard's own table, whose keys would else crowd into few slots.
@@ -122,12 +123,14 @@ final class StateCache: Sendable {
     func begin(at version: UInt64) {
         for shard in shards { shard.content.withLock { $0 = Shard.Content(version: version) } }
         nodes.withLock { $0.removeAll() }
+        scans.begin(at: version)
         gaps.withLock { $0 = (version, KnownGaps()) }
     }
 
     /// Goes on to the version that was just written to the database.
     func commit(_ run: ChangeRun) {
         commit(run.newest, at: run.last.version)
+        scans.commit(run.newest, at: run.last.version)
         gaps.withLock { gaps in
             for write in run.newest {
                 if write.value == nil {

@@ -114,7 +114,8 @@ public final class StateStore: Sendable {
         batch.put(.meta, MetaKey.state.bytes, status.encoded())
         extra(batch)
         database.write(batch, sync: sync)
-        cache.commit(run)
+        // The first state may be far larger than the cache.
+        if before == nil { cache.begin(at: run.last.version) } else { cache.commit(run) }
         guard batch.clear() else { return }
         var spare: WriteBatch? = consume batch
         spareBatch.withLock { $0 = spare.take() }

@@ -116,6 +116,7 @@ extension Governance {
         for part in held.lent {
             try takeBack(part, of: voter, proposal, &vote, in: &state)
         }
+        guard lent > 0 else { return (held.own, 0) }
         let retracted = retracted(from: voter, proposal.id, in: state)
         precondition(retracted <= lent, "what was taken back was lent: \(retracted)")
         return (held.own, lent - retracted)

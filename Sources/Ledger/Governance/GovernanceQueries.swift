@@ -127,7 +127,7 @@ public enum GovernanceQueries {
     ) -> [BallotView] {
         let all = StateKeyRange.ballots(of: id)
         let range = after.map { all.after(.ballot(id, $0)) } ?? all
-        return State(over: reader).entries(in: range, limit: min(limit, limitMax)).map {
+        return reader.entries(from: range.lower, to: range.upper, limit: min(limit, limitMax)).map {
             BallotView(voter: Address(Array($0.key.suffix(32))), ballot: State.decode($0.value))
         }
     }

@@ -7,6 +7,7 @@ import Foundation
 import Ledger
 import Networking
 import Replica
+import Storage
 import Synchronization
 
 /// The door: decodes, checks and verifies what comes from outside, on many cores, before the core
@@ -209,6 +210,7 @@ final class Verifier: Sendable {
                 continue
             }
             let content = verified.value.transaction
+            Ledger.prefetch(content, over: current.snapshot)
             let facts = AdmissionFacts(
                 nextSequence: next, source: source,
                 payerBalance: Queries.balance(

@@ -1,0 +1,60 @@
+import StateTree
+import Testing
+
+@testable import Storage
+
+@Suite struct ScanCacheTests {
+    private static func key(_ account: Int, _ record: Int? = nil) -> [UInt8] {
+        [5, 0, 1] + [UInt8](repeating: UInt8(account), count: 32)
+            + (record.map { [UInt8($0)] } ?? [])
+    }
+
+    @Test func `a scan holds until its account is written`() {
+        let (cache, upper) = (ScanCache(), Self.key(1, 255))
+        let scan = Scan(lower: Self.key(1), entries: [StateEntry(key: Self.key(1, 3), value: [])])
+        cache.begin(at: 4)
+        cache.found(scan, to: upper, at: 4)
+        cache.commit([StateWrite(key: [1], value: [1])], at: 5)
+        #expect((3...6).map { cache.scan(to: upper, at: $0) } == [nil, scan, scan, nil])
+        cache.commit([StateWrite(key: Self.key(1, 2), value: [1])], at: 6)
+        #expect(cache.scan(to: upper, at: 6) == nil)
+    }
+
+    /// A reader can take its snapshot between the database's commit and the cache's.
+    @Test func `a scan from ahead of the cache does not serve older readers`() {
+        let (cache, upper) = (ScanCache(), Self.key(1, 255))
+        let scan = Scan(lower: Self.key(1), isComplete: true)
+        cache.begin(at: 4)
+        cache.found(scan, to: upper, at: 5)
+        #expect(cache.scan(to: upper, at: 4) == nil)
+        cache.commit([StateWrite(key: Self.key(1, 2), value: nil)], at: 5)
+        #expect((4...5).map { cache.scan(to: upper, at: $0) } == [nil, scan])
+    }
+
+    @Test(arguments: [3, 30])
+    func `current and lagging readers find what a state in memory has`(records: Int) throws {
+        let directory = try TemporaryDirectory()
+        defer { withExtendedLifetime(directory) {} }
+        let store = StateStore(database: try Database(path: directory.path("db")), retention: 10)
+        var (random, memory) = (XorShift(seed: 46), MemoryState())
+        var readers: [(Snapshot, MemoryState)] = []
+        for version in UInt64(0)..<300 {
+            let write = StateWrite(
+                key: Self.key(random.next(below: 4), random.next(below: records)),
+                value: random.next(below: 3) == 0 ? nil : random.bytes(random.next(below: 400)))
+            let changes = StateTree.apply([write], version: version, over: memory)
+            store.commit(changes, sync: false)
+            memory.apply(changes)
+            readers = readers.suffix(4) + [(try #require(store.snapshot()), memory)]
+            for _ in 0..<40 {
+                let (disk, expected) = readers[random.next(below: readers.count)]
+                let (account, first) = (random.next(below: 4), random.next(below: 2 * records))
+                let lower = Self.key(account, first < records ? first : nil)
+                let upper = Self.key(account, random.next(below: 2) == 0 ? records / 2 : 255)
+                try #require(
+                    disk.firstEntry(from: lower, to: upper)
+                        == expected.firstEntry(from: lower, to: upper))
+            }
+        }
+    }
+}
