@@ -38,6 +38,7 @@ public enum Bech32 {
     private static let charactersMax = 90
     private static let checksumCharacters = 6
     private static let alphabet = Array("qpzry9x8gf2tvdw0s3jn54khce6mua7l".utf8)
+    private static let digitsByCharacter = (0...UInt8.max).map { alphabet.firstIndex(of: $0) }
     /// What the checksum of a valid text comes to (BIP-350).
     private static let checksumTarget: UInt32 = 0x2BC8_30A3
 
@@ -49,12 +50,14 @@ public enum Bech32 {
         let prefix = Array(prefix.utf8)
         precondition(isPrefix(prefix), "a prefix is lower-case printable ASCII")
         var digits = fiveBitDigits(of: bytes)
-        let padding = [UInt8](repeating: 0, count: checksumCharacters)
-        let checksum = polymod(expanded(prefix) + digits + padding) ^ checksumTarget
+        var checksum = polymod(prefix, digits)
+        for _ in 0..<checksumCharacters { checksum = step(checksum, 0) }
+        checksum ^= checksumTarget
         for index in 0..<checksumCharacters {
             let shift = UInt32(5 * (checksumCharacters - 1 - index))
             digits.append(UInt8(truncatingIfNeeded: checksum >> shift) & 31)
         }
+        let alphabet = alphabet
         let text = prefix + [UInt8(ascii: "1")] + digits.map { alphabet[Int($0)] }
         precondition(text.count <= charactersMax, "a bech32m text has at most 90 characters")
         return String(decoding: text, as: UTF8.self)
@@ -81,13 +84,15 @@ public enum Bech32 {
         }
         let prefix = Array(characters[..<separator])
         var digits: [UInt8] = []
+        digits.reserveCapacity(characters.count)
+        let table = digitsByCharacter
         for index in (separator + 1)..<characters.count {
-            guard let digit = alphabet.firstIndex(of: characters[index]) else {
+            guard let digit = table[Int(characters[index])] else {
                 throw .invalidCharacter(offset: index)
             }
             digits.append(UInt8(digit))
         }
-        guard polymod(expanded(prefix) + digits) == checksumTarget else {
+        guard polymod(prefix, digits) == checksumTarget else {
             throw .checksumMismatch
         }
         digits.removeLast(checksumCharacters)
@@ -122,28 +127,25 @@ public enum Bech32 {
         return result
     }
 
-    /// The prefix as the checksum reads it: high bits, a zero, low bits.
-    private static func expanded(_ prefix: [UInt8]) -> [UInt8] {
-        prefix.map { $0 >> 5 } + [0] + prefix.map { $0 & 31 }
+    /// The checksum reads the prefix's high bits, a zero, its low bits, and then the digits.
+    private static func polymod(_ prefix: [UInt8], _ digits: [UInt8]) -> UInt32 {
+        let high = prefix.reduce(1) { step($0, $1 >> 5) }
+        return digits.reduce(prefix.reduce(step(high, 0)) { step($0, $1 & 31) }, step)
     }
 
-    private static func polymod(_ digits: [UInt8]) -> UInt32 {
-        let generator: [UInt32] = [
+    /// Multiplies instead of branching, because the bits are unpredictable.
+    private static func step(_ checksum: UInt32, _ digit: UInt8) -> UInt32 {
+        let generator: InlineArray<5, UInt32> = [
             0x3B6A_57B2, 0x2650_8E6D, 0x1EA1_19FA, 0x3D42_33DD, 0x2A14_62B3,
         ]
-        var checksum: UInt32 = 1
-        for digit in digits {
-            let top = checksum >> 25
-            checksum = (checksum & 0x1FF_FFFF) << 5 ^ UInt32(digit)
-            for bit in 0..<5 where top >> UInt32(bit) & 1 == 1 {
-                checksum ^= generator[bit]
-            }
-        }
-        return checksum
+        var next = (checksum & 0x1FF_FFFF) << 5 ^ UInt32(digit)
+        for bit in 0..<5 { next ^= generator[bit] * (checksum >> UInt32(25 + bit) & 1) }
+        return next
     }
 
     private static func fiveBitDigits(of bytes: [UInt8]) -> [UInt8] {
         var digits: [UInt8] = []
+        digits.reserveCapacity(charactersMax)
         var pending: UInt32 = 0
         var bits: UInt32 = 0
         for byte in bytes {
@@ -162,6 +164,7 @@ public enum Bech32 {
 
     private static func wholeBytes(of digits: [UInt8]) throws(Bech32Error) -> [UInt8] {
         var bytes: [UInt8] = []
+        bytes.reserveCapacity(digits.count)
         var pending: UInt32 = 0
         var bits: UInt32 = 0
         for digit in digits {

@@ -129,7 +129,8 @@ public enum GivenText {
             text = found
         }
         // UTF-16 without a mark is full of them, and so is most of what is no text at all.
-        guard !text.utf8.contains(0) else {
+        var contiguous = text
+        guard !contiguous.withUTF8({ $0.contains(0) }) else {
             throw NoText(cause: "it contains NUL bytes, so it may be UTF-16 or binary")
         }
         return text

@@ -147,7 +147,14 @@ private struct JSONParser {
     private mutating func string() throws(JSONError) -> String {
         let start = index
         index += 1
-        var utf8: [UInt8] = []
+        // Most strings are plain ASCII, and need neither a buffer nor validation.
+        let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+        let plain = bytes[index...].prefix {
+            (0x20..<0x80).contains($0) && $0 != quote && $0 != backslash
+        }
+        index = plain.endIndex
+        if accept("\"") { return String(decoding: plain, as: UTF8.self) }
+        var utf8 = Array(plain)
         while let byte = next {
             index += 1
             switch byte {

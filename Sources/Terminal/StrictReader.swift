@@ -32,9 +32,9 @@ public struct StrictReader {
             report(path, "expected an object, found \(value.kind)")
             return [:]
         }
-        var fields: [String: JSON] = [:]
+        var fields = [String: JSON](minimumCapacity: required.count)
         for member in members {
-            let place = StrictReader.path(path, member.name)
+            var place: String { StrictReader.path(path, member.name) }
             if fields[member.name] != nil {
                 report(place, "duplicate field")
             } else if required.contains(member.name) || optional.contains(member.name) {

@@ -177,7 +177,7 @@ extension Genesis {
         let operators = Set(validators.map(\.operatorAddress))
         let modules = ModuleID.allCases.map(\.address)
         for (index, delegation) in delegations.enumerated() {
-            let path = "delegations[\(index)]"
+            var path: String { "delegations[\(index)]" }
             let pair = [delegation.delegator, delegation.validator]
             if let first = pairs.insert(pair, at: index) {
                 problems.add(path, "duplicates delegations[\(first)]")
