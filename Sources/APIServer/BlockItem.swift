@@ -19,22 +19,37 @@ extension FinalizedBlock {
     /// Everything that the block says, in the order of cursors.
     var items: [BlockItem] {
         var items: [BlockItem] = []
-        var position: UInt32 = 0
-        func append(_ content: BlockItem.Content) {
-            items.append(
-                BlockItem(cursor: Cursor(height: height, position: position), content: content))
-            position += 1
+        forEachItem(from: 0) {
+            items.append($0)
+            return true
         }
-        append(.block)
-        for (index, receipt) in receipts.enumerated() {
-            append(.transaction(index))
-            for event in receipt.events {
-                append(.event(event, transaction: receipt.transactionID))
+        return items
+    }
+
+    /// Visits the items after a cursor until `body` returns false.
+    func forEachItem(after cursor: Cursor, _ body: (BlockItem) -> Bool) {
+        guard cursor.height <= height else { return }
+        forEachItem(from: cursor.height < height ? 0 : Int(cursor.position) + 1, body)
+    }
+
+    private func forEachItem(from first: Int, _ body: (BlockItem) -> Bool) {
+        var position = 0
+        func visit(_ content: @autoclosure () -> BlockItem.Content) -> Bool {
+            defer { position += 1 }
+            guard position >= first else { return true }
+            let cursor = Cursor(height: height, position: UInt32(position))
+            return body(BlockItem(cursor: cursor, content: content()))
+        }
+        guard visit(.block) else { return }
+        for index in receipts.indices {
+            guard visit(.transaction(index)) else { return }
+            let (events, id) = (receipts[index].events, receipts[index].transactionID)
+            for number in events.indices {
+                guard visit(.event(events[number], transaction: id)) else { return }
             }
         }
         for event in events {
-            append(.event(event, transaction: nil))
+            guard visit(.event(event, transaction: nil)) else { return }
         }
-        return items
     }
 }

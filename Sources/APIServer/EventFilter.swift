@@ -3,7 +3,7 @@ import Chain
 import Cryptography
 
 /// The events that a request asks for. An event must match every filter that is given.
-struct EventFilter: Sendable {
+struct EventFilter: Equatable, Sendable {
     private let types: Set<String>?
     private let account: Address?
     private let contract: Address?
@@ -22,7 +22,12 @@ struct EventFilter: Sendable {
         chain = api.node.chain
     }
 
-    var isEmpty: Bool { types == nil && account == nil && contract == nil }
+    static func == (a: EventFilter, b: EventFilter) -> Bool {
+        (a.types, a.account, a.contract) == (b.types, b.account, b.contract)
+    }
+
+    var namesAddress: Bool { account != nil || contract != nil }
+    var isEmpty: Bool { types == nil && !namesAddress }
 
     /// Nil for an event that does not match.
     func json(of event: Event, _ dates: DeadlineDates) -> EventJSON? {

@@ -161,7 +161,8 @@ extension Handlers {
         var hasSpoken = false
         var silentBlocks = 0
         while true {
-            let head = await head()
+            // The node's status is too costly to read for every stream and block.
+            let head = if let announced = feed.head { announced } else { await self.head() }
             var messages = ByteBuffer()
             let oldest = await node.oldestHeight()
             switch position.step(head: head, oldest: oldest) {
@@ -172,8 +173,9 @@ extension Handlers {
             case .read(let height, let cursor):
                 // A block that was pruned between two looks is a gap at the next one.
                 guard let block = await finalizedBlock(height) else { continue }
-                append(
-                    block, after: cursor, topics, await dates(of: block), to: &messages)
+                let batch = StreamBatch(
+                    after: cursor, topics: topics, dates: await dates(of: block))
+                messages = self.messages(of: batch, in: block)
                 silentBlocks += 1
             case .gap(let cursor, let height):
                 let gap = GapJSON(since: cursor, resumesAt: height, oldest: oldest)
@@ -186,36 +188,6 @@ extension Handlers {
             hasSpoken = true
             silentBlocks = 0
             try await writer.write(messages)
-        }
-    }
-
-    private func append(
-        _ block: FinalizedBlock, after cursor: Cursor, _ topics: Subscription,
-        _ dates: DeadlineDates, to buffer: inout ByteBuffer
-    ) {
-        for item in block.items where item.cursor > cursor {
-            switch item.content {
-            case .block:
-                guard topics.contains(.block) else { continue }
-                buffer.writeMessage(
-                    id: item.cursor, event: "block", BlockHeadJSON(BlockHead(block.block)))
-            case .transaction(let index):
-                guard topics.contains(.tx) else { continue }
-                buffer.writeMessage(
-                    id: item.cursor, event: "tx",
-                    TransactionNoteJSON(
-                        block.receipts[index],
-                        at: TransactionPlace(height: block.height, index: index)))
-            case .event(let event, let transaction):
-                guard let topic = topics.topic(of: event),
-                    let json = topics.filter.json(of: event, dates)
-                else { continue }
-                let place = EventPlaceJSON(
-                    cursor: item.cursor, height: block.height, transaction: transaction)
-                buffer.writeMessage(
-                    id: item.cursor, event: topic,
-                    PlacedEventJSON(place, json))
-            }
         }
     }
 }

@@ -1,11 +1,12 @@
-import API
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
 
 let jsonType = "application/json; charset=utf-8"
 
-func jsonBytes(_ value: some Encodable) -> ByteBuffer { ByteBuffer(bytes: json(value)) }
+func jsonBytes(_ value: some Encodable) -> ByteBuffer {
+    ByteBuffer(bytes: JSONWriter.bytes(of: value))
+}
 
 func jsonResponse(_ value: some Encodable, status: HTTPResponse.Status = .ok) -> Response {
     jsonResponse(jsonBytes(value), status: status)

@@ -180,6 +180,8 @@ struct Handlers: Sendable {
     let names = NameIndexCache()
     let paidPrices = PaidPricesCache()
     let clearingPrices = ClearingPriceCache()
+    let pagedBlocks = SmallCache<Height, FinalizedBlock>(capacity: 4)
+    let streamMessages = SmallCache<StreamBatch, MadeOnce<ByteBuffer>>(capacity: 16)
     let process = ProcessMetrics()
     let start = ContinuousClock.now
 

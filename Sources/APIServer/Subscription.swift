@@ -2,7 +2,7 @@ import API
 import Chain
 
 /// The topics and filters of one event stream.
-struct Subscription: Sendable {
+struct Subscription: Equatable, Sendable {
     /// The topic of every event, including those without a `StreamTopic`.
     private static let allEvents = "event"
 

@@ -68,6 +68,47 @@ struct EventStreamTests {
         }
     }
 
+    @Test func `streams share a block only if their topics, filters and cursors match`()
+        async throws
+    {
+        let chain = FakeChain()
+        try await withServer(chain) { client in
+            let draft = ProposalDraft(
+                title: "A", body: "", decisions: [], deposit: Amount(10_000_000))
+            chain.makeBlock(of: [
+                chain.transfer(), chain.signed([.submitProposal(draft)], from: FakeChain.validator),
+            ])
+            let firstIDs = [
+                ("since=1&topics=tx", "1.1"), ("since=1.1&topics=tx", "1.3"),
+                ("since=1&topics=block", "1.0"), ("since=1&type=transferred", "1.2"),
+                ("since=1&type=proposalSubmitted", "1.4"),
+            ]
+            for (query, id) in firstIDs + firstIDs {
+                try await client.stream("/v1/stream?" + query) { events in
+                    let event = try #require(try await events.next())
+                    #expect(event.id == id, "\(query)")
+                }
+            }
+        }
+    }
+
+    @Test func `a block event counts the governance events`() async throws {
+        let chain = FakeChain()
+        let draft = ProposalDraft(title: "A", body: "", decisions: [], deposit: Amount(10_000_000))
+        chain.makeBlock(of: [chain.transfer()])
+        let block = chain.makeBlock(of: [
+            chain.signed([.submitProposal(draft)], from: FakeChain.validator)
+        ])
+        try await withServer(chain) { client in
+            try await client.stream("/v1/stream?since=1") { events in
+                for count in [0, block.receipts[0].events.count + block.events.count] {
+                    let event = try #require(try await events.next())
+                    #expect(event.object["govEvents"] as? Int == count)
+                }
+            }
+        }
+    }
+
     @Test func `a stream begins behind the cursor, from the store and then live`() async throws {
         let chain = FakeChain()
         chain.makeBlock(isAnnounced: false)

@@ -7,7 +7,7 @@ import StateTree
 /// That clock stands still with the chain (`ChainTime`), and people plan with a calendar. So a
 /// deadline is shown as the date on which it comes if the chain does not stand still again. While
 /// it does, the date moves on with the calendar.
-public struct DeadlineDates: Sendable {
+public struct DeadlineDates: Equatable, Sendable {
     /// How far the chain's clock is behind the calendar, in milliseconds.
     private let stood: UInt64
     /// By the calendar; nil where the dates are those of a moment that is over.

@@ -135,18 +135,19 @@ extension Handlers {
         var height = max(since.height, oldest)
         let last = min(head, height.advanced(by: Handlers.blocksPerPage - 1))
         while height <= last, items.count < size, work < Self.workPerPage,
-            let block = await finalizedBlock(height)
+            let block = await pagedBlock(height)
         {
             work += block.work
             let dates = await dates(of: block)
-            for item in block.items where item.cursor > since && items.count < size {
+            block.forEachItem(after: since) { item in
                 seen = item.cursor
                 guard case .event(let event, let transaction) = item.content,
                     let json = filter.json(of: event, dates)
-                else { continue }
+                else { return true }
                 let place = EventPlaceJSON(
                     cursor: item.cursor, height: height, transaction: transaction)
                 items.append(PlacedEventJSON(place, json))
+                return items.count < size
             }
             if items.count < size {
                 seen = max(seen, Cursor(endOf: height))
@@ -155,6 +156,12 @@ extension Handlers {
         }
         let isDone = seen >= Cursor(endOf: head)
         return EventPageJSON(items: items, next: isDone ? nil : seen, cursor: seen)
+    }
+
+    /// A full block spans a dozen pages, and decoding it costs more than rendering one.
+    private func pagedBlock(_ height: Height) async -> FinalizedBlock? {
+        if let block = feed.recent(height) ?? pagedBlocks[height] { return block }
+        return await node.block(height).map { pagedBlocks.insert($0, for: height) }
     }
 }
 

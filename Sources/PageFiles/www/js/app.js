@@ -168,8 +168,9 @@ function hear(event, data) {
   if (event === 'block' && status) status = { ...status, height: data.height, standstill: null };
   // A hidden tab receives no blocks, so it may have missed a warp.
   if (event === 'gap' && chain?.kind === 'dev') pollStatus();
-  // After a gap anything may have happened.
-  for (const topic of event === 'gap' ? ['block', 'gov'] : [event]) news.add(topic);
+  news.add('block');
+  // The `gov` topic would deliver every ballot. After a gap, anything may have happened.
+  if (event === 'gap' || data.govEvents > 0) news.add('gov');
   showFrame();
 }
 
@@ -187,7 +188,7 @@ async function pollStatus() {
 async function keepFresh() {
   // All tabs share six connections to a node, so a hidden tab releases its stream.
   document.addEventListener('visibilitychange',
-    follow(['block', 'gov', 'view'], hear, () => !document.hidden));
+    follow(['block', 'view'], hear, () => !document.hidden));
   for (let turn = 0; ; turn += 1) {
     // Without a block the status says why.
     if (turn % 5 === 0 && !document.hidden) await pollStatus();
