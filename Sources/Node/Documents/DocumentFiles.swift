@@ -57,12 +57,16 @@ public struct DocumentFiles: Sendable {
     /// - Returns: whether there was anything.
     public func remove(root: Digest) throws -> Bool {
         let found = folders.filter { $0.hasPrefix(root.hex) }
+        let attempts = 20
         for folder in found {
-            do {
-                try FileManager.default.removeItem(atPath: "\(path)/\(folder)")
-            } catch {
-                // A node that runs may have been quicker.
-                if folders.contains(folder) { throw error }
+            // A running node deletes the same files, and one that vanishes aborts our removal.
+            for attempt in 1...attempts where folders.contains(folder) {
+                do {
+                    try FileManager.default.removeItem(atPath: "\(path)/\(folder)")
+                } catch {
+                    guard attempt < attempts else { throw error }
+                    usleep(10_000)
+                }
             }
         }
         return !found.isEmpty
