@@ -14,7 +14,7 @@ extension Ledger {
     }
 
     /// The same with more holders than a genesis may list, for benchmarks.
-    package static func genesis(
+    public static func genesis(
         _ genesis: Genesis, seeding holders: [SeededHolder]
     ) -> (changes: StateChanges, validators: ValidatorSet) {
         let problems = genesis.check()
@@ -35,7 +35,7 @@ extension Ledger {
     }
 }
 
-package typealias SeededHolder = (
+public typealias SeededHolder = (
     balance: Amount, stake: GenesisDelegation, representation: RepresentationAction?
 )
 
