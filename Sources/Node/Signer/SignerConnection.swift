@@ -59,7 +59,7 @@ public final class SignerConnection: Sendable {
             case .wrongServer:
                 throw Failure(
                     message: "has a different ID or serves another chain",
-                    advice: "Compare signer.remote with `althing signer status` on the signer.")
+                    advice: "Compare signer.remote with `althing signer status --home HOME`.")
             }
         }
         guard let reply = try? SignerReply(decoding: bytes) else {
