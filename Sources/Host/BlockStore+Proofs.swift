@@ -34,15 +34,19 @@ extension BlockStore {
     @discardableResult
     public func keepProof(of epoch: Epoch, over state: some StateReader) -> Bool {
         if hasProof(of: epoch) { return true }
+        guard let proof = deriveProof(of: epoch, over: state) else { return false }
+        tables.write([.put(.certificates, Self.epochKey(epoch), proof.encoded())])
+        return true
+    }
+
+    private func deriveProof(of epoch: Epoch, over state: some StateReader) -> EpochProof? {
         guard let record = Queries.epochRecord(epoch, over: state),
             let validators = validators(of: epoch, over: state),
             let end = finalizedHead(at: record.last)
-        else { return false }
-        let proof = EpochProof(
+        else { return nil }
+        return EpochProof(
             validators: validators,
             end: EpochProof.End(header: end.header, finalization: end.certificate.value))
-        tables.write([.put(.certificates, Self.epochKey(epoch), proof.encoded())])
-        return true
     }
 
     func hasProof(of epoch: Epoch) -> Bool {
@@ -81,11 +85,17 @@ extension BlockStore {
     ) -> [EpochProof] {
         var proofs: [EpochProof] = []
         var epoch = first
-        while proofs.count < limit, let proof = epochProof(epoch) {
+        let current = Queries.epoch(over: state)
+        while proofs.count < limit {
+            // The state after an epoch's last block is published before the proof is stored.
+            let hasJustEnded = epoch < current && epoch == current.lowered(by: 1)
+            let proof =
+                epochProof(epoch) ?? (hasJustEnded ? deriveProof(of: epoch, over: state) : nil)
+            guard let proof else { break }
             proofs.append(proof)
             epoch = epoch.advanced(by: 1)
         }
-        if proofs.count < limit, epoch == Queries.epoch(over: state),
+        if proofs.count < limit, epoch == current,
             let validators = Queries.validatorSet(of: epoch, over: state)
         {
             proofs.append(EpochProof(validators: validators, end: nil))

@@ -56,6 +56,16 @@ extension ServedChain {
         return chain
     }
 
+    @Test func `an epoch's proof is served as soon as its last block is committed`() throws {
+        let chain = try Self.chain(height: 32)
+        let stored = chain.proofs
+        #expect(stored.map { $0.end?.header.height } == [Height(16), Height(32), nil])
+        // The node publishes the state first, and stores the proof after the next disk sync.
+        chain.blocks.tables.write([.delete(.certificates, [UInt8(ascii: "e")] + bigEndian(1))])
+        #expect(!chain.blocks.hasProof(of: Epoch(1)))
+        #expect(chain.proofs == stored)
+    }
+
     @Test(arguments: [5, 32, 37] as [UInt64])
     func `a node goes on from a snapshot, within an epoch and at its end`(height: UInt64) throws {
         var chain = try Self.chain(height: height)
