@@ -363,6 +363,10 @@ def access_control(cluster):
 def refusals(cluster):
     node, signer = found(cluster, {"stakes": (100_000,), "kind": "dev"})
     assert_refused(node.attempt("node start --i-lost-state"), 6, "signer resume")
+    # Each kind of home points to the command that works on it.
+    assert "signer status" in cluster.attempt(f"doctor --home {signer.home}").stdout
+    assert "doctor --home" in node.attempt("signer status").stderr
+    assert "nothing changed" in signer.output(f"promote {node.name}")
     keys = (signer.home / "keys.sealed").read_bytes()
     for command in (f"start --listen 127.0.0.1:{cluster.port()}", "rotate-identity"):
         assert_refused(signer.attempt(command), 6, "running")

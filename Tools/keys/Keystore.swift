@@ -225,7 +225,7 @@ public struct Keystore: Sendable {
         case .wrongPassword:
             CommandError(
                 "keys.password_wrong", "wrong password for \(name)",
-                hint: "a password file must be UTF-8")
+                hint: "check the password; if it comes from a file, the file must be UTF-8")
         case .outOfMemory:
             CommandError("keys.memory", "not enough memory to decrypt \(name)")
         }

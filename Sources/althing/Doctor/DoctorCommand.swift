@@ -12,7 +12,7 @@ struct DoctorCommand: AsyncParsableCommand {
         discussion: """
             The checks are read-only and work whether or not the node is running. With --node, \
             they also compare the chain and clock with another node, and detect whether your key \
-            is voting elsewhere. The exit code is 0 only if no problem is found.
+            is voting elsewhere. The exit code is 1 if any check is marked WRONG.
 
             Examples:
               althing doctor --home /var/lib/althing

@@ -21,6 +21,7 @@ struct HomeCheck {
         }
         let settings: NodeConfiguration
         do {
+            if !home.exists(home.configuration) { try home.checkIsNoSignerHome() }
             settings = try NodeSettings.load(home.configuration)
         } catch {
             checkup.wrong("settings", error)

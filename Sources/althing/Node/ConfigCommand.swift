@@ -81,7 +81,11 @@ extension NodeCommand.Config {
         @OptionGroup var options: HomeOptions
 
         func run() throws {
-            try NodeSettings.change(key, to: value, in: NodeHome(Home.nodePath(options.home)))
+            let home = NodeHome(Home.nodePath(options.home))
+            try NodeSettings.change(key, to: value, in: home)
+            if DatabaseHolder.find(in: home) != nil {
+                Console.note("the node is running; restart it to apply the change")
+            }
         }
     }
 

@@ -70,9 +70,13 @@ struct SignerHome: ParsableArguments {
 
     func settings() throws -> SignerSettings {
         guard access(settingsFile, F_OK) == 0 || errno == EACCES else {
+            let node = NodeHome(path)
             throw CommandError(
                 "signer.missing", "\(path) is not a signer's home directory",
-                hint: command("init", "--genesis", "FILE"), exit: .notFound)
+                hint: node.exists(node.configuration)
+                    ? "this is a node's home; check its signer with "
+                        + Shell.command(["doctor", "--home", path])
+                    : command("init", "--genesis", "FILE"), exit: .notFound)
         }
         let text = try GivenText.read(file: settingsFile)
         guard let settings = (try? JSON(parsing: text)).flatMap(SignerSettings.init) else {
@@ -117,7 +121,9 @@ struct SignerHome: ParsableArguments {
                 continue
             }
         }
-        throw CommandError("keys.wrong_password", "wrong password for \(keysFile)", exit: .refused)
+        throw CommandError(
+            "keys.wrong_password", "wrong password for \(keysFile)",
+            hint: "use the password that you chose with `signer init`", exit: .refused)
     }
 
     func save(_ keys: SignerKeys, password: [UInt8]) throws {

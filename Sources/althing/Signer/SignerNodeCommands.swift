@@ -121,9 +121,13 @@ extension SignerCommand {
         @OptionGroup var home: SignerHome
 
         func run() throws {
-            try home.edit { settings in
+            let previous = try home.edit { settings in
                 try settings.require(name)
-                settings.active = name
+                defer { settings.active = name }
+                return settings.active
+            }
+            guard previous != name else {
+                return Console.write("\(name) is the active node already; nothing changed")
             }
             Console.write("\(name) is the active node")
             Console.note(

@@ -175,7 +175,7 @@ extension StakeDesk {
         }
         lines += [
             shares(validator, "including for past offences that are proven later"),
-            "unbonding    takes \(unbonding), counted from the end of the epoch after you exit; "
+            "unbonding    takes \(unbonding), starting one epoch after the exit period ends; "
                 + "if you left now: \(release)",
         ]
         if let jail = validator.jail {
@@ -259,8 +259,8 @@ extension StakeDesk {
 
     /// When a validator can come into a set, from now on.
     var elected: String {
-        "elected      at the earliest for epoch \(election.epoch), "
-            + WhenText.print(election.expected)
+        "election     \(WhenText.print(election.expected)); votes from epoch \(election.epoch) "
+            + "at the earliest"
     }
 
     private var election: StakingJSON.Election { staking.nextElection }

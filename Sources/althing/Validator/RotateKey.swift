@@ -42,9 +42,10 @@ extension ValidatorCommand {
                 .rotateKey(proven),
                 summary: "rotate the consensus key of the validator \(printable(own.moniker))",
                 effects: [
-                    "old key      \(own.publicKey) votes until epoch "
+                    "old key      \(own.publicKey), replaced from epoch "
                         + "\(desk.staking.nextElection.epoch)",
-                    "new key      \(proven.key), \(node.place(options))",
+                    "new key      \(usesPlaceholder ? "to be generated" : proven.key.description), "
+                        + node.place(options),
                     "then         the node switches keys automatically, without a restart",
                     "backups      earlier backups lack the new key; create a new one",
                 ])
@@ -68,18 +69,22 @@ extension ValidatorCommand {
             _ = try home.switchConsensusKey()
         }
 
+        /// A dry run must not create a key.
+        private var usesPlaceholder: Bool {
+            guard options.dryRun, node.proof == nil else { return false }
+            let home = node.home(options)
+            return home.usesRemoteSigner || !home.exists(home.file(of: .nextConsensus))
+        }
+
         private func provenKey(_ account: Address, _ desk: StakeDesk) throws -> ProvenKey {
             let chainID = desk.chain.chainID
             if let proof = try node.proofFile(for: account, desk.chain) { return proof.key }
-            let home = node.home(options)
-            if options.dryRun, home.usesRemoteSigner || !home.exists(home.file(of: .nextConsensus))
-            {
-                // Another key will be made when it is meant.
+            if usesPlaceholder {
                 return ProvenKey(
                     SigningKey(seed: SecureRandom.bytes(count: 32)), chainID: chainID,
                     operatorAddress: account)
             }
-            return try home.provenKey(for: account, on: chainID, rotates: true)
+            return try node.home(options).provenKey(for: account, on: chainID, rotates: true)
         }
     }
 

@@ -77,7 +77,7 @@ extension ValidatorCommand {
                 "self-bond    \(chain.text(draft.selfBond)) from your balance; unbonding takes "
                     + "\(DurationText.print(chain.parameters.unbonding))",
                 desk.elected,
-                "then         keep the node running. Missing most of an epoch jails the "
+                "then         keep the node running. Missing over half an epoch jails the "
                     + "validator; double-signing slashes you and your delegators",
             ]
         }
