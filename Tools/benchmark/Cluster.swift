@@ -185,6 +185,21 @@ final class Cluster {
         }
     }
 
+    /// The mean CPU time of the nodes' ledger threads, which more cores cannot shorten.
+    var ledgerMicroseconds: Int64 {
+        let threads = processes.compactMap(\.self).flatMap { process in
+            let tasks = "/proc/\(process.processIdentifier)/task/"
+            return ((try? FileManager.default.contentsOfDirectory(atPath: tasks)) ?? [])
+                .map { tasks + $0 }
+        }
+        func read(_ path: String) -> String {
+            (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
+        }
+        let nanoseconds = threads.filter { read($0 + "/comm") == "althing.ledger\n" }
+            .compactMap { Int64(read($0 + "/schedstat").prefix { $0 != " " }) }
+        return nanoseconds.reduce(0, +) / Int64(max(nanoseconds.count, 1)) / 1_000
+    }
+
     /// The bytes of a node's data, without the room that RocksDB reserves behind its log.
     func dataBytes(_ index: Int) -> Int64 {
         let data = homes[index].data

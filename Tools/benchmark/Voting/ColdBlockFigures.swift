@@ -34,14 +34,16 @@ struct ColdBlockFigures {
         let batches = await chain.holders.batches(
             from: 0..<Self.blocks * perBlock, size: max(1, perBlock / 8), gas: 2 * gas,
             on: chain.facts, actions)
+        let before = chain.cluster.ledgerMicroseconds
         let (load, time) = try await chain.send(batches, window: 4 * perBlock)
+        let ledger = chain.cluster.ledgerMicroseconds - before
         let middle = load.middle
         // A leader that runs out of time proposes a smaller block, so time is divided by gas.
         report.add(
             "full block: \(name)",
             middle.microseconds * Int64(perBlock) / Int64(max(middle.transfers, 1)) / 1_000, "ms",
             "\(perBlock) transactions of \(gas) gas; \(time / Int64(Self.blocks) / 1_000) ms of "
-                + "CPU per node")
+                + "CPU per node, \(ledger / Int64(Self.blocks) / 1_000) of them in the ledger")
     }
 
     private var payments: [(String, Actions)] {
@@ -65,7 +67,10 @@ struct ColdBlockFigures {
                 { ($0 * most..<($0 + 1) * most).map(holders.recipient).map(pay) }
             ),
             ("transfer to a new account", { [pay(Holders.keyless(1 << 40 + $0))] }),
-            ("create an account", { _ in [.account(.create(Custody(SignerSet(key))))] }),
+            (
+                "create an account",
+                { [.account(.create(Custody(SignerSet(Holders.key($0).publicKey))))] }
+            ),
             ("grant a session key", { _ in [.account(.grant(session))] }),
             ("create an invitation", { _ in [.community(invite)] }),
             ("create a token", { _ in [.token(token)] }),
