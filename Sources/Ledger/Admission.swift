@@ -49,7 +49,8 @@ struct Admission {
 
         var intrinsicGas = GasSchedule.intrinsic(
             transaction, byteCount: byteCount,
-            signatureCount: signed.signatures.count + missing.count, p256Count: p256Count)
+            signatureCount: signed.signatures.count + missing.count, p256Count: p256Count,
+            revision: rules.revision)
         let occupiedGas = GasSchedule.occupied(byteCount: byteCount, rules)
         try checkFee(transaction, leastGas: max(intrinsicGas, occupiedGas), rules: rules)
 

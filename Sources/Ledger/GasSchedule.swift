@@ -22,6 +22,12 @@ public enum GasSchedule {
     /// For each byte of keys and values that the actions write: hashing, disk, for ever.
     public static let writtenByte: UInt64 = 20
 
+    /// For each action after the first. Its records may all be uncached, and take a transaction
+    /// few bytes to name (`benchmark --only cold`).
+    static let furtherAction: UInt64 = 8_000
+    /// For updating the sum that is delegated to a representative: up to three uncached records.
+    static let delegatedSum: UInt64 = 15_000
+
     /// For each record of the past that a vote, a petition or a claim reads: a search. In RocksDB
     /// it takes 2.0 µs where its block is hot, and 4.8 µs where it is only cached (measured, a
     /// million keys); of what a first vote is charged for about half are searches, the rest comes
@@ -121,7 +127,8 @@ public enum GasSchedule {
     ///
     /// - Parameter p256Count: how many of the signatures are not Ed25519.
     public static func intrinsic(
-        _ transaction: Transaction, byteCount: Int, signatureCount: Int, p256Count: Int = 0
+        _ transaction: Transaction, byteCount: Int, signatureCount: Int, p256Count: Int = 0,
+        revision: Revision
     ) -> UInt64 {
         // Every count is bounded by `Limits`, so that no sum comes near 2^64.
         precondition(byteCount <= Limits.transactionBytesMax, "the size was checked")
@@ -130,6 +137,9 @@ public enum GasSchedule {
         gas += signature * UInt64(signatureCount - p256Count) + p256Signature * UInt64(p256Count)
         for action in transaction.actions {
             gas += cost(of: action)
+        }
+        if revision.chargesBatchedWrites {
+            gas += furtherAction * UInt64(transaction.actions.dropFirst().count)
         }
         return gas
     }

@@ -208,6 +208,11 @@ public struct State {
         try checkBudget()
     }
 
+    /// Charges work that must complete. The next check of the budget sees it.
+    mutating func charge(_ gas: UInt64) {
+        workGas &+= gas
+    }
+
     /// Whether more was spent than the budget had.
     var isOutOfGas: Bool { budget.map { spentGas > $0.end } ?? false }
 

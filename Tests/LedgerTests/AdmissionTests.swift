@@ -206,7 +206,7 @@ import Testing
         transaction.actions = Array(repeating: .submitProposal(draft), count: 64)
         let gas = GasSchedule.intrinsic(
             transaction, byteCount: Limits.transactionBytesMax,
-            signatureCount: Limits.transactionSignaturesMax)
+            signatureCount: Limits.transactionSignaturesMax, revision: .newest)
         // The lower bound of block.gasLimit, with room for what the actions write.
         #expect(gas + 3 * 65_536 * GasSchedule.writtenByte < 20_000_000)
     }

@@ -137,7 +137,7 @@ import Testing
         var transaction = chain.transfer()
         let signed = chain.signed(transaction)
         transaction.gasLimit = GasSchedule.intrinsic(
-            transaction, byteCount: signed.encodedByteCount, signatureCount: 1)
+            transaction, byteCount: signed.encodedByteCount, signatureCount: 1, revision: .one)
         let receipt = try chain.append([chain.signed(transaction)]).receipts[0]
         let reason = Rejection.outOfGas(limit: transaction.gasLimit).reason
         #expect(receipt.status.failure?.told == reason)

@@ -97,7 +97,8 @@ struct TestChain {
     func minimumGas(of signed: SignedTransaction) -> UInt64 {
         let bytes = signed.encodedByteCount
         return max(
-            GasSchedule.intrinsic(signed.transaction, byteCount: bytes, signatureCount: 1),
+            GasSchedule.intrinsic(
+                signed.transaction, byteCount: bytes, signatureCount: 1, revision: rules.revision),
             GasSchedule.occupied(byteCount: bytes, rules))
     }
 

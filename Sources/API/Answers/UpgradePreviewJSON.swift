@@ -58,6 +58,7 @@ extension Revision {
                 "Protects emergency cancellations from petitions, and requires a constitution "
                     + "vote to cut validator seats.",
                 "Requires deposits for new account records, and bounds fees and minimum stakes.",
+                "Raises the gas of batched actions and of changes to delegated votes.",
                 "Enables debate, ranked proposals, budgets, grants, vesting, invitations and "
                     + "profiles.",
             ]

@@ -48,6 +48,9 @@ extension Revision {
     /// The gas per transaction byte does not depend on the block gas limit.
     public var fixesBytePrice: Bool { self >= .three }
 
+    /// Batched actions and delegated votes pay gas for the records that they add to a block.
+    public var chargesBatchedWrites: Bool { self >= .three }
+
     /// A vote with clear support but low turnout can get a second call.
     public var hasSecondCall: Bool { self >= .three }
 

@@ -99,7 +99,8 @@ import Testing
         var transaction = signed.transaction
         transaction.actions = []
         let bytes = signed.encodedByteCount
-        let least = GasSchedule.intrinsic(transaction, byteCount: bytes, signatureCount: 1)
+        let least = GasSchedule.intrinsic(
+            transaction, byteCount: bytes, signatureCount: 1, revision: .newest)
         #expect(least == Limits.transactionGasMin + UInt64(bytes) * Limits.transactionByteGas)
     }
 }

@@ -20,6 +20,9 @@ enum Received {
         to new: UInt128, at height: Height, in state: inout State
     ) {
         guard old != new else { return }
+        if Upgrades.revision(in: state)?.chargesBatchedWrites == true {
+            state.charge(GasSchedule.delegatedSum)
+        }
         let lender = Lender(representative: representative, group: group, height: height)
         let before: ReceivedShares? = state.read(lender.record(of: key))
         let sum = before?.shares ?? 0
