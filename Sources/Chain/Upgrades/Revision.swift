@@ -20,7 +20,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         switch self {
         case .one: "1"
         case .two: "2"
-        case .three: "3-draft-4"
+        case .three: "3"
         }
     }
 
