@@ -274,6 +274,13 @@ def rolling(cluster):
     approve(cluster, proposal)
     cluster.warp(HOUR)
     wait_announced(first, proposal, "scheduled")
+    # Until the activation, an operator can return to 0.2.
+    replace(nodes[2])
+    nodes[2].wait_voting()
+    equal(nodes[2].stop(), 0)
+    nodes[2].binary = released
+    nodes[2].start()
+    run_mixed_epoch()
     replace(nodes[2])
     run_mixed_epoch()
     # Three quarters of the power are not enough to activate.
