@@ -119,15 +119,15 @@ import Testing
             return .transfer(to: recipient, asset: .native, amount: Amount(amount))
         }
         #expect(try net.attempt(payment(0, each - 1)) == "bank.balance_too_small")
-        for block in 0..<(AttackPrices.isFullScale ? 200 : 1) {
-            let batch = (0..<100).map { index in
-                let payments = (0..<50).map { payment(5_000 * block + 50 * index + $0, each) }
+        for block in 0..<(AttackPrices.isFullScale ? 400 : 1) {
+            let batch = (0..<50).map { index in
+                let payments = (0..<50).map { payment(2_500 * block + 50 * index + $0, each) }
                 var transaction = net.chain.transaction(payments, from: Mainnet.alice)
                 transaction.sequence += UInt64(index)
                 return net.chain.signed(transaction)
             }
             #expect(
-                try net.chain.append(batch).execution.receipts.count(where: \.status.isOK) == 100)
+                try net.chain.append(batch).execution.receipts.count(where: \.status.isOK) == 50)
         }
     }
 
