@@ -61,6 +61,8 @@ class Operator:
     def move(self):
         """Migrates to a new home first, and from then on back and forth."""
         old, new = self.node, self.previous or self.cluster.follower(f"{self.name}-moved")
+        # A sole validator's genesis names no other node to sync from.
+        new.configure({"p2p.known": self.trusted.peer})
         equal(old.stop(), 0)
         self.cluster.output(f"validator export moving.key --node-home {old.home}")
         self.cluster.output(f"validator import moving.key --node-home {new.home}")
@@ -102,12 +104,15 @@ class Operator:
     def diagnose(self, start):
         if not self.node.running:
             return error_code(self.node.log()), self.node.log().rpartition("error[")[2]
+        key = self.validator()["publicKey"]
         health = self.node.health()
         advice = {problem["cause"]: problem["advice"] for problem in health["problems"]}
         if "checkpoint_missing" in advice:
             return "checkpoint_missing", advice["checkpoint_missing"]
         if "rotate-key" in advice.get("key_missing", ""):
-            return "key_missing", advice["key_missing"]
+            # The node may be one block behind the rotation that repairs this.
+            is_current = key in str(health["problems"])
+            return ("key_missing", advice["key_missing"]) if is_current else None
         if not health["voting"] or not self.trusted.has_vote(self.name, after=start):
             return None
         # Four validators are the minimum, so a jailed one keeps its seat and still votes.

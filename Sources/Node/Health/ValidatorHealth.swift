@@ -47,7 +47,7 @@ struct ValidatorHealth {
     }
 
     private var keyProblem: HealthJSON.Issue? {
-        guard keys.contains(record.consensusKey) else {
+        guard keys.contains(record.consensusKey) || hasJustRotated else {
             return .init(
                 .keyMissing,
                 "The chain expects the consensus key \(record.consensusKey), which this node "
@@ -62,6 +62,13 @@ struct ValidatorHealth {
         return .init(
             .keyMissing, "This epoch needs the previous key \(seat.key), which this node lacks.",
             advice: "Restore that key and restart, or wait: the new key votes within two epochs.")
+    }
+
+    /// A rotation can be final before the node's periodic reload has seen the new key's file.
+    private var hasJustRotated: Bool {
+        guard parts.signing.remote == nil, let local = parts.signing.keys else { return false }
+        local.reload()
+        return local.publicKeys.contains(record.consensusKey)
     }
 
     private var deletedKey: HealthJSON.Issue? {

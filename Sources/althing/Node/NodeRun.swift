@@ -130,11 +130,12 @@ struct NodeRun {
             return node
         } catch NodeError.noState {
             let restore = Shell.command(["snapshot", "restore", "FILE", "--home", home.path])
+            let advice =
+                "if the chain is running, add one of its nodes to p2p.known; if it has not "
+                + "started, restore its snapshot file: \(restore)"
             logger.notice(
                 "The genesis continues an earlier chain. Waiting for a snapshot from a peer.",
-                metadata: [
-                    "advice": "if the chain has not started, restore its snapshot file: \(restore)"
-                ])
+                metadata: ["advice": "\(advice)"])
             let first = try FirstState(
                 configuration: configuration, home: folder, genesis: genesis,
                 networkKey: try home.readKey(.network), logger: logger)
