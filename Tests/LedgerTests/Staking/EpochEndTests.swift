@@ -256,15 +256,19 @@ import Testing
             })
     }
 
-    /// Whatever the leader schedule, 4 blocks expect too little of a seat and 10 blocks enough.
-    @Test(arguments: 4...10 as ClosedRange<UInt64>)
-    func `who was expected fewer than ten times is not judged`(_ length: UInt64) throws {
+    @Test(arguments: [(4, false), (5, false), (8, false), (9, true), (10, true)])
+    func `who was expected fewer than ten times is not judged`(
+        _ length: UInt64, _ isJailed: Bool
+    ) throws {
         var world = try Self.world(epochLength: length)
         var schedule = LeaderSchedule(world.instance)
+        // Of four seats, the one that leads no more often than the others.
         try Self.run(&world, to: 1, without: [2], after: 1_000)
         let excluded = Queries.excludedSeats(in: world.instance.validators, over: world.state)
         let slots = (1...length).count { schedule.leader(of: View($0)) == 2 }
-        #expect(excluded.isEmpty == (length + UInt64(slots) < 10))
+        let expected = length + UInt64(slots)
+        #expect(excluded.isEmpty == (expected < 10))
+        #expect(isJailed ? expected >= 10 : expected <= 10)
     }
 
     @Test func `half of what was expected is enough`() throws {
