@@ -6,21 +6,21 @@ import Testing
 @testable import Ledger
 @testable import LedgerFixtures
 
-/// On a large state, a block's time follows the number of records that it changes. Version 2 sells
-/// them at a discount to whoever batches payments or names many representatives.
+/// On a large state, a block's time follows the number of records that it changes. Version 2
+/// charges too little gas per record for batched transfers and vote delegation.
 @Suite struct BatchedWritesTests {
     private static let versions = [Revision.two, .newest]
 
-    private static func stranger(_ number: Int) -> Address {
+    private static func address(_ number: Int) -> Address {
         Address(Digest(.address, encoding: UInt64(number)).bytes)
     }
 
     private static func pay(_ number: Int) -> Action {
-        .transfer(to: stranger(number), asset: .native, amount: .whole(1))
+        .transfer(to: address(number), asset: .native, amount: .whole(1))
     }
 
     private static func representatives(for group: TopicGroup, from first: Int) -> Action {
-        let list = (first..<first + 4).map(stranger).sorted().map {
+        let list = (first..<first + 4).map(address).sorted().map {
             Representative(account: $0, weight: 2_500)
         }
         return .representation(RepresentationAction(group: group, representatives: list))
@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test(arguments: versions)
-    func `a batch of payments buys no discount on records`(revision: Revision) throws {
+    func `batched transfers pay for each record`(revision: Revision) throws {
         let net = try Mainnet(revision, age: 0)
         let batch = try gasPerRecord(of: (1...64).map(Self.pay), on: net)
         #expect((batch >= 9_000) == (revision != .two), "\(batch)")
