@@ -11,6 +11,8 @@ public enum FittedText {
     /// - Parameter width: the columns of the terminal; nil for no limit.
     public static func lines(_ line: String, width: Int?) -> [String] {
         guard let width, line.columnCount > width else { return [line] }
+        let parts = line.split(separator: "\n", omittingEmptySubsequences: false)
+        guard parts.count == 1 else { return parts.flatMap { lines(String($0), width: width) } }
         let indent = indentation(of: line, most: width / 2)
         let start = line.index(line.startIndex, offsetBy: indent)
         let rows = wrapped(String(line[start...]), width: width - indent)

@@ -11,6 +11,18 @@ import Testing
         #expect(FittedText.lines(long, width: nil) == [long])
     }
 
+    @Test func `each line of a multi-line text wraps separately`() {
+        let text = "create an account\n  key        alice\n\n  key        bob and carol"
+        #expect(
+            FittedText.lines(text, width: 26) == [
+                "create an account", "  key        alice", "", "  key        bob and carol",
+            ])
+        #expect(
+            FittedText.lines("review\nkey  one two three", width: 12) == [
+                "review", "key  one two", "     three",
+            ])
+    }
+
     @Test func `a long line goes on behind its label, between words`() {
         #expect(
             FittedText.lines("next      the vote opens in the next block", width: 26) == [
