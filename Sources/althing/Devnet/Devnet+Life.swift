@@ -84,12 +84,23 @@ extension Devnet {
     private static let files = [
         "keys", "logs", "saved", DevnetFounder.faucet, "genesis.json", "conditions.json",
         recordName,
-        "client.toml", "last-transaction.json", "light", "lanes", "payments", "notify",
+        "client.toml", "contacts.json", "last-transaction.json", "light", "lanes", "payments",
+        "notify",
     ]
+
+    private static func isOwn(_ name: String) -> Bool {
+        files.contains(name) || name.hasPrefix("validator")
+    }
+
+    /// A file that erasing would leave, and that would prevent a new devnet in the same directory.
+    static func foreignFile(in path: String) -> String? {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        return names.sorted().first { !exists(path) || !isOwn($0) }
+    }
 
     static func eraseFiles(_ path: String) {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        for name in names where files.contains(name) || name.hasPrefix("validator") {
+        for name in names where isOwn(name) {
             try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
         }
         rmdir(path)

@@ -65,20 +65,18 @@ extension DevnetCommand {
             let start = ContinuousClock.now
             let path = DevnetOptions.path(home) ?? DevnetOptions.usual
             let founder = try founder(at: path)
+            if new || !Devnet.exists(path), let file = Devnet.foreignFile(in: path) {
+                throw CommandError(
+                    "devnet.folder",
+                    "\(path) contains files that do not belong to a devnet, such as \(file)",
+                    hint: "move them away, or choose another --home", exit: .refused)
+            }
             if new, Devnet.exists(path) {
                 // Invalid options must not cost the existing devnet and its saves.
                 try founder.dryRun()
                 try await Devnet(path).erase()
             }
-            let isThere = Devnet.exists(path)
-            if isThere {
-                try check(Devnet(path))
-            } else if let file = try? FileManager.default.contentsOfDirectory(atPath: path).first {
-                throw CommandError(
-                    "devnet.folder",
-                    "\(path) contains files that do not belong to a devnet, such as \(file)",
-                    hint: "choose another --home", exit: .refused)
-            }
+            if Devnet.exists(path) { try check(Devnet(path)) }
             let (devnet, lifeline) = try await Devnet.begin(founder)
             try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
             lifeline.release()
@@ -194,11 +192,11 @@ extension DevnetCommand {
                 try await devnet.alone { try devnet.stop() }
                 DevnetLinks().remove(devnet.path)
             }
-            let end = erase ? "stopped, and \(devnet.path) is deleted" : "stopped"
+            let end = erase ? "stopped, and the devnet in \(devnet.path) is deleted" : "stopped"
             Console.note(
                 count == 0
                     ? "no validator was running in \(devnet.path)"
-                        + (erase ? "; the directory is deleted" : "")
+                        + (erase ? "; the devnet is deleted" : "")
                     : "\(count) \(count == 1 ? "validator is" : "validators are") \(end)")
         }
     }

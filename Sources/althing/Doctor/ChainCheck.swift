@@ -92,7 +92,7 @@ struct ChainCheck {
         guard let upgrade = try? await client.get(Routes.upgrade),
             let revision = Revision(version: upgrade.version), revision < .three
         else { return }
-        checkup.fine(
+        checkup.unknown(
             "protocol",
             "under version \(revision.name), new stake can take over voting power and one round "
                 + "of votes can drain the treasury; propose an upgrade to version 3")
