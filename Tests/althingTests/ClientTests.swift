@@ -22,6 +22,13 @@ import Testing
         #expect(error == CommandError("tx.sequence", "It is 4.", hint: "Take 5."))
     }
 
+    @Test func `an unknown route points to the node's URL and release`() {
+        let body = #"{"code":"request.unknown_route","detail":"No route.","hint":"See /v1."}"#
+        let error = Client.error(status: 404, body: Data(body.utf8))
+        #expect(error.code == "request.unknown_route")
+        #expect(error.hint?.contains("release") == true)
+    }
+
     @Test func `who asks too often waits and asks again, four times`() {
         #expect(NodeConnection.pause(status: 429, retryAfter: "2", attempt: 1) == 2)
         #expect(NodeConnection.pause(status: 429, retryAfter: nil, attempt: 4) == 1)

@@ -154,7 +154,7 @@ extension ContractCommand {
                 "code": .string(found.hex), "modifiedSDK": .array(modified.map { .string($0) }),
             ])
             options.output.show(json, id: found.hex) {
-                ["the deployed code matches \(code)", "code  \(found)"]
+                ["the on-chain code matches \(code)", "code  \(found)"]
             }
         }
 

@@ -31,9 +31,8 @@ enum OutageText {
         else { return nil }
         // A vote may end by a ballot; only its deadline can have come in between.
         guard proposal.endsAtMs.map({ $0 > before && $0 <= time }) ?? true else { return nil }
-        return "it ended while the chain was down, from \(WhenText.time(before)) to "
-            + "\(WhenText.time(time)): development chains do not extend deadlines after an "
-            + "outage"
+        return "it ended during an outage or a clock warp, from \(WhenText.time(before)) to "
+            + "\(WhenText.time(time)): development chains do not extend deadlines"
     }
 
     /// The step that ended the vote, or the time for deposits.

@@ -11,6 +11,7 @@ extension ProposeCommand {
             commandName: "deploy", abstract: "Deploy a contract from stored code, as the treasury.",
             discussion: """
                 Example:
+                  althing contract store vesting --from alice
                   althing gov propose deploy vesting --keeper treasury --from alice
                 """)
 

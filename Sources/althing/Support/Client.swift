@@ -284,11 +284,16 @@ final class Client: Sendable {
             case 502, 503: .notReached
             default: .failed
             }
+        // The node's own hint for an unknown route is meant for users who type URLs.
+        let hint =
+            problem.code == ProblemKind.unknownRoute.code
+            ? "check that --node is the node's base URL, and that the node runs this CLI's release"
+            : problem.hint
         // A node repeats what strangers wrote, and may itself be one's.
         return CommandError(
             printable(problem.code ?? "http.\(status)"),
             printable(problem.detail ?? problem.title ?? "the node returned status \(status)"),
-            hint: problem.hint.map(printable), exit: exit)
+            hint: hint.map(printable), exit: exit)
     }
 }
 
