@@ -1,4 +1,5 @@
 import Discovery
+import Foundation
 import NIOCore
 import Sockets
 
@@ -22,9 +23,11 @@ struct APIContext: Sendable {
         self.parameters = parameters
     }
 
-    /// Empty for a name that the route's path does not have.
+    /// Percent-decoded, because generated clients escape the colon of a key. Empty for a name that
+    /// the route's path does not have.
     func parameter(_ name: String) -> String {
-        String(parameters.first { $0.key == name }?.value ?? "")
+        let text = String(parameters.first { $0.key == name }?.value ?? "")
+        return text.removingPercentEncoding ?? text
     }
 
     /// Ends the connection after the answer had time to leave.

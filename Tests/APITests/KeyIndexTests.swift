@@ -36,4 +36,17 @@ struct KeyIndexTests {
             #expect(try await client.get("/v1/keys/alice/accounts").status == 400)
         }
     }
+
+    @Test func `path parameters may be percent-encoded`() async throws {
+        let laptop = Person(60)
+        rotateAlice(from: FakeChain.alice, to: laptop, sequence: 0)
+        try await withServer(chain) { client throws in
+            let found = try await client.get("/v1/keys/ed25519%3A\(laptop.key.hex)/accounts")
+            #expect(found.items.map { $0["address"] as? String } == [FakeChain.alice.text])
+            #expect(try await client.get("/v1/blocks/%6Catest").status == 200)
+            for invalid in ["%FF", "%00", "%2F"] {
+                #expect(try await client.get("/v1/keys/\(invalid)/accounts").status == 400)
+            }
+        }
+    }
 }
