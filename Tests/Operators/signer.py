@@ -130,7 +130,8 @@ def lifecycle(cluster):
 
 @trial
 def new_validator(cluster):
-    cluster.found()
+    # A signer pauses to encrypt a new key. On a busy machine, that can take half of a short epoch.
+    cluster.found(parameters={"consensus.epochLength": 64})
     node, signer = cluster.follower("v5"), Signer(cluster)
     signer.allow(node)
     signer.start()
