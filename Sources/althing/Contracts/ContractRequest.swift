@@ -23,7 +23,7 @@ struct ContractRequest {
     struct Deploy: ParsableArguments {
         @Argument(help: ContractCode.help) var code: String
         @OptionGroup var call: CallOptions
-        @Option(help: "The admin who may upgrade the code, like treasury; none is immutable.")
+        @Option(help: "The admin who may upgrade the code, like treasury; none forbids upgrades.")
         var keeper = "none"
         @OptionGroup var build: BuildOptions
 
