@@ -35,7 +35,7 @@ public struct NodeList: Sendable {
 
     public func key(at place: Int) -> NodeKey { NodeKey(version: version, path: paths[place]) }
 
-    /// Where in the rows' bytes a node is as `TreeReader.nodeWithHashes` gives it.
+    /// Where in the rows' bytes a node is as `TreeReader.nodesWithHashes` gives it.
     public func valueWithHashes(at place: Int) -> Range<Int> {
         rows.places[place].value.lowerBound..<ends[place]
     }

@@ -32,9 +32,12 @@ public struct StackedReader<Base: StateReader>: StateReader {
         return changes[layer].nodeList.node(at: key.path)
     }
 
-    public func nodeWithHashes(_ key: NodeKey) -> [UInt8]? {
-        guard let layer = layer(of: key) else { return base.nodeWithHashes(key) }
-        return changes[layer].nodeList.nodeWithHashes(at: key.path)
+    public func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?] {
+        var below = base.nodesWithHashes(keys.filter { layer(of: $0) == nil }).makeIterator()
+        return keys.map { key in
+            guard let layer = layer(of: key) else { return below.next() ?? nil }
+            return changes[layer].nodeList.nodeWithHashes(at: key.path)
+        }
     }
 
     private func layer(of key: NodeKey) -> Int? {

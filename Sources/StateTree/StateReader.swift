@@ -47,9 +47,9 @@ public protocol TreeReader {
     /// The bytes of a stored tree node.
     func node(_ key: NodeKey) -> [UInt8]?
 
-    /// The same for an update. A reader that still has the node as its `NodeList` had it gives it
-    /// with what follows it there, which the update then need not read and compute again.
-    func nodeWithHashes(_ key: NodeKey) -> [UInt8]?
+    /// Several nodes for an update. A reader that still has a node as its `NodeList` had it returns
+    /// it with what follows it there, which the update then need not read and compute again.
+    func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?]
 
     var root: TreeRoot { get }
 }
@@ -77,7 +77,7 @@ extension StateReader {
 }
 
 extension TreeReader {
-    public func nodeWithHashes(_ key: NodeKey) -> [UInt8]? { node(key) }
+    public func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?] { keys.map(node) }
 
     public var rootKey: NodeKey? {
         root.nodeVersion.map { NodeKey(version: $0, path: .empty) }

@@ -110,6 +110,7 @@ struct TreeUpdate {
     private let version: UInt64
     private let changes: [TreeChange]
     private let mayPatch: Bool
+    private var branches = TouchedBranches()
     private(set) var isEffective: [Bool]
     var nodes: NodeList
     private(set) var stale: [NodeKey] = []
@@ -133,6 +134,9 @@ struct TreeUpdate {
         let before = rootChild()
         if let old = root.nodeVersion {
             precondition(old < version, "versions grow: \(old), then \(version)")
+        }
+        if case .branch = before, let key = reader.rootKey {
+            branches = TouchedBranches(root: key, changes: changes, reader: reader)
         }
         let after = update(before, at: .empty, 0..<changes.count)
         guard after != before else { return }
@@ -176,7 +180,7 @@ struct TreeUpdate {
 
     /// Nil if the branch stays as it is.
     private mutating func update(branchAt key: NodeKey, _ range: Range<Int>) -> TreeChild? {
-        var (branch, base) = load(key)
+        var (branch, base) = branches.next(at: key.path.count)
         guard update(&branch, at: key.path, range) else { return nil }
         if base != key.version { stale.append(key) }
         let isBusy = version - key.version <= TreePatch.restMax
@@ -189,39 +193,21 @@ struct TreeUpdate {
         return finish(consume branch, at: key.path)
     }
 
-    /// - Returns: also the version of the last whole node at this path.
-    private func load(_ key: NodeKey) -> (branch: TreeBranch, base: UInt64) {
-        let bytes = reader.nodeWithHashes(key) ?? []
-        if let patch = TreePatch(startOf: bytes) {
-            if let branch = patch.branch(bytes, at: key.path, in: reader) {
-                return (branch, patch.base)
-            }
-        } else if let branch = TreeBranch(stored: consume bytes) {
-            return (branch, key.version)
-        }
-        preconditionFailure("a branch is stored where the tree names one: \(key)")
-    }
-
     /// Updates the children that have changes; whether any of them is another now.
     private mutating func update(
         _ branch: inout TreeBranch, at path: TreePath, _ range: Range<Int>
     ) -> Bool {
         var isChanged = false
-        var start = range.lowerBound
-        while start < range.upperBound {
-            let nibble = changes[start].key.nibble(at: path.count)
-            var end = start + 1
-            while end < range.upperBound, changes[end].key.nibble(at: path.count) == nibble {
-                end += 1
-            }
+        changes.forEachNibble(in: range, at: path.count) { nibble, part in
             let old = branch[nibble]
-            let new = update(old, at: path.appending(nibble), start..<end)
+            let new = update(old, at: path.appending(nibble), part)
             if new != old {
                 branch[nibble] = new
                 isChanged = true
             }
-            if path.count == 0, start == 0, 8 * end <= range.count { nodes.expectSixteenfold() }
-            start = end
+            if path.count == 0, part.lowerBound == 0, 8 * part.count <= range.count {
+                nodes.expectSixteenfold()
+            }
         }
         return isChanged
     }

@@ -37,7 +37,7 @@ struct TreeBranch: Hashable, Sendable {
         bytes += repeatElement(0, count: Self.hashesByteCount)
     }
 
-    /// Of what `TreeReader.nodeWithHashes` gives; nil if that is no branch.
+    /// Of what `TreeReader.nodesWithHashes` gives; nil if that is no branch.
     init?(stored: consuming [UInt8], changed: Int = 0) {
         bytes = stored
         self.changed = changed

@@ -48,17 +48,19 @@ struct TreePatch {
         }
     }
 
+    /// Whether `bytes` hold the patch alone. A `NodeList` has the whole branch after it.
+    func needsBase(_ bytes: [UInt8]) -> Bool { bytes.count == byteCount }
+
     /// The branch that it stands for; nil if its base is missing or does not fit it.
     ///
-    /// - Parameter bytes: that begin with it. A `NodeList` has the branch behind it.
-    func branch(_ bytes: [UInt8], at path: TreePath, in reader: some TreeReader)
-        -> TreeBranch?
-    {
-        guard bytes.count == byteCount else {
+    /// - Parameters:
+    ///   - bytes: that begin with it.
+    ///   - baseNode: evaluated only if `needsBase`.
+    func branch(_ bytes: [UInt8], over baseNode: @autoclosure () -> [UInt8]?) -> TreeBranch? {
+        guard needsBase(bytes) else {
             return TreeBranch(stored: bytes.copy(byteCount..<bytes.count), changed: places)
         }
-        let whole = reader.node(NodeKey(version: base, path: path))
-        guard var branch = TreeBranch(stored: whole ?? []),
+        guard var branch = TreeBranch(stored: baseNode() ?? []),
             places & ~branch.taken == 0, places & branch.leaves == leaves
         else { return nil }
         var start = Self.headByteCount
@@ -76,7 +78,8 @@ extension TreeReader {
     func decodedNode(_ key: NodeKey) -> TreeNode? {
         guard let bytes = node(key) else { return nil }
         guard let patch = TreePatch(startOf: bytes) else { return try? TreeNode(decoding: bytes) }
-        guard bytes.count == patch.byteCount else { return nil }
-        return patch.branch(bytes, at: key.path, in: self).map { .branch($0) }
+        guard patch.needsBase(bytes) else { return nil }
+        let base = NodeKey(version: patch.base, path: key.path)
+        return patch.branch(bytes, over: node(base)).map { .branch($0) }
     }
 }

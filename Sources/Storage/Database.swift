@@ -197,14 +197,41 @@ public final class Database: @unchecked Sendable {
         _ column: Column, _ key: [UInt8], _ options: ReadOptions, _ use: CacheUse
     ) -> [UInt8]? {
         var message: UnsafeMutablePointer<CChar>?
-        // Safe because the slice is copied before it is destroyed.
+        // Safe because the key lives through the call.
         let slice = unsafe withCBytes(key) { key, count in
             unsafe rocksdb_get_pinned_cf(
                 handle, options.handle(use), columnHandle(column), key, count, &message)
         }
+        return unsafe take(slice, &message)
+    }
+
+    func get(
+        _ column: Column, batch keys: ArraySlice<[UInt8]>, _ options: ReadOptions, _ use: CacheUse
+    ) -> [[UInt8]?] {
+        var slices = unsafe [OpaquePointer?](repeating: nil, count: keys.count)
+        var messages = unsafe [UnsafeMutablePointer<CChar>?](repeating: nil, count: keys.count)
+        // Safe because every array has one element per key, and the keys live through the call.
+        unsafe withCBytes(keys.flatMap(\.self)) { joined, _ in
+            var end = 0
+            let starts = unsafe keys.map { key -> UnsafePointer<CChar>? in
+                defer { end += key.count }
+                return unsafe joined + end
+            }
+            unsafe rocksdb_batched_multi_get_cf(
+                handle, options.handle(use), columnHandle(column), keys.count, starts,
+                keys.map(\.count), &slices, &messages, false)
+        }
+        return (0..<keys.count).map { unsafe take(slices[$0], &messages[$0]) }
+    }
+
+    /// The result of one read; frees what RocksDB allocated for it.
+    private func take(
+        _ slice: OpaquePointer?, _ message: inout UnsafeMutablePointer<CChar>?
+    ) -> [UInt8]? {
         if let text = unsafe takeMessage(&message) {
             failure.fail("read", path, text)
         }
+        // Safe because the slice is copied before it is destroyed.
         guard let slice = unsafe slice else { return nil }
         defer { unsafe rocksdb_pinnableslice_destroy(slice) }
         var count = 0

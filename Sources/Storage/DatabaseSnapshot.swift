@@ -26,6 +26,15 @@ public final class DatabaseSnapshot: @unchecked Sendable {
         database.get(column, key, readOptions, use)
     }
 
+    /// The values of many keys, which is fastest if they are sorted.
+    func get(_ column: Column, all keys: [[UInt8]], cache use: CacheUse) -> [[UInt8]?] {
+        // Each value pins a table block until its batch ends.
+        let batchSize = 256
+        return stride(from: 0, to: keys.count, by: batchSize).flatMap { start in
+            database.get(column, batch: keys[start...].prefix(batchSize), readOptions, use)
+        }
+    }
+
     public func rows(
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> RowIterator {

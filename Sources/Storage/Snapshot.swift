@@ -100,9 +100,15 @@ public struct Snapshot: CommittedState {
         return node
     }
 
-    public func nodeWithHashes(_ key: NodeKey) -> [UInt8]? {
-        // An update replaces what it reads, so the cache would keep it in vain.
-        cache.nodeWithHashes(key) ?? rows.get(.nodes, key.bytes, cache: use)
+    public func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?] {
+        var nodes = keys.map(cache.nodeWithHashes)
+        // Nodes of one version share table files and blocks.
+        let missing = keys.indices.filter { nodes[$0] == nil }
+            .sorted { keys[$0].version < keys[$1].version }
+        // An update replaces what it reads, so neither cache would use it again.
+        let found = rows.get(.nodes, all: missing.map { keys[$0].bytes }, cache: .pass)
+        for (index, node) in zip(missing, found) { nodes[index] = node }
+        return nodes
     }
 
     /// The state after an earlier block.

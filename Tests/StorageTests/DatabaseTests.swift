@@ -91,6 +91,24 @@ import Testing
         #expect(database.get(.flat, [1]) == [2])
     }
 
+    @Test func `a batch read returns what single reads do, from tables and memory`() throws {
+        let database = try Database(path: directory.path("db"))
+        func key(_ number: Int) -> [UInt8] { Array("\(number)".utf8) }
+        put(database, (0..<500).map { (key($0), $0 % 9 == 0 ? [] : key($0)) })
+        database.emptyLog()
+        put(database, (450..<550).map { (key($0), [1]) })
+        let removal = WriteBatch(database)
+        removal.delete(.flat, key(3))
+        database.write(removal, sync: false)
+        let snapshot = database.snapshot()
+        put(database, [(key(7), [2]), (key(599), [2])])
+        let keys = (0..<700).map { key($0 * 37 % 600) }
+        let values = snapshot.get(.flat, all: keys, cache: .pass)
+        #expect(values == keys.map { snapshot.get(.flat, $0) })
+        #expect(Set(values).isSuperset(of: [nil, [], [1], key(7)]))
+        #expect(snapshot.get(.flat, all: [], cache: .pass).isEmpty)
+    }
+
     @Test func `a database that is open is locked`() throws {
         let path = directory.path("db")
         let database = try Database(path: path)
@@ -192,6 +210,10 @@ import Testing
         await #expect(processExitsWith: .exitCode(74)) {
             [path = directory.path("db") as String] in
             _ = try Database(path: path).snapshot().get(.flat, [7])
+        }
+        await #expect(processExitsWith: .exitCode(74)) {
+            [path = directory.path("db") as String] in
+            _ = try Database(path: path).snapshot().get(.flat, all: [[7], [8]], cache: .pass)
         }
     }
 
