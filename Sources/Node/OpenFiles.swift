@@ -2,14 +2,15 @@ import APIServer
 import Chain
 import Glibc
 import Networking
+import Storage
 
 /// How many files and connections the process may have open at once, and who gets them.
 ///
 /// A database that cannot open a file ends the process. So what it and the peers need is kept free,
 /// and clients of the API share the rest.
 struct OpenFiles: Hashable, Sendable {
-    /// The tables that RocksDB keeps open (`Database`), its logs, and what it merges.
-    private static let databaseMax = 256 + 64
+    /// Besides its open tables, RocksDB needs its logs and the files that it compacts.
+    private static let databaseExtra = 64
     /// Logs, locks and what the event loops wait on.
     private static let ownMax = 64
     /// More than all need together: some systems allow a billion, and some libraries count to the
@@ -37,7 +38,8 @@ struct OpenFiles: Hashable, Sendable {
         let ofPeers =
             peers.inboundPeersMax + peers.guestsMax + peers.outboundPeersMax
             + peers.pendingHandshakesMax + Limits.validatorsMax
-        let taken = OpenFiles.databaseMax + OpenFiles.ownMax + ofPeers + Server.closingMax
+        let ofDatabase = Database.openTablesMax(fileLimit: limit) + OpenFiles.databaseExtra
+        let taken = ofDatabase + OpenFiles.ownMax + ofPeers + Server.closingMax
         // Its operator can ask it how it is, whatever the system allows.
         return min(wanted, max(OpenFiles.connectionsMin, limit - taken))
     }

@@ -27,6 +27,12 @@ public final class Database: @unchecked Sendable {
     static let cacheShardBits: Int32 = 2
     static let memtableBytesMax = 32 << 20
 
+    /// How many table files stay open in a process that may open `limit` files. A block reads from
+    /// all over a large state, and reopening a table costs many reads.
+    public static func openTablesMax(fileLimit limit: Int) -> Int {
+        min(max(256, limit / 8), 2_048)
+    }
+
     public let path: String
     let failure: StorageFailureHandler
     let handle: OpaquePointer

@@ -1,4 +1,5 @@
 import CRocksDB
+import Glibc
 import Host
 
 /// RocksDB's options as the database wants them.
@@ -25,7 +26,10 @@ enum DatabaseOptions {
         unsafe rocksdb_options_set_create_if_missing(options, 1)
         unsafe rocksdb_options_set_create_missing_column_families(options, 1)
         unsafe rocksdb_options_set_paranoid_checks(options, 1)
-        unsafe rocksdb_options_set_max_open_files(options, 256)
+        let tables = Database.openTablesMax(fileLimit: sysconf(Int32(_SC_OPEN_MAX)))
+        unsafe rocksdb_options_set_max_open_files(options, Int32(tables))
+        // With the default of 64 shards, some overflow and close tables long before the limit.
+        unsafe rocksdb_options_set_table_cache_numshardbits(options, Database.cacheShardBits)
         unsafe rocksdb_options_set_db_write_buffer_size(options, Database.memtableBytesMax)
         // A column that was written to tables alone is ahead of a bad record in the log that the
         // others still need, and RocksDB refuses to open such a database ("SST file is ahead of

@@ -21,6 +21,14 @@ import Testing
                 == connections(1_024) - 10)
     }
 
+    @Test func `a higher limit keeps more tables open, at the expense of API clients`() {
+        func left(_ limit: Int) -> Int {
+            OpenFiles(limit: limit).connectionsOfAPI(wanted: .max, peers: NetworkLimits())
+        }
+        #expect(left(4_096) - left(2_048) == 2_048 - 256)
+        #expect(left(65_536) - left(32_768) == 32_768)
+    }
+
     /// In a process of its own, because the limit is the process's.
     @Test func `a node takes as many files as the system gives`() async {
         await #expect(processExitsWith: .success) {
