@@ -23,6 +23,7 @@ actor Executor {
     private let verifier: Verifier
     private let haltHeight: Height?
     private var blocks: BlockExecutor<Snapshot>
+    private var budget = BuildBudget()
 
     init(
         jobs: Mailbox<Job>, loop: Mailbox<LoopInput>, disk: Mailbox<BlockJob>,
@@ -49,16 +50,20 @@ actor Executor {
         }
     }
 
-    /// How long a leader fills its block at most.
-    private static let buildMilliseconds: UInt64 = 200
-
     private func perform(_ job: Job) {
-        let deadline = MonotonicClock.now().advanced(byMilliseconds: Executor.buildMilliseconds)
+        let start = MonotonicClock.now()
+        var milliseconds: UInt64 { MonotonicClock.now().milliseconds - start.milliseconds }
+        var attempts: UInt64 = 0
         if case .replay = job { verifier.isLedgerReplaying.store(true, ordering: .relaxed) }
         defer { verifier.isLedgerReplaying.store(false, ordering: .relaxed) }
         blocks.perform(
             job, execute: { $0.execute($1, verified: verifier.verifiedTransaction) },
-            shouldStop: { MonotonicClock.now() > deadline }, send: send)
+            shouldStop: { [budget] in
+                if budget.isSpent(attempts: attempts, milliseconds: milliseconds) { return true }
+                attempts += 1
+                return false
+            }, send: send)
+        budget.record(attempts: attempts, milliseconds: milliseconds)
     }
 
     private func send(_ output: LedgerOutput) {
