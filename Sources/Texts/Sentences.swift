@@ -65,7 +65,7 @@ public enum Sentences {
             - Put it into a proposal.
         tx.needs_version
             This requires protocol {version}, which the chain has not activated.
-            - Propose a protocol upgrade first.
+            - Wait for the protocol upgrade, or propose one if none is scheduled.
         fee.gas_limit_zero
             The gas limit is 0.
             - Raise the gas limit.

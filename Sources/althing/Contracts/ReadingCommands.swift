@@ -77,7 +77,7 @@ extension ContractCommand {
             }
             options.output.show(
                 list: contracts,
-                id: { printable($0.address) }, header: ["contract", "code", "creator", "keeper"]
+                id: { printable($0.address) }, header: ["contract", "code", "creator", "admin"]
             ) { contract in
                 [
                     printable(contract.address),

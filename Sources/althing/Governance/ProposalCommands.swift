@@ -166,8 +166,8 @@ struct OwnWeights {
     private static let accountsMax = 16
 
     let lines: [String]
-    /// The key that has the most, or the validators if they are all that have some; nil if only
-    /// somebody else was looked at.
+    /// The key to suggest for a vote: the strongest, preferring one that has not voted, or the
+    /// validators if only they have power. Nil if only another account was looked at.
     let voters: [String]?
 
     /// - Parameter account: the only one to look at; all keys if it is nil.
@@ -184,12 +184,12 @@ struct OwnWeights {
         let all = (try? keystore.names()) ?? []
         let text = RepresentationText(chain: chain, names: NameBook(chain, home: home))
         var lines: [String] = []
-        var voters: [(name: String, power: Amount)] = []
+        var voters: [(name: String, weight: WeightJSON)] = []
         for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
             let address = chain.text(try chain.address(name, home: home))
             let weight = try await client.get(Routes.weight, proposal.id, address).value
             lines += text.lines(weight, as: name, labels: proposal.labels)
-            if weight.power > .zero, all.contains(name) { voters.append((name, weight.power)) }
+            if weight.power > .zero, all.contains(name) { voters.append((name, weight)) }
         }
         let heading =
             proposal.totalPower == nil
@@ -202,7 +202,10 @@ struct OwnWeights {
             voters.count > 1
             && (try? groups.names(of: group, in: keystore)) == voters.map(\.name)
         let isForeign = account.map { !all.contains($0) } ?? false
-        let strongest = voters.max { $0.power < $1.power }.map { [$0.name] } ?? []
-        self.voters = isForeign ? nil : isGroup ? [group] : strongest
+        let pending = voters.filter { $0.weight.ballot == nil }
+        let strongest = (pending.isEmpty ? voters : pending).max {
+            $0.weight.power < $1.weight.power
+        }
+        self.voters = isForeign ? nil : isGroup ? [group] : strongest.map { [$0.name] } ?? []
     }
 }

@@ -52,7 +52,6 @@ struct Proposer {
         )
         let documents = attachments.documents
         let submission = ProposalSubmission(draft, documents: documents, options: choices)
-        options.write.note(effects.map { "if it passes   \($0)" })
         options.write.note((warnings + removals(by: submission)).map { "WARNING        \($0)" })
         let earliest = try await EarliestVote(
             builder.client, builder.chain,
@@ -65,7 +64,8 @@ struct Proposer {
             summary: (revised.map { "revise draft \($0.id) to" } ?? "propose")
                 + " `\(printable(title))`, deposit \(builder.chain.text(deposit))"
                 + (revised == nil ? "" : " more"),
-            effects: documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
+            effects: effects.map { "if it passes \($0)" }
+                + documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
             details: { simulation in
                 guard let proposal = simulation.proposals.first else { return [] }
                 return try await view.knowing(proposal, builder.client).preview(proposal, earliest)
