@@ -95,7 +95,7 @@ struct ChainCheck {
         checkup.unknown(
             "protocol",
             "under version \(revision.name), new stake can take over voting power and one round "
-                + "of votes can drain the treasury; propose an upgrade to version 3")
+                + "of votes can drain the treasury, until an upgrade proposal activates version 3")
     }
 
     private func checkHealth(_ client: Client, hasPeers: Bool, _ checkup: inout Checkup) async {
