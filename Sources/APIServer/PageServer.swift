@@ -82,6 +82,11 @@ public struct PageServer: Sendable {
         guard parts.count > 1, parts[0] == "v1", [.get, .post, .put].contains(request.method) else {
             return PageRoutes.answer(request) ?? Response(status: .notFound)
         }
+        do {
+            try CrossOrigins().checkWrite(request)
+        } catch {
+            return Problem(error.kind, error.detail, hint: "Use the node's own URL.").response()
+        }
         var response = try await forward(request)
         response.headers[.contentSecurityPolicy] = "sandbox; default-src 'none'"
         response.headers[.xContentTypeOptions] = "nosniff"

@@ -63,7 +63,11 @@ struct Admission {
         else {
             throw .cannotPayFee(payer: payer, balance: balance, needed: transaction.maxFee)
         }
-        if !isUnsigned { session = try Signers.check(signed, sender: account, in: state) }
+        if isUnsigned {
+            try Signers.checkCanSign(transaction, sender: account, in: state)
+        } else {
+            session = try Signers.check(signed, sender: account, in: state)
+        }
         try Custodies.checkVersion(of: transaction, in: state)
         if let session {
             try Sessions.check(transaction, by: session, at: time)

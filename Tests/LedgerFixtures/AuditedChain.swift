@@ -72,6 +72,18 @@ struct AuditedChain {
             })
     }
 
+    /// Simulates an unsigned transaction in the next block.
+    func simulate(_ transaction: Transaction) throws -> Simulation {
+        let context = BlockContext(
+            height: head.height.advanced(by: 1), epoch: instance.epoch,
+            view: head.view.advanced(by: 1), parentView: head.view,
+            headerTime: head.timestamp.advanced(by: 1), parentTimestamp: head.timestamp,
+            proposer: 0, gasLimit: parameters.blockGasLimit)
+        return try Ledger.simulate(
+            SignedTransaction(transaction: transaction, signatures: []), context: context,
+            over: state)
+    }
+
     func doubleSigning(by seat: UInt16) -> [ReportedEvidence] {
         let statements = [
             Statement.nullify, .finalize(Candidate(parentView: .zero, blockHash: .zero)),

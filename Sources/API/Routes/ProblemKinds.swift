@@ -6,9 +6,10 @@ extension ProblemKind {
     /// Nothing is there for this method.
     public static let unknownMethod = ProblemKind(405, "request.unknown_route")
     public static let badHost = ProblemKind(421, "request.bad_host")
+    public static let foreignOrigin = ProblemKind(403, "request.foreign_origin")
     public static let rateLimited = ProblemKind(429, "request.rate_limited")
 
-    static let ofAnyRequest = [badParameter, unknownParameter, badHost, rateLimited]
+    static let ofAnyRequest = [badParameter, unknownParameter, badHost, foreignOrigin, rateLimited]
 
     // One that carries something.
     public static let tooLarge = ProblemKind(413, "request.too_large")

@@ -2,7 +2,7 @@ import API
 import HTTPTypes
 import HummingbirdCore
 
-/// The web origins that may read the API (CORS). Credentials are never allowed.
+/// The web origins that may use the API (CORS). Credentials are never allowed.
 public struct CrossOrigins: Sendable {
     private let origins: Set<String>
 
@@ -20,6 +20,32 @@ public struct CrossOrigins: Sendable {
                 entry.wholeMatch(of: #/http:.*:80|https:.*:443/#) == nil
             else { return nil }
         }
+    }
+
+    /// Refuses a write from a foreign page. CORS alone only hides the response: browsers send a
+    /// form or a `text/plain` POST without a preflight.
+    func checkWrite(_ request: Request) throws(Problem) {
+        guard ![.get, .head, .options].contains(request.method), !Self.isSameOrigin(request),
+            allowedOrigin(of: request) == nil
+        else { return }
+        throw Problem(
+            .foreignOrigin, "Requests from this web origin are not allowed.",
+            hint: "Add the origin to api.corsOrigins in the node's althing.toml.")
+    }
+
+    /// Also true for clients other than browsers, which name no origin.
+    private static func isSameOrigin(_ request: Request) -> Bool {
+        guard let origin = request.headers[.origin]?.lowercased() else { return true }
+        // Browsers send this to HTTPS and loopback URLs. Unlike `Host`, it survives every proxy.
+        if let site = request.headers.values(of: "Sec-Fetch-Site").first {
+            return site == "same-origin"
+        }
+        guard let host = request.head.authority?.lowercased(),
+            let scheme = ["http://", "https://"].first(where: origin.hasPrefix)
+        else { return false }
+        let authority = String(origin.dropFirst(scheme.count))
+        // nginx's `$host` omits the port.
+        return host == authority || host == HostRule.withoutPort(authority)
     }
 
     /// Nil for anything but the preflight request of an allowed origin.

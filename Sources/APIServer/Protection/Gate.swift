@@ -75,6 +75,7 @@ final class Gate: Sendable {
                 "The requested host name is not allowed.",
                 hint: "Use the node's IP address, or add the name to api.hosts in althing.toml.")
         }
+        try origins.checkWrite(request)
         guard limiter.withLock({ $0.takeRequest(from: context.client, at: now) }) else {
             throw Problem(
                 .rateLimited,

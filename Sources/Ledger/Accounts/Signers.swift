@@ -40,6 +40,21 @@ enum Signers {
         return nil
     }
 
+    /// Refuses an unsigned transaction that no keys could authorize. Execution assumes that only
+    /// the ledger spends from module, stream, invitation and contract accounts.
+    static func checkCanSign(
+        _ transaction: Transaction, sender: Account?, in state: State
+    ) throws(Rejection) {
+        for (account, authority) in parties(of: transaction, sender: sender, in: state) {
+            switch authority {
+            case .key, .threshold, .rights: continue
+            // The deposit account has no record.
+            case nil where account != ModuleAccounts.deposits: continue
+            case nil, .module: throw .moduleCannotSign(account)
+            }
+        }
+    }
+
     /// The dearest signatures that a transaction can need, for the gas of a simulation.
     static func expected(
         for transaction: Transaction, _ session: SessionRecord?, in state: State
