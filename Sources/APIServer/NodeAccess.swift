@@ -47,6 +47,7 @@ public struct NodeAccess: Sendable {
     public var departure: @Sendable (Digest) async -> Refusal? = { _ in nil }
     /// What stands against a transaction in the mempool, signed or not; nil if it would be taken.
     public var objection: @Sendable (SignedTransaction) async -> Refusal? = { _ in nil }
+    public var onViolation = BrokenInvariant.trap
     /// The documents of proposals.
     public var documents = DocumentAccess()
     public var archive = ArchiveAccess()
@@ -103,13 +104,16 @@ extension SimulationAnswer {
     ///   - reader: the state after the block of `status`.
     public init(
         _ transaction: SignedTransaction, after status: NodeStatus, at now: Timestamp,
-        over reader: some StateReader
+        over reader: some StateReader, onViolation: BrokenInvariant.Handler = BrokenInvariant.trap
     ) {
         let context = BlockContext(after: status, at: now, over: reader)
         do {
             self = .executed(try Ledger.simulate(transaction, context: context, over: reader))
+        } catch let rejection as Rejection {
+            self = .refused(Refusal(rejection))
         } catch {
-            self = .refused(Refusal(error))
+            onViolation(BrokenInvariant(error), .simulation)
+            self = .refused(BrokenInvariant.refusal)
         }
     }
 }

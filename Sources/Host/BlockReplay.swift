@@ -34,6 +34,8 @@ struct BlockReplay<Rows: Tables> {
         var executor = BlockExecutor(
             genesisHash: genesisHash, instance: instance, committed: head, base: state,
             signatures: signatures, election: .byStake, software: software)
+        // Reported below, like any other block that does not execute.
+        executor.onViolation = { _, _ in }
         _ = executor.execute(block) {
             try? Verified($0, genesisHash: genesisHash, signatures: signatures)
         }

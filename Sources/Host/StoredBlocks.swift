@@ -74,6 +74,8 @@ extension BlockStore {
             var executor = BlockExecutor(
                 genesisHash: genesisHash, instance: instance, committed: parent, base: state,
                 signatures: signatures, election: .byStake, software: software)
+            // Reported below, like any other block that does not execute.
+            executor.onViolation = { _, _ in }
             _ = executor.execute(block) {
                 try? Verified($0, genesisHash: genesisHash, signatures: signatures)
             }

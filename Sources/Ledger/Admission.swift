@@ -25,19 +25,20 @@ struct Admission {
     /// - Parameter isUnsigned: for a simulation: leaves out the question whose keys signed, and
     ///   counts the signatures that it may need as if they were there. In the lane of a session
     ///   key it is tried as that key's.
+    /// - Throws: `Rejection` or `BrokenInvariant`.
     static func check(
         _ signed: SignedTransaction, at height: Height, time: Timestamp, rules: Rules,
         sequenceWindow: UInt64, isUnsigned: Bool = false, in state: State
-    ) throws(Rejection) -> Admission {
+    ) throws -> Admission {
         let transaction = signed.transaction
         var session = isUnsigned ? Sessions.owner(ofLane: transaction, at: time, in: state) : nil
         let missing = isUnsigned ? Signers.expected(for: transaction, session, in: state) : []
         let byteCount = signed.encodedByteCount + Signers.byteCount(of: missing)
         try checkForm(transaction, byteCount: byteCount, at: height, rules: rules)
-        if let end = transaction.expiresAt, time >= end { throw .expiredAt(end) }
+        if let end = transaction.expiresAt, time >= end { throw Rejection.expiredAt(end) }
         let p256Count =
             signed.signatures.count { $0.key.kind != .ed25519 } + missing.count { $0 != .ed25519 }
-        guard p256Count == 0 || rules.revision >= .two else { throw .needsRevision(.two) }
+        guard p256Count == 0 || rules.revision >= .two else { throw Rejection.needsRevision(.two) }
 
         let account = state.read(.account(transaction.sender), as: Account.self)
         let lanes =
@@ -57,11 +58,12 @@ struct Admission {
         if let id = transaction.acceptedInvitation { _ = try Invitations.record(id, in: state) }
         let payer = transaction.feePayer ?? transaction.sender
         let balance = state.balance(of: payer)
-        guard
+        let canPay =
             balance >= transaction.maxFee
-                || isPaidByStake(transaction, beside: balance, at: time, rules, in: state)
-        else {
-            throw .cannotPayFee(payer: payer, balance: balance, needed: transaction.maxFee)
+            || isPaidByStake(transaction, beside: balance, at: time, rules, in: state)
+        try state.checkInvariants(of: signed.id)
+        guard canPay else {
+            throw Rejection.cannotPayFee(payer: payer, balance: balance, needed: transaction.maxFee)
         }
         if isUnsigned {
             try Signers.checkCanSign(transaction, sender: account, in: state)

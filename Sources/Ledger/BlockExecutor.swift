@@ -40,6 +40,8 @@ public struct BlockExecutor<Base: StateReader> {
     private var previousSet: ValidatorSet?
     /// The last block whose state is in `base`.
     public private(set) var committed: BlockSummary
+    /// Told of each broken invariant. Its transaction or block is then discarded.
+    public var onViolation = BrokenInvariant.trap
     private let genesisHash: Digest
     private let signatures: SignatureCheck
     private let election: Election
@@ -188,13 +190,19 @@ public struct BlockExecutor<Base: StateReader> {
     ) -> BlockExecution? {
         let header = block.header
         let context = BlockContext(header: header, parentTimestamp: parent.summary.timestamp)
-        guard
-            let execution = try? Ledger.execute(
+        let execution: BlockExecution
+        do {
+            execution = try Ledger.execute(
                 transactions, evidence: block.body.evidence,
                 participation: block.body.participation, context: context,
                 over: parent.reader, sets: sets, signatures: signatures, election: election,
                 earlier: earlier)
-        else { return nil }
+        } catch {
+            if case .brokenInvariant(let violation) = error {
+                onViolation(violation, .verification)
+            }
+            return nil
+        }
         let outcome = execution.outcome
         guard outcome.stateRoot == header.stateRoot,
             outcome.receiptsRoot == header.receiptsRoot, outcome.gasUsed == header.gasUsed,
@@ -210,7 +218,8 @@ public struct BlockExecutor<Base: StateReader> {
     /// - Parameters:
     ///   - shouldStop: asked before each candidate: whether the time is up.
     ///   - beforeCheck: is shown the filled block, which may still fail.
-    /// - Returns: nil if the parent is not here or the last block of the instance.
+    /// - Returns: nil if the parent is not here or the last block of the instance, or if even an
+    ///   empty block breaks an invariant.
     public mutating func build(
         _ draft: BlockDraft, shouldStop: () -> Bool, beforeCheck: (Block) -> Void = { _ in }
     ) -> BuiltBlock? {
@@ -221,7 +230,7 @@ public struct BlockExecutor<Base: StateReader> {
         let filled = fill(
             draft, on: parent, version, candidates: draft.candidates, evidence: draft.evidence,
             participation: draft.participation, shouldStop: shouldStop)
-        beforeCheck(filled.block)
+        if let filled { beforeCheck(filled.block) }
         var block = check(filled, on: parent, version)
         let isSubstitute = block == nil
         if isSubstitute {
@@ -231,10 +240,10 @@ public struct BlockExecutor<Base: StateReader> {
             block = check(empty, on: parent, version)
         }
         guard let block else { return nil }
+        let body = filled?.built
         return BuiltBlock(
-            block: block, dropped: filled.built.dropped.map(\.id),
-            refusedEvidence: filled.built.refusedEvidence.map(\.id),
-            isSubstitute: isSubstitute)
+            block: block, dropped: body.map { $0.dropped.map(\.id) + $0.violators } ?? [],
+            refusedEvidence: body?.refusedEvidence.map(\.id) ?? [], isSubstitute: isSubstitute)
     }
 
     /// What a leader signals: the version of the upgrade that is scheduled, if it knows it and its
@@ -257,7 +266,7 @@ public struct BlockExecutor<Base: StateReader> {
         candidates: [Verified<SignedTransaction>], evidence: [ReportedEvidence],
         participation: [Verified<Certificate>],
         shouldStop: () -> Bool
-    ) -> FilledBlock {
+    ) -> FilledBlock? {
         let gasLimit = Rules(over: parent.reader).blockGasLimit
         let readiness = readiness(after: parent)
         let context = BlockContext(
@@ -265,10 +274,17 @@ public struct BlockExecutor<Base: StateReader> {
             parentView: draft.parentView, headerTime: draft.timestamp,
             parentTimestamp: parent.summary.timestamp, parentHash: draft.parent.hash,
             proposer: draft.proposer, gasLimit: gasLimit, readiness: readiness)
-        let built = Ledger.build(
-            candidates, evidence: evidence, participation: participation, context: context,
-            over: parent.reader, sets: sets, bytesMax: Limits.transactionsBytesMax,
-            signatures: signatures, election: election, shouldStop: shouldStop)
+        let built: BuiltBody
+        do {
+            built = try Ledger.build(
+                candidates, evidence: evidence, participation: participation, context: context,
+                over: parent.reader, sets: sets, bytesMax: Limits.transactionsBytesMax,
+                signatures: signatures, election: election, onViolation: onViolation,
+                shouldStop: shouldStop)
+        } catch {
+            onViolation(error, .building)
+            return nil
+        }
         let body = BlockBody(
             transactions: built.included.map(\.value), evidence: built.evidence,
             participation: built.participation)
@@ -288,9 +304,9 @@ public struct BlockExecutor<Base: StateReader> {
     /// Executes a filled block as a verifier does (SEC-19), and remembers it if it
     /// passes.
     private mutating func check(
-        _ filled: FilledBlock, on parent: ParentState, _ version: ProtocolVersion
+        _ filled: FilledBlock?, on parent: ParentState, _ version: ProtocolVersion
     ) -> Block? {
-        guard isWellFormed(filled.block, on: parent.summary, version),
+        guard let filled, isWellFormed(filled.block, on: parent.summary, version),
             let execution = run(
                 filled.block, filled.built.included, on: parent, earlier: filled.built.execution)
         else { return nil }

@@ -22,6 +22,7 @@ struct BlockFiller {
     private(set) var run: BlockRun
     private(set) var included: [Verified<SignedTransaction>] = []
     private(set) var dropped: [BuiltBody.Dropped] = []
+    private(set) var violations: [BrokenInvariant] = []
     private var bytes = 0
     private let bytesMax: Int
 
@@ -78,9 +79,9 @@ struct BlockFiller {
     /// - Returns: why attempts failed, by transaction.
     private mutating func takeUrgent(
         _ candidates: [Verified<SignedTransaction>], _ shouldStop: () -> Bool
-    ) -> [Digest: Rejection] {
+    ) -> [Digest: any Error] {
         let gasMax = run.context.gasLimit / UInt64(Self.reservedParts)
-        var failures: [Digest: Rejection] = [:]
+        var failures: [Digest: any Error] = [:]
         var senders: Set<Address> = []
         var attemptedGas: UInt64 = 0
         for candidate in candidates {
@@ -93,7 +94,7 @@ struct BlockFiller {
                 !shouldStop()
             else { break }
             var attempt = run
-            do throws(Rejection) {
+            do {
                 try attempt.apply(candidate.value)
                 attemptedGas += attempt.gasUsed - run.gasUsed
                 if let failure = attempt.failure { throw failure }
@@ -137,7 +138,10 @@ struct BlockFiller {
         bytes += candidate.value.encodedByteCount
     }
 
-    private mutating func drop(_ candidate: Verified<SignedTransaction>, _ rejection: Rejection) {
+    private mutating func drop(_ candidate: Verified<SignedTransaction>, _ error: any Error) {
+        guard let rejection = error as? Rejection else {
+            return violations.append(BrokenInvariant(error))
+        }
         dropped.append(BuiltBody.Dropped(id: candidate.value.id, rejection: rejection))
     }
 }

@@ -97,28 +97,32 @@ struct BlockRun {
     }
 
     /// Runs the steps between the evidence and the transactions.
-    mutating func begin() {
+    mutating func begin() throws(BrokenInvariant) {
+        try state.checkInvariants()
         BlockSteps.begin(&state, context: context, rules: rules)
         blockEvents = state.takeEvents()
+        try state.checkInvariants()
     }
 
     /// Executes one transaction, or refuses it with nothing changed.
-    mutating func apply(_ signed: SignedTransaction) throws(Rejection) {
+    ///
+    /// - Throws: `Rejection` or `BrokenInvariant`.
+    mutating func apply(_ signed: SignedTransaction) throws {
         let admission = try Admission.check(
             signed, at: context.height, time: context.headerTime, rules: rules, sequenceWindow: 1,
             in: state)
-        guard hasRoom(for: signed.transaction) else { throw .blockFull }
-        perform(signed, admission)
+        guard hasRoom(for: signed.transaction) else { throw Rejection.blockFull }
+        try perform(signed, admission)
     }
 
     /// Executes one transaction without asking how full the block is, and who signed it if nobody
     /// has yet. What is not let in to wait for a block is refused here as well.
-    mutating func simulate(_ signed: SignedTransaction) throws(Rejection) -> Simulation {
+    mutating func simulate(_ signed: SignedTransaction) throws -> Simulation {
         let admission = try Admission.check(
             signed, at: context.height, time: context.headerTime, rules: rules,
             sequenceWindow: Ledger.sequenceWindow, isUnsigned: signed.signatures.isEmpty, in: state)
         try Pauses.check(signed.transaction, rules: rules)
-        let receipt = perform(signed, admission)
+        let receipt = try perform(signed, admission)
         let proposals = receipt.events.compactMap { event -> ProposalView? in
             if case .community(.revised(let revision)) = event, revision.number > 1 {
                 return GovernanceQueries.view(of: revision.content.id, in: state)
@@ -135,10 +139,34 @@ struct BlockRun {
         return !overflow && sum <= context.gasLimit
     }
 
+    /// Undoes everything, the fee and the sequence included, if an invariant breaks.
+    @discardableResult
+    private mutating func perform(_ signed: SignedTransaction, _ admission: Admission)
+        throws(BrokenInvariant) -> Receipt
+    {
+        let transaction = signed.transaction
+        state.checkpoint()
+        let (status, gas, fee) = runAndCharge(signed, admission)
+        if state.isViolated { state.revert() } else { state.commit() }
+        var events = state.takeEvents()
+        try state.checkInvariants(of: signed.id)
+        collectedFees = collectedFees.advanced(by: fee.value)
+        gasUsed += gas
+        if transaction.acceptedInvitation != nil {
+            let unused = transaction.maxFee.lowered(by: fee.value)
+            events = events.map { Invitations.adding(unusedFee: unused, to: $0) }
+        }
+        let receipt = Receipt(
+            transactionID: signed.id, status: status, gasUsed: gas, fee: fee, events: events)
+        receipts.append(receipt)
+        return receipt
+    }
+
     /// The whole maximum fee is taken before the actions and the unused part given back after, so
     /// that no action can spend it.
-    @discardableResult
-    private mutating func perform(_ signed: SignedTransaction, _ admission: Admission) -> Receipt {
+    private mutating func runAndCharge(_ signed: SignedTransaction, _ admission: Admission) -> (
+        ReceiptStatus, gas: UInt64, fee: Amount
+    ) {
         let (transaction, start) = (signed.transaction, state.movements.count)
         countSequence(of: signed, admission)
         // Kept whatever becomes of the actions. It comes first, because it may pay the fee.
@@ -182,9 +210,10 @@ struct BlockRun {
 
         let fee = fee(used: gas, of: transaction, payer: payer, before: before)
         guard let unused = transaction.maxFee.subtracting(fee),
-            let collected = collectedFees.adding(fee)
+            collectedFees.adding(fee) != nil
         else {
-            preconditionFailure("a fee is at most the maximum fee, and all fees are in the supply")
+            state.violate("a fee is at most the maximum fee, and all fees are in the supply")
+            return (status, gas, fee)
         }
         if let session {
             Sessions.charge(fee, of: transaction, to: session, at: context.headerTime, in: &state)
@@ -194,14 +223,7 @@ struct BlockRun {
         refund(returned, reservedBy: admission.payer, to: payer)
         let charge = Movement(.fee, fee, from: admission.payer, to: ModuleAccounts.feeCollector)
         state.movements.close(transaction: receipts.count, since: start, fee: charge, at: feeMark)
-        collectedFees = collected
-        gasUsed += gas
-        var events = state.takeEvents()
-        if isInvited { events = events.map { Invitations.adding(unusedFee: unused, to: $0) } }
-        let receipt = Receipt(
-            transactionID: signed.id, status: status, gasUsed: gas, fee: fee, events: events)
-        receipts.append(receipt)
-        return receipt
+        return (status, gas, fee)
     }
 
     /// Returns the unused fee. That of an accepted invitation goes to the new member.
@@ -239,7 +261,7 @@ struct BlockRun {
         do {
             try body(&state)
         } catch {
-            preconditionFailure("fees were affordable: \(error.code)")
+            state.violate("fees were affordable: \(error.code)")
         }
     }
 
@@ -291,15 +313,17 @@ struct BlockRun {
     /// - Parameter sets: that the caller has at hand.
     consuming func finish(
         _ election: Election, sets: [ValidatorSet], earlier: StateChanges? = nil
-    ) -> BlockExecution {
+    ) throws(BrokenInvariant) -> BlockExecution {
         BlockSteps.end(
             &state, context: context, rules: rules, collectedFees: collectedFees,
             election: election, known: sets)
         blockEvents += state.takeEvents()
+        try state.checkInvariants()
         let nextSetHash = state.read(
             .validatorSetHash(context.epoch.advanced(by: 1)), as: Digest.self)
         guard let nextSetHash else {
-            preconditionFailure("the set of epoch \(context.epoch) + 1 is known")
+            throw BrokenInvariant(
+                invariant: "the set of epoch \(context.epoch) + 1 is known", transaction: nil)
         }
         let base = state.base
         // While a chain follows the first rules, its operators can go back to release 0.1.

@@ -35,7 +35,7 @@ enum BlockSteps {
         do {
             try state.credit(ModuleAccounts.feeCollector, fees, as: nil)
         } catch {
-            preconditionFailure("all fees are part of the supply, which fits: \(error.code)")
+            state.violate("all fees are part of the supply, which fits: \(error.code)")
         }
     }
 }

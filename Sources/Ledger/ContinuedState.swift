@@ -31,7 +31,7 @@ extension Ledger {
                 moniker: record.moniker, endpoint: record.endpoint, validator: seat)
         }
         guard let asset = Queries.asset(.native, over: reader) else {
-            preconditionFailure("a state has its native asset")
+            corruptStorage("a state has its native asset")
         }
         var genesis = Genesis(
             chainID: facts.chainID, revision: Rules(over: reader).revision, time: time,
@@ -79,8 +79,12 @@ extension Ledger {
                 Staking.jail(record, for: .downtime, until: block.now, in: &state)
             }
         }
-        run.begin()
-        return run.finish(.byStake, sets: []).changes
+        do {
+            try run.begin()
+            return try run.finish(.byStake, sets: []).changes
+        } catch {
+            throw ContinuationProblem(path: "continues.stateRoot")
+        }
     }
 
     /// Whether a state has what no block can do without: its rules, its validators, and the epoch

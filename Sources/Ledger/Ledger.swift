@@ -28,6 +28,7 @@ public enum BlockRejection: Error, Hashable, Sendable {
     case tooManyTransactions(count: Int, limit: Int)
     /// A transaction that may not be in this block at this place.
     case transaction(index: Int, id: Digest, Rejection)
+    case brokenInvariant(BrokenInvariant)
 }
 
 /// The transactions that a leader found for its block, executed.
@@ -46,6 +47,8 @@ public struct BuiltBody: Sendable {
     /// Candidates that may not be in this block, with the reason. Those in neither list had no room
     /// or no time.
     public let dropped: [Dropped]
+    /// Candidates that broke an invariant.
+    public let violators: [Digest]
     public let evidence: [ReportedEvidence]
     /// Evidence that may not be in this block, with the reason.
     public let refusedEvidence: [RefusedEvidence]
@@ -82,11 +85,12 @@ public enum Ledger {
     ///
     /// - Parameter time: of the last block.
     /// - Returns: the sequence that its lane expects next.
+    /// - Throws: `Rejection` or `BrokenInvariant`.
     @discardableResult
     public static func admit(
         _ transaction: SignedTransaction, at height: Height, time: Timestamp,
         over reader: some StateReader, rules: Rules
-    ) throws(Rejection) -> UInt64 {
+    ) throws -> UInt64 {
         let admission = try Admission.check(
             transaction, at: height, time: time, rules: rules, sequenceWindow: sequenceWindow,
             in: State(over: reader))
@@ -102,30 +106,34 @@ public enum Ledger {
     ///   - sets: of the block's epoch and the one before, where the caller has them at hand.
     ///   - bytesMax: of the encoded transactions together; evidence and participation have room of
     ///     their own.
+    ///   - onViolation: called for each candidate that breaks an invariant.
     ///   - shouldStop: asked before each candidate: whether the time is up.
+    /// - Throws: if a block step breaks an invariant.
     public static func build(
         _ candidates: [Verified<SignedTransaction>], evidence: [ReportedEvidence] = [],
         participation: [Verified<Certificate>] = [], context: BlockContext,
         over reader: some StateReader, sets: [ValidatorSet] = [], bytesMax: Int,
         signatures: SignatureCheck = .ed25519, election: Election = .standing,
-        shouldStop: () -> Bool
-    ) -> BuiltBody {
+        onViolation: BrokenInvariant.Handler = BrokenInvariant.trap, shouldStop: () -> Bool
+    ) throws(BrokenInvariant) -> BuiltBody {
         var execution = BlockRun(context, over: reader)
-        precondition(
+        execution.state.require(
             context.gasLimit == execution.rules.blockGasLimit,
             "a leader's context has the gas limit of the rules")
-        precondition(
+        execution.state.require(
             context.epoch == Epochs.current(in: execution.state),
             "a leader's context has the epoch of the next block")
         let named = execution.attend(choosing: participation, sets: sets)
         let offences = report(evidence, signatures: signatures, to: &execution)
-        execution.begin()
+        try execution.begin()
         var filler = BlockFiller(execution, bytesMax: bytesMax)
         filler.fill(from: candidates, shouldStop: shouldStop)
+        for violation in filler.violations { onViolation(violation, .building) }
         return BuiltBody(
-            included: filler.included, dropped: filler.dropped, evidence: offences.included,
+            included: filler.included, dropped: filler.dropped,
+            violators: filler.violations.compactMap(\.transaction), evidence: offences.included,
             refusedEvidence: offences.refused, participation: named,
-            execution: filler.run.finish(election, sets: sets))
+            execution: try filler.run.finish(election, sets: sets))
     }
 
     private static func report(
@@ -184,26 +192,30 @@ public enum Ledger {
                 throw .evidence(index: index, error)
             }
         }
-        execution.begin()
-        for (index, transaction) in transactions.enumerated() {
-            do {
-                try execution.apply(transaction.value)
-            } catch {
-                throw .transaction(index: index, id: transaction.value.id, error)
+        var index = 0
+        do {
+            try execution.begin()
+            while index < transactions.count {
+                try execution.apply(transactions[index].value)
+                index += 1
             }
+            return try (consume execution).finish(election, sets: sets, earlier: earlier?.changes)
+        } catch let rejection as Rejection {
+            throw .transaction(index: index, id: transactions[index].value.id, rejection)
+        } catch {
+            throw .brokenInvariant(BrokenInvariant(error))
         }
-        return (consume execution).finish(election, sets: sets, earlier: earlier?.changes)
     }
 
     /// What a transaction would do in the next block if nothing came before it. It may be unsigned,
     /// and its sequence may lie ahead.
     ///
-    /// - Throws: if no block could contain it.
+    /// - Throws: `Rejection` if no block could contain it, or `BrokenInvariant`.
     public static func simulate(
         _ transaction: SignedTransaction, context: BlockContext, over reader: some StateReader
-    ) throws(Rejection) -> Simulation {
+    ) throws -> Simulation {
         var execution = BlockRun(context, over: reader)
-        execution.begin()
+        try execution.begin()
         return try execution.simulate(transaction)
     }
 }

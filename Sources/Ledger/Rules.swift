@@ -26,7 +26,7 @@ public struct Rules: Hashable, Sendable {
     public init(over reader: some StateReader) {
         let state = State(over: reader)
         guard let facts = state.read(.chainFacts, as: ChainFacts.self) else {
-            preconditionFailure("a state has the facts of its chain")
+            corruptStorage("a state has the facts of its chain")
         }
         self.init(
             facts: facts, parameters: Decisions.parameters(in: state),

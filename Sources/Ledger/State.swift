@@ -12,6 +12,7 @@ public struct State {
     /// What happened since the events were last taken.
     public private(set) var events: [Event] = []
     var movements = MovementLog()
+    let violation = ViolationFlag()
     private var marks: [(events: Int, movements: Int)] = []
     /// Bytes of keys and values written so far: what storage gas is charged for. It never falls:
     /// work that was undone was done.
@@ -68,6 +69,9 @@ public struct State {
     }
 
     mutating func write(_ key: StateKey, bytes: [UInt8]) {
+        guard require(bytes.count <= StateLimits.valueBytesMax, "a value fits the state") else {
+            return
+        }
         change(key.bytes, to: bytes)
     }
 
@@ -141,7 +145,7 @@ public struct State {
         do {
             return try Value(decoding: bytes)
         } catch {
-            preconditionFailure("the state holds a \(Value.self): \(error)")
+            corruptStorage("the state holds a \(Value.self): \(error)")
         }
     }
 
@@ -157,7 +161,7 @@ public struct State {
     ///
     /// - Parameter limit: of the transaction, for the error.
     mutating func beginBudget(_ gas: UInt64, limit: UInt64) {
-        precondition(budget == nil, "one budget at a time")
+        require(budget == nil, "one budget at a time")
         let (end, overflow) = spentGas.addingReportingOverflow(gas)
         budget = GasBudget(end: overflow ? .max : end, limit: limit)
     }
@@ -180,7 +184,7 @@ public struct State {
     mutating func chargingChanges<Value>(
         _ body: (inout State) throws(Rejection) -> Value
     ) throws(Rejection) -> Value {
-        precondition(!isChargingChanges, "one action at a time")
+        require(!isChargingChanges, "one action at a time")
         (chargedActionCount, isChargingChanges) = (chargedActionCount + 1, true)
         defer { isChargingChanges = false }
         return try body(&self)
@@ -220,7 +224,8 @@ public struct State {
     ///
     /// - Throws: `outOfGas`.
     func checkBudget() throws(Rejection) {
-        guard let budget, spentGas > budget.end else { return }
+        // After a violation, the error only ends the work early.
+        guard let budget, spentGas > budget.end || isViolated else { return }
         throw .outOfGas(limit: budget.limit)
     }
 
@@ -355,7 +360,7 @@ public struct State {
 
     /// The events so far; none are left.
     public mutating func takeEvents() -> [Event] {
-        precondition(marks.isEmpty, "no checkpoint is open when events are taken")
+        require(marks.isEmpty, "no checkpoint is open when events are taken")
         let taken = events
         events = []
         return taken
@@ -369,7 +374,7 @@ public struct State {
     /// Undoes all writes and events since the last open checkpoint.
     public mutating func revert() {
         guard let mark = marks.popLast() else {
-            preconditionFailure("a checkpoint is open when it is reverted")
+            return violate("a checkpoint is open when it is reverted")
         }
         overlay.revert()
         events.removeSubrange(mark.events...)
@@ -378,7 +383,7 @@ public struct State {
 
     /// Keeps all writes and events since the last open checkpoint.
     public mutating func commit() {
-        precondition(!marks.isEmpty, "a checkpoint is open when it is committed")
+        guard require(!marks.isEmpty, "a checkpoint is open when it is committed") else { return }
         marks.removeLast()
         overlay.commit()
     }
@@ -387,13 +392,16 @@ public struct State {
 
     /// From now on remembers what every written key had before.
     mutating func beginRecording() {
-        precondition(recording == nil, "one recording at a time")
+        require(recording == nil, "one recording at a time")
         recording = Recording()
     }
 
     /// What differs from when the recording began, in the order of the keys.
     func recordedChanges() -> [RecordedChange] {
-        guard let recording else { preconditionFailure("a recording began") }
+        guard let recording else {
+            violate("a recording began")
+            return []
+        }
         return recording.entries
             .map { RecordedChange(key: $0.key, old: $0.old, new: overlay.value(for: $0.key)) }
             .filter { $0.old != $0.new }

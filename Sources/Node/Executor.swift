@@ -39,6 +39,7 @@ actor Executor {
             genesisHash: genesisHash, instance: current.instance, committed: current.head,
             base: current.snapshot, past: past, signatures: verifier.signatures, election: .byStake,
             software: software)
+        blocks.onViolation = verifier.violations.record
     }
 
     /// Works until the mailbox is closed.

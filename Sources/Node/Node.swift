@@ -82,7 +82,7 @@ public final class Node: Service {
         network = Network(
             configuration: configuration.network(genesis, peersFile, isValidator: keys != nil),
             key: networkKey, logger: logger)
-        let verifier = Verifier(genesisHash: genesis.hash, view: view, loop: inputs)
+        let verifier = Verifier(genesisHash: genesis.hash, view: view, loop: inputs, logger: logger)
         executor = Executor(
             jobs: executorJobs, loop: inputs, disk: blockJobs, verifier: verifier,
             genesisHash: genesis.hash, at: current, past: data.chain.past.map(\.hash),

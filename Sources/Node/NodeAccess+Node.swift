@@ -30,6 +30,7 @@ struct AccessParts: Sendable {
     var network: Network { machinery.network }
     var clock: WallClock { machinery.clock }
     var metrics: NodeMetrics { machinery.metrics }
+    var violations: ViolationLog { machinery.verifier.violations }
 
     /// How many transactions may be at the door at once.
     static let submissionsMax = 20_000
@@ -186,8 +187,10 @@ extension NodeAccess {
                 if let refusal = parts.refusal { return .refused(refusal) }
                 return SimulationAnswer(
                     transaction, after: parts.status(), at: parts.clock.now(),
-                    over: parts.view.current.snapshot.forOthers())
+                    over: parts.view.current.snapshot.forOthers(),
+                    onViolation: parts.violations.record)
             })
+        onViolation = parts.violations.record
         documents = parts.documents.access
         connectRecords(parts)
         block = { parts.block(at: $0) }

@@ -67,6 +67,9 @@ extension Sentences {
         node.halt_height
             The node has stopped at its configured halt height, block {number}.
             - Send it to another node, or wait until the chain resumes.
+        node.broken_invariant
+            The node ran into a ledger bug with this transaction, and did not execute it.
+            - Report it privately to the node's operator, whose log has the details.
         node.outdated
             The chain runs protocol version {number}, which this node does not support.
             - Send it to another node.

@@ -180,9 +180,11 @@ final class FakeChain: Sendable {
             height: height, view: View(height.value), parentView: View(height.value - 1),
             headerTime: parentTime.advanced(by: 1_000 * seconds), parentTimestamp: parentTime,
             proposer: 0, gasLimit: gasLimit)
-        let built = Ledger.build(
-            candidates.map { Verified.restored($0) }, context: context, over: content.state,
-            bytesMax: 1 << 20, shouldStop: { false })
+        guard
+            let built = try? Ledger.build(
+                candidates.map { Verified.restored($0) }, context: context, over: content.state,
+                bytesMax: 1 << 20, shouldStop: { false })
+        else { preconditionFailure("no block step breaks an invariant") }
         let body = BlockBody(transactions: built.included.map(\.value))
         let outcome = built.execution.outcome
         let header = Header(

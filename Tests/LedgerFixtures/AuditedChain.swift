@@ -13,7 +13,7 @@ struct AuditFailure: Error, CustomStringConvertible {
 /// and `audit` reconciles the books.
 struct AuditedChain {
     let genesis: Genesis
-    private(set) var state = MemoryState()
+    var state = MemoryState()
     private(set) var head: BlockSummary
     private(set) var instance: Instance
     /// The seat whose votes are missing from participation records.
@@ -104,15 +104,25 @@ struct AuditedChain {
         _ transactions: [SignedTransaction] = [], evidence: [ReportedEvidence] = [],
         after milliseconds: UInt64 = 1_000
     ) throws(AuditFailure) -> ExecutedBlock {
+        try append(draft(transactions, evidence: evidence, after: milliseconds))
+    }
+
+    func draft(
+        _ transactions: [SignedTransaction], evidence: [ReportedEvidence] = [],
+        after milliseconds: UInt64 = 1_000
+    ) -> BlockDraft {
         let parentView = head.height == instance.base.height ? .zero : head.view
-        let executed = try execute(
-            BlockDraft(
-                instance: instance.id, epoch: instance.epoch, view: parentView.advanced(by: 1),
-                parentView: parentView, parent: head,
-                timestamp: head.timestamp.advanced(by: milliseconds),
-                proposer: UInt16(head.height.value % UInt64(instance.validators.count)),
-                participation: lastVotes, evidence: evidence,
-                candidates: transactions.map { .restored($0) }))
+        return BlockDraft(
+            instance: instance.id, epoch: instance.epoch, view: parentView.advanced(by: 1),
+            parentView: parentView, parent: head,
+            timestamp: head.timestamp.advanced(by: milliseconds),
+            proposer: UInt16(head.height.value % UInt64(instance.validators.count)),
+            participation: lastVotes, evidence: evidence,
+            candidates: transactions.map { .restored($0) })
+    }
+
+    mutating func append(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
+        let executed = try execute(draft)
         try checkMovements(of: executed.execution)
         state.apply(executed.execution.changes)
         log?.append(executed)
@@ -124,11 +134,14 @@ struct AuditedChain {
         return executed
     }
 
-    private func execute(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
-        var builder = BlockExecutor(
+    var executor: BlockExecutor<MemoryState> {
+        BlockExecutor(
             genesisHash: genesisHash, instance: instance, committed: head, base: state,
             signatures: SignatureCheck { _, _, _ in true }, election: .byStake, software: software)
-        var verifier = builder
+    }
+
+    private func execute(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
+        var (builder, verifier) = (executor, executor)
         guard let built = builder.build(draft, shouldStop: { false }), !built.isSubstitute,
             verifier.execute(built.block, verified: { .restored($0) }) == .valid,
             let executed = verifier.execution(of: built.block.hash)

@@ -64,7 +64,7 @@ import Testing
                 Verified.restored(
                     randomTransaction(on: chain, sequences: &sequences, using: &random))
             }
-            let built = Ledger.build(
+            let built = try Ledger.build(
                 candidates, context: chain.context, over: chain.state, bytesMax: 8_192,
                 shouldStop: { false })
             let executed = try Ledger.execute(

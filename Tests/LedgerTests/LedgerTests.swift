@@ -199,7 +199,7 @@ import Testing
         }
     }
 
-    @Test func `the gas limits of a block's transactions and what was used fit its own`() {
+    @Test func `the gas limits of a block's transactions and what was used fit its own`() throws {
         let limit = chain.rules.blockGasLimit
         let transactions = (0..<3).map { index in
             var transaction = chain.transfer(sequence: UInt64(index))
@@ -211,20 +211,20 @@ import Testing
         #expect(throws: BlockRejection.transaction(index: 2, id: transactions[2].id, .blockFull)) {
             try chain.execute(transactions)
         }
-        let built = Ledger.build(
+        let built = try Ledger.build(
             transactions.map { Verified.restored($0) }, context: chain.context,
             over: chain.state, bytesMax: .max, shouldStop: { false })
         #expect(built.included.map(\.value.id) == transactions.prefix(2).map(\.id))
         #expect(built.dropped.isEmpty)
     }
 
-    @Test func `building leaves out what may not be in the block and says why`() {
+    @Test func `building leaves out what may not be in the block and says why`() throws {
         let transactions = [
             chain.signed(chain.transfer()), chain.signed(chain.transfer()),
             chain.signed(chain.transfer(sequence: 1), by: [bob]),
             chain.signed(chain.transfer(sequence: 1)),
         ]
-        let built = Ledger.build(
+        let built = try Ledger.build(
             transactions.map { Verified.restored($0) }, context: chain.context,
             over: chain.state, bytesMax: .max, shouldStop: { false })
         #expect(built.included.map(\.value.id) == [transactions[0].id, transactions[3].id])
@@ -237,20 +237,20 @@ import Testing
             ])
     }
 
-    @Test func `building keeps to the bytes and stops when it is told`() {
+    @Test func `building keeps to the bytes and stops when it is told`() throws {
         let transactions = (0..<5).map { chain.signed(chain.transfer(sequence: UInt64($0))) }
         let candidates = transactions.map { Verified.restored($0) }
         let size = transactions[0].encodedByteCount
-        let byBytes = Ledger.build(
+        let byBytes = try Ledger.build(
             candidates, context: chain.context, over: chain.state, bytesMax: 3 * size,
             shouldStop: { false })
         #expect(byBytes.included.count == 3)
-        let oneLess = Ledger.build(
+        let oneLess = try Ledger.build(
             candidates, context: chain.context, over: chain.state, bytesMax: 3 * size - 1,
             shouldStop: { false })
         #expect(oneLess.included.count == 2)
         var asked = 0
-        let byTime = Ledger.build(
+        let byTime = try Ledger.build(
             candidates, context: chain.context, over: chain.state, bytesMax: .max,
             shouldStop: {
                 asked += 1

@@ -99,7 +99,7 @@ import Testing
             context.parentTimestamp = Timestamp(time)
             time += number(0...3) == 0 ? number(1...25_000) : number(1...2_000)
             context.headerTime = Timestamp(time)
-            let built = Ledger.build(
+            let built = try Ledger.build(
                 candidates(), context: context, over: chain.state, bytesMax: .max,
                 shouldStop: { false })
             let executed = try Ledger.execute(

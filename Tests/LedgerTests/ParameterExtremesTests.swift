@@ -91,7 +91,7 @@ import Testing
             let epoch = Queries.epoch(over: chain.state)
             var context = chain.context
             context.epoch = epoch
-            let built = Ledger.build(
+            let built = try Ledger.build(
                 candidates.map { Verified.restored($0) }, context: context, over: chain.state,
                 bytesMax: .max, shouldStop: { false })
             let executed = try Ledger.execute(

@@ -89,6 +89,7 @@ tests:
       - {series: 'process_max_fds{job="althing"}', values: '1024x720'}
       - {series: 'althing_api_requests_total{status="5xx"}', values: '0+600x720'}
       - {series: 'althing_api_connections_refused_total', values: '0+10x720'}
+      - {series: 'althing_ledger_broken_invariants_total{stage="building"}', values: '1x720'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 11h
@@ -102,6 +103,7 @@ tests:
           - {labels: '{alertname="AlthingFewFiles"}', value: 1}
           - {labels: '{alertname="AlthingAPIErrors"}', value: 1}
           - {labels: '{alertname="AlthingAPIFull"}', value: 1}
+          - {labels: '{alertname="AlthingBrokenInvariant"}', value: 1}
 
   - name: annotations name the node and the fault
     interval: 1m

@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import Logging
 import Testing
 
 @testable import Node
@@ -101,7 +102,7 @@ extension RefusalBudgetTests {
         let loop = Mailbox<LoopInput>(capacity: 1_024)
         let verifier = Verifier(
             genesisHash: network.genesis.hash, view: StateView(data.view), cache: SignatureCache(),
-            loop: loop)
+            loop: loop, logger: Logger(label: "test"))
         let batch = (0..<64).map { Self.poor(network, $0) }
         let peer = Self.peer(1)
         let tickets = TicketOffice()

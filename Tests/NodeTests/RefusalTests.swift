@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Ledger
 import Testing
 import Texts
 
@@ -37,6 +38,7 @@ import Texts
     ]
     private static let ofNode: [Sample] = [
         (.busy, "pool.busy", true),
+        (BrokenInvariant.refusal, "node.broken_invariant", false),
         (.stopping, "node.stopping", true),
         (.halted(in: Epoch(2)), "node.halted", false),
         (.haltHeight(Height(7)), "node.halt_height", false),

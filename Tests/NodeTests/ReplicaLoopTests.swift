@@ -3,6 +3,7 @@ import Consensus
 import Cryptography
 import Foundation
 import Host
+import Logging
 import Networking
 import Replica
 import Testing
@@ -33,7 +34,7 @@ import Testing
                 votes: votes, blocks: blocks, executor: executor, questions: questions,
                 verifier: Verifier(
                     genesisHash: network.genesis.hash, view: view, cache: SignatureCache(),
-                    loop: inputs),
+                    loop: inputs, logger: Logger(label: "test")),
                 tickets: tickets, clock: WallClock(), recordEnd: nil, metrics: NodeMetrics(),
                 logger: network.logger)
             let replica = Replica(

@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import Logging
 import Replica
 import Testing
 
@@ -27,7 +28,8 @@ import Testing
         let data = try DataFolder.open(network.members[0].home, genesis: network.genesis)
         let loop = Mailbox<LoopInput>(capacity: 1_024)
         let verifier = Verifier(
-            genesisHash: network.genesis.hash, view: StateView(data.view), loop: loop)
+            genesisHash: network.genesis.hash, view: StateView(data.view), loop: loop,
+            logger: Logger(label: "test"))
         let good = (0..<3).map { Self.transfer(network, from: 1, sequence: $0) }
         let forged = Self.transfer(network, from: 1, sequence: 3, isForged: true)
         let poor = Self.transfer(network, from: 200, sequence: 0)
@@ -51,7 +53,8 @@ import Testing
         let data = try DataFolder.open(network.members[0].home, genesis: network.genesis)
         let loop = Mailbox<LoopInput>(capacity: 1_024)
         let verifier = Verifier(
-            genesisHash: network.genesis.hash, view: StateView(data.view), loop: loop)
+            genesisHash: network.genesis.hash, view: StateView(data.view), loop: loop,
+            logger: Logger(label: "test"))
         let forged = Vote(
             epoch: .zero, view: View(1), signer: 0, statement: .nullify,
             signature: TestNetwork.userKey(1).sign([]))

@@ -1,5 +1,16 @@
 extension BannedWord {
-    static let all = everywhere + pure
+    static let all = everywhere + pure + ledger
+
+    private static let ledger = ["precondition", "preconditionFailure"].map {
+        BannedWord(
+            word: $0, suffix: "(", within: ["Sources/Ledger"],
+            // These check the arguments of public functions, and never what the state holds.
+            except: [
+                "BrokenInvariant", "BlockExecutor", "GenesisState", "GasSchedule", "Accounts/Fees",
+                "Governance/Tally", "Staking/StakeQueries",
+            ].map { "Sources/Ledger/\($0).swift" },
+            instead: "`state.violate`, or `corruptStorage` for a row that does not decode")
+    }
 
     private static let everywhere = [
         BannedWord(word: "Double", instead: "integers, or a pair for a ratio"),
@@ -53,6 +64,8 @@ extension BannedWord {
         BannedWord(word: "actor", within: timeless, instead: taskInstead),
         BannedWord(
             word: "class", suffix: " ", within: shared,
+            // The flag must survive discarded copies of a state.
+            except: ["Sources/Ledger/BrokenInvariant.swift"],
             instead: "a struct or an enum"),
         // The files declare functions of this name, which make text.
         BannedWord(

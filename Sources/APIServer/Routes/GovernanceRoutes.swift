@@ -63,7 +63,7 @@ extension Handlers {
             let block = BlockContext(after: status, at: status.timestamp, over: state)
             (run, _) = await inTurn(of: context) {
                 let run = GovernanceQueries.dryRunNow(
-                    of: id, option: option, in: block, over: state)
+                    of: id, option: option, in: block, over: state, onViolation: node.onViolation)
                 // A dry run does not tell the gas of the decision that failed.
                 return (run, run?.failure == nil ? run?.gas ?? 0 : GasSchedule.proposalLimit)
             }

@@ -68,8 +68,10 @@ struct ScenarioChain {
                     .failure
             else { preconditionFailure("a simulation fails as its block does") }
             return .failure(failure)
+        } catch let rejection as Rejection {
+            return .failure(rejection)
         } catch {
-            return .failure(error)
+            preconditionFailure("\(error)")
         }
     }
 

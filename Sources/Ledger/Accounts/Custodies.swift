@@ -77,7 +77,7 @@ enum Custodies {
             // Module, kind and time come before the address.
             let account = Address(Array(entry.key.suffix(32)))
             guard var rights: Rights = state.read(.rights(account)), let due = rights.due else {
-                preconditionFailure("an account in line has a change on its way: \(account)")
+                return state.violate("an account in line has a change on its way: \(account)")
             }
             guard due <= block.now else { return }
             // Of two at one moment the signers' change is first.

@@ -73,7 +73,6 @@ struct LaneTable: CanonicalCodable, Hashable, Sendable {
             lanes[position].nextSequence = sequence + 1
             lanes[position].validUntil = max(lanes[position].validUntil, validUntil)
         } else {
-            precondition(lanes.count < Limits.allLanesMax, "a new lane has room")
             lanes.insert(
                 Lane(number: number, nextSequence: sequence + 1, validUntil: validUntil),
                 at: position)
@@ -106,6 +105,9 @@ public enum Lanes {
         table.use(
             transaction.lane, sequence: transaction.sequence,
             validUntil: transaction.validUntil, at: height)
+        guard state.require(table.lanes.count <= Limits.allLanesMax, "a new lane has room") else {
+            return
+        }
         if isNew {
             table.dueAfter = transaction.validUntil
             state.write(.laneExpiry(table.dueAfter, transaction.sender), Presence())
@@ -124,7 +126,7 @@ public enum Lanes {
             // Module, kind and height come before the address.
             let account = Address(Array(entry.key.suffix(32)))
             guard var table = state.read(.lanes(account), as: LaneTable.self) else {
-                preconditionFailure("an account in line has lanes: \(account)")
+                return state.violate("an account in line has lanes: \(account)")
             }
             state.remove(.laneExpiry(table.dueAfter, account))
             table.dropExpired(at: height)

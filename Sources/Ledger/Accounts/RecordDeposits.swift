@@ -52,7 +52,7 @@ enum RecordDeposits: UInt8 {
                 Amount(share), of: .native, from: BalanceDeposits.account, to: owner, as: .refund,
                 in: &state)
         } catch {
-            preconditionFailure("the deposit account holds what it owes: \(error.code)")
+            state.violate("the deposit account holds what it owes: \(error.code)")
         }
     }
 

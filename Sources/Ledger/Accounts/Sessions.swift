@@ -110,7 +110,7 @@ enum Sessions {
     ) {
         let own = transaction.otherPayer == nil ? [AssetBalance(amount: fee)] : []
         guard let charged = try? record.spending(own, at: time) else {
-            preconditionFailure("the day had room for the fee: \(record)")
+            return state.violate("the day had room for the fee: \(record)")
         }
         state.write(.session(transaction.sender, record.session.key), charged)
     }

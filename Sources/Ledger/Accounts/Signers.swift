@@ -176,7 +176,8 @@ enum Signers {
         case .module:
             throw .moduleCannotSign(account)
         case .rights:
-            preconditionFailure("the keys of \(account) are checked as a set")
+            // `checkSets` handles these.
+            throw .wrongSigners(account)
         }
     }
 }

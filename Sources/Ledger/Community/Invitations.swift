@@ -66,7 +66,7 @@ enum Invitations {
             in: .expiredInvitations(at: block.now), limit: Governance.expiriesPerBlock)
         for id in due {
             guard let invitation = try? record(id, in: state) else {
-                preconditionFailure("invitation \(id) exists until its queue entry is removed")
+                return state.violate("invitation \(id) exists until its queue entry is removed")
             }
             refund(id, invitation, in: &state)
         }

@@ -58,7 +58,7 @@ enum ManagedStreams {
 
     static func end(_ id: StreamID, at block: BlockContext, in state: inout State) {
         guard let record = try? Streams.record(id, in: state), let terms = record.management else {
-            preconditionFailure("stream \(id) exists and is managed")
+            return state.violate("stream \(id) exists and is managed")
         }
         let asset = record.plan.asset
         let rest = AssetBalance(asset: asset, amount: state.balance(of: id.account, asset: asset))

@@ -55,7 +55,7 @@ enum Vesting {
                     amount, of: .native, from: account, to: advance.id.account, as: .stream,
                     in: &state)
             } catch {
-                preconditionFailure("the account still holds its payout: \(error)")
+                state.violate("the account still holds its payout: \(error)")
             }
         }
         advance.amount = advance.amount.lowered(by: amount.value)

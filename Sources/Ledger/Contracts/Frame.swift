@@ -25,7 +25,8 @@ struct Frame {
             throw .contract(.stopped(call.contract, cause: stop.rawValue, place: place))
         case .outOfGas:
             try state.work(room + 1)
-            preconditionFailure("more gas than a budget has left is refused")
+            state.violate("more gas than a budget has left is refused")
+            throw .outOfGas(limit: room)
         }
     }
 

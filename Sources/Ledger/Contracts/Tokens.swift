@@ -79,7 +79,7 @@ enum Tokens {
         try state.debit(owner, tokens.amount, asset: id)
         deposits.endBalance(of: owner, id, in: &state)
         guard let rest = state.read(.supply(id), as: Amount.self)?.subtracting(tokens.amount) else {
-            preconditionFailure("the supply of asset \(id) is the sum of its balances")
+            return state.violate("the supply of asset \(id) is the sum of its balances")
         }
         if rest == .zero { state.remove(.supply(id)) } else { state.write(.supply(id), rest) }
         state.emit(.token(.burned(id, tokens.amount, by: owner)))

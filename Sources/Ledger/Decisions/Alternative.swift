@@ -24,6 +24,8 @@ extension ProposalContent {
 extension Governance {
     /// What a proposal that has passed executes.
     static func approved(by proposal: Proposal, in state: State) -> Alternative {
-        content(of: proposal.id, in: state).alternatives[Int(proposal.winner ?? 0)]
+        let all = content(of: proposal.id, in: state).alternatives
+        let winner = Int(proposal.winner ?? 0)
+        return all[state.require(winner < all.count, "the winner is an option") ? winner : 0]
     }
 }

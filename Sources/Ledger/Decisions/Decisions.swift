@@ -7,7 +7,7 @@ enum Decisions {
     /// The parameters as decided so far, executions of this block included.
     static func parameters(in state: State) -> Parameters {
         guard let parameters: Parameters = state.read(.parameters) else {
-            preconditionFailure("a state has parameters")
+            corruptStorage("a state has parameters")
         }
         return parameters
     }

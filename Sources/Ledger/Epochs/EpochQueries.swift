@@ -40,7 +40,7 @@ extension Queries {
             let validators = Epochs.validators(of: epoch, in: state),
             let next = Epochs.validators(of: epoch.advanced(by: 1), in: state)
         else {
-            preconditionFailure("a state has this epoch's set and the next one's")
+            corruptStorage("a state has this epoch's set and the next one's")
         }
         return EpochView(
             epoch: epoch, record: record, validators: validators, nextValidators: next)

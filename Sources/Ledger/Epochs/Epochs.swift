@@ -37,7 +37,7 @@ enum Epochs {
         let next = block.epoch.advanced(by: 1)
         guard let record: EpochRecord = state.read(.epoch(block.epoch)),
             let planned: EpochRecord = state.read(.epoch(next))
-        else { preconditionFailure("a state has this epoch's record and the next one's") }
+        else { corruptStorage("a state has this epoch's record and the next one's") }
         state.write(
             .epoch(block.epoch),
             EpochRecord(first: record.first, last: block.height, start: record.start))
@@ -56,7 +56,7 @@ enum Epochs {
     /// The epoch of the block after the state.
     static func current(in state: State) -> Epoch {
         guard let epoch = state.read(.currentEpoch, as: Epoch.self) else {
-            preconditionFailure("a state has an epoch")
+            corruptStorage("a state has an epoch")
         }
         return epoch
     }

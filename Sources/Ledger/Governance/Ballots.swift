@@ -118,7 +118,9 @@ extension Governance {
         }
         guard lent > 0 else { return (held.own, 0) }
         let retracted = retracted(from: voter, proposal.id, in: state)
-        precondition(retracted <= lent, "what was taken back was lent: \(retracted)")
+        guard state.require(retracted <= lent, "what was taken back was lent: \(retracted)") else {
+            return (held.own, 0)
+        }
         return (held.own, lent - retracted)
     }
 
@@ -140,7 +142,9 @@ extension Governance {
 
         let key = StateKey.ballot(proposal.id, representative)
         guard var ballot: Ballot = state.read(key) else { return }
-        precondition(ballot.received >= part, "a ballot carries what is taken back: \(part)")
+        guard ballot.received >= part, ballot.weights.isComplete else {
+            return state.violate("a ballot carries what is taken back: \(part)")
+        }
         vote.subtract(ballot)
         ballot.received -= part
         ballot.amounts = Tally.split(ballot.power, by: ballot.weights)

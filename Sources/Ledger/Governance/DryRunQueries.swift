@@ -14,9 +14,11 @@ extension GovernanceQueries {
         dryRunNow(of: id, option: 0, in: context, over: reader)
     }
 
-    /// The same for one option of a ranked proposal; nil also if there is no such option.
+    /// The same for one option of a ranked proposal; nil also if there is no such option, or
+    /// after a violation.
     public static func dryRunNow(
-        of id: ProposalID, option: Int, in context: BlockContext, over reader: some StateReader
+        of id: ProposalID, option: Int, in context: BlockContext, over reader: some StateReader,
+        onViolation: BrokenInvariant.Handler = BrokenInvariant.trap
     ) -> DryRun? {
         var state = State(over: reader)
         guard let view = view(of: id, in: state), let content = view.content,
@@ -25,8 +27,15 @@ extension GovernanceQueries {
         guard !view.proposal.status.isFinal else { return view.dryRun(of: option) }
         // Before the opening, tracks follow the treasury's current balance.
         let tracks = view.proposal.vote?.spendTracks ?? Tracks.spendTracks(of: content, in: state)
-        return DryRuns.run(
+        let report = DryRuns.run(
             content.alternatives[option], spendTrack: tracks[option], at: context, in: &state
         ).report
+        do {
+            try state.checkInvariants()
+            return report
+        } catch {
+            onViolation(error, .simulation)
+            return nil
+        }
     }
 }

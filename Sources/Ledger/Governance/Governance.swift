@@ -85,15 +85,17 @@ enum Governance {
 
     static func content(of id: ProposalID, in state: State) -> ProposalContent {
         guard let content: ProposalContent = state.read(.proposalContent(id)) else {
-            preconditionFailure("a proposal has a content: \(id)")
+            state.violate("a proposal has a content: \(id)")
+            return ProposalContent(
+                id: id, proposer: ModuleAccounts.treasury, title: "", body: "", decisions: [])
         }
         return content
     }
 
     /// Writes a proposal and every index of it.
     static func store(_ proposal: Proposal, replacing old: Proposal?, in state: inout State) {
-        let before = old.map(indexKeys) ?? []
-        let after = indexKeys(of: proposal)
+        let before = old.map { indexKeys(of: $0, in: state) } ?? []
+        let after = indexKeys(of: proposal, in: state)
         for key in before where !after.contains(key) {
             state.remove(key)
         }
@@ -120,7 +122,7 @@ enum Governance {
     }
 
     /// The keys under which a proposal in this phase is found.
-    private static func indexKeys(of proposal: Proposal) -> [StateKey] {
+    private static func indexKeys(of proposal: Proposal, in state: State) -> [StateKey] {
         let id = proposal.id
         let status = StateKey.proposalOfStatus(proposal.status, id)
         switch proposal.phase {
@@ -135,7 +137,8 @@ enum Governance {
             ]
         case .voting:
             guard let vote = proposal.vote else {
-                preconditionFailure("a proposal in voting has a vote: \(id)")
+                state.violate("a proposal in voting has a vote: \(id)")
+                return []
             }
             return [status, .closing(vote.end, id), .proposals(.snapshot(vote.snapshot, id))]
         case .queued(let eta):

@@ -122,7 +122,7 @@ extension Governance {
         _ proposal: inout Proposal, at block: BlockContext, rules: Rules, in state: inout State
     ) throws(Rejection) {
         guard let vote = proposal.vote else {
-            preconditionFailure("a vote that ends was opened: \(proposal.id)")
+            return state.violate("a vote that ends was opened: \(proposal.id)")
         }
         declareWinner(of: &proposal, in: &state)
         if vote.isPassing {
@@ -303,7 +303,7 @@ extension Governance {
         _ body: (inout Proposal, inout State) throws(Rejection) -> Void
     ) {
         guard let old: Proposal = state.read(.proposal(id)) else {
-            preconditionFailure("a deadline names a proposal: \(id)")
+            return state.violate("a deadline names a proposal: \(id)")
         }
         var proposal = old
         state.checkpoint()

@@ -238,7 +238,7 @@ extension Staking {
             position.principal = nil
         case .paying:
             let pool = poolOfKnown(validator, in: state)
-            let worth = pool.stake.value(of: position.shares)
+            let worth = pool.stake.value(of: position.shares, in: state)
             position.principal = StakePrincipal(
                 amount: UInt64(truncatingIfNeeded: worth), index: pool.index)
         }
@@ -255,7 +255,7 @@ extension Staking {
             in: .poolPositions(of: context.sender), limit: Int(positionsMax) + 1)
         for entry in entries {
             guard case .place(.pool(let validator)) = StakeHolding(positionKey: entry.key) else {
-                preconditionFailure("a key of a position in a pool names a pool")
+                corruptStorage("a key of a position in a pool names a pool")
             }
             try claim(from: validator, context, in: &state)
             try state.checkBudget()
@@ -273,11 +273,11 @@ extension Staking {
         else { return }
         var pool = poolOfKnown(validator, in: state)
         let rebased = principal.rebased(to: pool.index)
-        let worth = pool.stake.value(of: position.shares)
+        let worth = pool.stake.value(of: position.shares, in: state)
         guard worth > UInt128(rebased.amount) else { return }
         let gain = worth - UInt128(rebased.amount)
         let shares = scaledDown(gain, pool.stake.shares, by: pool.stake.amount) ?? 0
-        let tokens = pool.redeem(min(shares, position.shares))
+        let tokens = pool.redeem(min(shares, position.shares), in: state)
         guard tokens > 0 else { return }
         position.shares -= min(shares, position.shares)
         position.principal = rebased
@@ -297,7 +297,7 @@ extension Staking {
         guard let pool = pool(of: validator, in: state),
             let position = position(of: validator, in: .place(.pool(validator)), state)
         else { return .zero }
-        return Amount(UInt64(truncatingIfNeeded: pool.stake.value(of: position.shares)))
+        return Amount(UInt64(truncatingIfNeeded: pool.stake.value(of: position.shares, in: state)))
     }
 
     /// T of a validator's pool.
@@ -316,10 +316,10 @@ extension Staking {
                 else { continue }
                 var shares = position.shares
                 if case .lot(let id) = place {
-                    shares = lot(id, in: state)?.stake.value(of: shares) ?? 0
+                    shares = lot(id, in: state)?.stake.value(of: shares, in: state) ?? 0
                 }
                 // Parts of the supply, which fits 63 bits.
-                sum += UInt64(truncatingIfNeeded: pool.stake.value(of: shares))
+                sum += UInt64(truncatingIfNeeded: pool.stake.value(of: shares, in: state))
             }
         }
         return Amount(sum)

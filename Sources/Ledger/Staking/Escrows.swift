@@ -89,7 +89,7 @@ extension Staking {
         for entry in state.entries(in: range, limit: releasesPerBlock) {
             let id: EscrowID = State.decode(entry.value)
             guard let before = escrow(id, in: state) else {
-                preconditionFailure("a time names an escrow: \(id)")
+                return state.violate("a time names an escrow: \(id)")
             }
             var escrow = before
             switch escrow.phase {

@@ -143,7 +143,8 @@ extension Staking {
         for (time, before) in penalties where before.cut < part.value {
             var penalty = before
             guard var offence = state.read(.offence(penalty.key), as: OffenceRecord.self) else {
-                preconditionFailure("a penalty is for an offence: \(penalty.key)")
+                state.violate("a penalty is for an offence: \(penalty.key)")
+                continue
             }
             offence.epoch = penalty.epoch
             let whole = Billionths.whole.value

@@ -158,7 +158,7 @@ extension Rewards {
         do {
             try state.credit(account, Amount(amount), as: .inflation)
         } catch {
-            preconditionFailure("the supply is below 2^63: \(error.code)")
+            state.violate("the supply is below 2^63: \(error.code)")
         }
     }
 
@@ -169,7 +169,7 @@ extension Rewards {
         do {
             try state.move(Amount(amount), from: source, to: destination, as: .fees)
         } catch {
-            preconditionFailure("the collector has the fees of two epochs: \(error.code)")
+            state.violate("the collector has the fees of two epochs: \(error.code)")
         }
     }
 }

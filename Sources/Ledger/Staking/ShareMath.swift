@@ -85,15 +85,20 @@ extension ShareRecord {
 
     /// What shares are worth; the last ones are worth all that is left.
     func value(of part: UInt128) -> UInt128 {
-        precondition(part <= shares, "a part is not above the whole: \(part) of \(shares)")
         guard part < shares else { return amount }
         return scaledDown(part, amount, by: shares) ?? 0
     }
 
+    /// The same during execution, where a part above the whole is a bug.
+    func value(of part: UInt128, in state: State) -> UInt128 {
+        state.require(part <= shares, "a part is not above the whole: \(part) of \(shares)")
+        return value(of: part)
+    }
+
     /// Takes shares out, and returns what they were worth.
-    mutating func redeem(_ part: UInt128) -> UInt128 {
-        let worth = value(of: part)
-        shares -= part
+    mutating func redeem(_ part: UInt128, in state: State) -> UInt128 {
+        let worth = value(of: part, in: state)
+        shares -= min(part, shares)
         amount -= worth
         return worth
     }
@@ -129,8 +134,8 @@ extension ValidatorPool {
     }
 
     /// Takes shares out, and returns the tokens that they were worth.
-    mutating func redeem(_ shares: UInt128) -> UInt64 {
-        UInt64(truncatingIfNeeded: stake.redeem(shares))
+    mutating func redeem(_ shares: UInt128, in state: State) -> UInt64 {
+        UInt64(truncatingIfNeeded: stake.redeem(shares, in: state))
     }
 }
 

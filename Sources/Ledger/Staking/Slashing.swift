@@ -68,14 +68,14 @@ extension Staking {
         }
         for entry in state.entries(in: .buckets(of: validator, from: since), limit: .max) {
             guard let id = BucketID(bucketKey: entry.key) else {
-                preconditionFailure("a bucket's key names it")
+                corruptStorage("a bucket's key names it")
             }
             guard isLiable(id.exit) else { continue }
             slash(id, fraction, &cut, in: &state)
         }
         for entry in state.entries(in: .lots(from: validator, since: since), limit: .max) {
             guard let id = LotID(lotKey: entry.key) else {
-                preconditionFailure("a lot's key names it")
+                corruptStorage("a lot's key names it")
             }
             guard isLiable(id.origin.exit) else { continue }
             slash(id, fraction, clock, &cut, in: &state)
@@ -94,7 +94,7 @@ extension Staking {
                 as: .slash,
                 in: &state)
         } catch {
-            preconditionFailure("the bonded pool has what its records had: \(error.code)")
+            state.violate("the bonded pool has what its records had: \(error.code)")
         }
         state.emit(
             .staking(
@@ -142,7 +142,7 @@ extension Staking {
         guard var lot = lot(id, in: state), lot.stake.shares > 0 else { return }
         var pool = poolOfKnown(id.validator, in: state)
         let before = lot.stake
-        let lost = pool.redeem(lot.stake.cut(fraction))
+        let lost = pool.redeem(lot.stake.cut(fraction), in: state)
         cut.add(lost, of: .place(.lot(id)), before)
         setPool(pool, of: id.validator, at: clock.height, in: &state)
         setLot(lot, id, at: clock.height, in: &state)

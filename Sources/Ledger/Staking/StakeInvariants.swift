@@ -12,7 +12,7 @@ extension Staking {
         var generations: [StakeHolding: UInt64?] = [:]
         state.forEach(in: .stakePositions) { key, value in
             guard let holding = StakeHolding(positionKey: key) else {
-                preconditionFailure("a position's key names a record")
+                corruptStorage("a position's key names a record")
             }
             let account = Address(Array(key[3..<35]))
             var summary = accounts[account] ?? StakeAccount(positions: 0, nextExit: nil)
@@ -52,7 +52,7 @@ extension Staking {
         var buckets: UInt128 = 0
         state.forEach(in: .buckets) { key, value in
             guard let id = BucketID(bucketKey: key) else {
-                preconditionFailure("a bucket's key names it")
+                corruptStorage("a bucket's key names it")
             }
             let record: ShareRecord = State.decode(value)
             check(record, "the bucket \(id)", sums[.bucket(id)])

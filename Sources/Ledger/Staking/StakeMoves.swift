@@ -109,7 +109,7 @@ extension Staking {
         }
         var pool = poolOfKnown(validator, in: state)
         let shares = try shares(for: amount, of: position, in: pool.stake)
-        let tokens = pool.redeem(shares)
+        let tokens = pool.redeem(shares, in: state)
         if let principal = position.principal {
             var rest = principal.rebased(to: pool.index)
             // The exit takes its fraction of the principal, rounded down.
@@ -137,13 +137,13 @@ extension Staking {
         case .all:
             shares = position.shares
         case .tokens(let wanted):
-            let owned = lot.stake.value(of: position.shares)
-            try check(wanted, within: pool.stake.value(of: owned))
+            let owned = lot.stake.value(of: position.shares, in: state)
+            try check(wanted, within: pool.stake.value(of: owned, in: state))
             let poolShares = pool.stake.sharesFor(
                 withdrawal: UInt128(wanted.value), owned: owned)
             shares = lot.stake.sharesFor(withdrawal: poolShares, owned: position.shares)
         }
-        let tokens = pool.redeem(lot.stake.redeem(shares))
+        let tokens = pool.redeem(lot.stake.redeem(shares, in: state), in: state)
         position.shares -= shares
         setPool(pool, of: id.validator, at: height, in: &state)
         setLot(lot, id, at: height, in: &state)
@@ -161,7 +161,7 @@ extension Staking {
             var record = bucket(id, in: state)
         else { throw .staking(.noPosition) }
         let shares = try shares(for: amount, of: position, in: record)
-        let tokens = UInt64(truncatingIfNeeded: record.redeem(shares))
+        let tokens = UInt64(truncatingIfNeeded: record.redeem(shares, in: state))
         position.shares -= shares
         setBucket(record, id, in: &state)
         setPosition(position, of: account, in: holding, at: height, &state)
@@ -172,7 +172,7 @@ extension Staking {
         for amount: StakeAmount, of position: StakePosition, in record: ShareRecord
     ) throws(Rejection) -> UInt128 {
         guard case .tokens(let wanted) = amount else { return position.shares }
-        try check(wanted, within: record.value(of: position.shares))
+        try check(wanted, within: record.value(of: position.shares, in: state))
         return record.sharesFor(withdrawal: UInt128(wanted.value), owned: position.shares)
     }
 
@@ -207,7 +207,7 @@ extension Staking {
                 switch holding {
                 case .bucket(let id): pay(id, to: account, at: clock.height, in: &state)
                 case .place(.lot(let id)): merge(id, of: account, at: clock.height, in: &state)
-                case .place(.pool): preconditionFailure("a pool has no exit")
+                case .place(.pool): state.violate("a pool has no exit")
                 }
             }
             // Before lots merge, so that the repayment is exactly what admission expected.
@@ -231,7 +231,7 @@ extension Staking {
             guard let position = position(of: account, in: .bucket(id), state),
                 let record = bucket(id, in: state)
             else { continue }
-            sum = sum.advanced(by: UInt64(clamping: record.value(of: position.shares)))
+            sum = sum.advanced(by: UInt64(clamping: record.value(of: position.shares, in: state)))
         }
         return sum
     }
@@ -263,12 +263,12 @@ extension Staking {
             return
         }
         let pool = poolOfKnown(id.validator, in: state)
-        let poolShares = lot.stake.redeem(position.shares)
+        let poolShares = lot.stake.redeem(position.shares, in: state)
         position.shares = 0
         setLot(lot, id, at: height, in: &state)
         setPosition(position, of: account, in: holding, at: height, &state)
         guard poolShares > 0 else { return }
-        let worth = UInt64(truncatingIfNeeded: pool.stake.value(of: poolShares))
+        let worth = UInt64(truncatingIfNeeded: pool.stake.value(of: poolShares, in: state))
         addPoolShares(
             poolShares, worth: worth, to: account, in: id.validator, pool, at: height, &state)
         state.emit(

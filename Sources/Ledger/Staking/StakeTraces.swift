@@ -100,7 +100,7 @@ extension Staking {
         var lower = range.lower
         while let entry = state.firstEntry(from: lower, to: range.upper) {
             guard let place = StakePlace(positionTraceKey: entry.key) else {
-                preconditionFailure("a trace's key names a place")
+                corruptStorage("a trace's key names a place")
             }
             func past(_ height: Height) -> StateKey {
                 .staking(.positionTrace(account, place, height))
@@ -132,7 +132,7 @@ extension Staking {
         try count(1)
         while let entry = state.firstEntry(from: lower, to: range.upper) {
             guard let place = StakePlace(positionTraceKey: entry.key) else {
-                preconditionFailure("a trace's key names a place")
+                corruptStorage("a trace's key names a place")
             }
             places.append(place)
             lower = StateKey.staking(.positionTrace(account, place, .genesis)).bytes + [0]
@@ -154,7 +154,7 @@ extension Staking {
         try count(1)
         while let entry = state.firstEntry(from: lower, to: range.upper) {
             guard let bucket = BucketID(bucketTraceKey: entry.key) else {
-                preconditionFailure("a trace's key names a bucket")
+                corruptStorage("a trace's key names a bucket")
             }
             buckets.append(bucket)
             lower = StateKey.staking(.bucketTrace(account, bucket, .genesis)).bytes + [0]

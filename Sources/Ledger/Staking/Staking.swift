@@ -109,7 +109,8 @@ extension Staking {
     /// The pool of a validator that exists.
     static func poolOfKnown(_ validator: Address, in state: State) -> ValidatorPool {
         guard let pool = pool(of: validator, in: state) else {
-            preconditionFailure("a validator has a pool: \(validator)")
+            state.violate("a validator has a pool: \(validator)")
+            return ValidatorPool(stake: ShareRecord(generation: 0))
         }
         return pool
     }
@@ -264,7 +265,7 @@ extension Staking {
             in: .positions(of: account), limit: Int(positionsMax) + settledPerTransactionMax)
         for entry in entries {
             guard let other = StakeHolding(positionKey: entry.key) else {
-                preconditionFailure("a position's key names a record")
+                corruptStorage("a position's key names a record")
             }
             let position: StakePosition = State.decode(entry.value)
             if generation(of: other, in: state) != position.generation {

@@ -36,6 +36,7 @@ extension AccessParts {
                 name: "node_queue_length", help: "Queued jobs per node component.",
                 content: .gauge(
                     queues.map { MetricSample(.init($0.1), labels: [("queue", $0.0)]) })),
+            violations.metric,
         ] + aboutDisk()
     }
 

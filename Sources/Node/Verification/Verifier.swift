@@ -5,6 +5,7 @@ import Cryptography
 import Dispatch
 import Foundation
 import Ledger
+import Logging
 import Networking
 import Replica
 import Storage
@@ -27,6 +28,7 @@ final class Verifier: Sendable {
     private let keys = KnownKeys()
     /// For votes and certificates, here and where blocks name votes.
     let signatures: SignatureCheck
+    let violations: ViolationLog
     private let loop: Mailbox<LoopInput>
     private let budget = Mutex(RefusalBudget())
     /// Whether the ledger is executing the blocks of a range.
@@ -40,8 +42,9 @@ final class Verifier: Sendable {
 
     init(
         genesisHash: Digest, view: StateView, cache: SignatureCache = SignatureCache(),
-        loop: Mailbox<LoopInput>
+        loop: Mailbox<LoopInput>, logger: Logger
     ) {
+        violations = ViolationLog(logger)
         self.genesisHash = genesisHash
         self.view = view
         self.cache = cache
@@ -184,13 +187,20 @@ final class Verifier: Sendable {
         let height = current.head.height.advanced(by: 1)
         var admitted: [(index: Int, transaction: SignedTransaction, next: UInt64)] = []
         for (index, transaction) in chunk {
-            do throws(Rejection) {
+            guard !violations.isBanned(transaction.id) else {
+                tickets?.resolve(at: index, BrokenInvariant.refusal)
+                continue
+            }
+            do {
                 let next = try Ledger.admit(
                     transaction, at: height, time: current.head.timestamp, over: current.snapshot,
                     rules: current.rules)
                 admitted.append((index, transaction, next))
+            } catch let rejection as Rejection {
+                tickets?.resolve(at: index, Refusal(rejection))
             } catch {
-                tickets?.resolve(at: index, Refusal(error))
+                violations.record(BrokenInvariant(error), during: .admission)
+                tickets?.resolve(at: index, BrokenInvariant.refusal)
             }
         }
         var refusedCount = chunk.count - admitted.count
@@ -231,13 +241,16 @@ final class Verifier: Sendable {
         bulk.async { [self] in
             let current = view.current
             let inputs = transactions.compactMap { transaction -> LoopInput? in
-                do throws(Rejection) {
+                do {
                     try Ledger.admit(
                         transaction, at: current.head.height.advanced(by: 1),
                         time: current.head.timestamp, over: current.snapshot, rules: current.rules)
                     return nil
+                } catch let rejection as Rejection {
+                    return .replica(.unfit(transaction.id, rejection))
                 } catch {
-                    return .replica(.unfit(transaction.id, error))
+                    violations.record(BrokenInvariant(error), during: .admission)
+                    return nil
                 }
             }
             isRechecking.store(false, ordering: .releasing)

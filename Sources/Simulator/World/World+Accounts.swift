@@ -43,12 +43,14 @@ extension World {
 
     func recheck(_ transactions: [SignedTransaction], by node: SimulatedNode) {
         for transaction in transactions {
-            do throws(Rejection) {
+            do {
                 try Ledger.admit(
                     transaction, at: node.head.height.advanced(by: 1), time: node.head.timestamp,
                     over: node.published, rules: node.rules)
+            } catch let rejection as Rejection {
+                give(.unfit(transaction.id, rejection), to: node)
             } catch {
-                give(.unfit(transaction.id, error), to: node)
+                BrokenInvariant.trap(BrokenInvariant(error), .admission)
             }
         }
     }

@@ -175,12 +175,14 @@ extension World {
         var isForgeryReported = false
         for transaction in transactions {
             if source != nil, script.privateTransactions.contains(transaction.id) { continue }
-            do throws(Rejection) {
+            do {
                 try Ledger.admit(
                     transaction, at: height, time: node.head.timestamp, over: node.published,
                     rules: node.rules)
-            } catch {
+            } catch is Rejection {
                 continue
+            } catch {
+                BrokenInvariant.trap(BrokenInvariant(error), .admission)
             }
             guard let verified = verifiedTransaction(transaction, by: node) else {
                 if let source, !isForgeryReported {

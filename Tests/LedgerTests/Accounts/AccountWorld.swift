@@ -87,9 +87,11 @@ struct AccountWorld {
     /// Makes a block of what a leader takes of these.
     @discardableResult
     mutating func block(_ candidates: [SignedTransaction] = [], after span: UInt64) -> BuiltBody {
-        let built = Ledger.build(
-            candidates.map { .restored($0) }, context: context(after: span), over: chain.state,
-            bytesMax: Limits.transactionsBytesMax, shouldStop: { false })
+        guard
+            let built = try? Ledger.build(
+                candidates.map { .restored($0) }, context: context(after: span), over: chain.state,
+                bytesMax: Limits.transactionsBytesMax, shouldStop: { false })
+        else { preconditionFailure("no block step breaks an invariant") }
         chain.state.apply(built.execution.changes)
         (chain.height, time) = (chain.height.advanced(by: 1), time.advanced(by: span))
         return built

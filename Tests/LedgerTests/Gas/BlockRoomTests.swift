@@ -27,7 +27,7 @@ import Testing
     private func build(
         _ candidates: [SignedTransaction], bytesMax: Int = .max
     ) throws -> [Int] {
-        let built = Ledger.build(
+        let built = try Ledger.build(
             candidates.map { Verified.restored($0) }, context: chain.context, over: chain.state,
             bytesMax: bytesMax, shouldStop: { false })
         #expect(built.dropped.isEmpty)
@@ -82,7 +82,7 @@ import Testing
     @Test func `a gas limit above the block's own is dropped and does not wait`() throws {
         let limit = chain.rules.blockGasLimit
         let above = transfer(by: 1, gasLimit: limit + 1)
-        let built = Ledger.build(
+        let built = try Ledger.build(
             [transfer(by: 0), above, transfer(by: 2)].map { Verified.restored($0) },
             context: chain.context, over: chain.state, bytesMax: .max, shouldStop: { false })
         #expect(built.included.count == 2)

@@ -44,7 +44,7 @@ import Testing
         let counter = SearchCounter()
         var execution = BlockRun(
             chain.context, over: CountedState(base: chain.state, counter: counter))
-        execution.begin()
+        try execution.begin()
         let searchesBefore = counter.count
         let bytesBefore = execution.state.writtenByteCount
         try execution.apply(signed)

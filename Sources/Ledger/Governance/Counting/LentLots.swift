@@ -23,7 +23,7 @@ extension Received {
             } else {
                 slot = find(for: size, &slots, lender, in: &state)
                 if slot == nil, before == nil { slots.refuse(at: lender.height) }
-                if slot != nil, before != nil { slots.endRefusal(at: lender.height) }
+                if slot != nil, before != nil { endRefusal(&slots, lender, in: state) }
             }
             write(size, slot, lender, in: &state)
         } else {
@@ -31,7 +31,7 @@ extension Received {
             if let slot = before?.slot {
                 leave(slot, key, &slots, lender, in: &state)
             } else {
-                slots.endRefusal(at: lender.height)
+                endRefusal(&slots, lender, in: state)
             }
         }
         if slots != stored { state.write(lender.slots, slots) }
@@ -48,7 +48,7 @@ extension Received {
             return false
         }
         move(largest.size, to: slot, lender, in: &state)
-        slots.endRefusal(at: lender.height)
+        endRefusal(&slots, lender, in: state)
         slots.refuse(at: lender.height)
         return true
     }
@@ -73,11 +73,19 @@ extension Received {
     ) {
         if let largest = first(areCounted: false, lender, in: state) {
             move(largest.size, to: slot, lender, in: &state)
-            slots.endRefusal(at: lender.height)
+            endRefusal(&slots, lender, in: state)
         } else {
             slots.free(slot)
             lender.write(0, key, to: slot, in: &state)
         }
+    }
+
+    private static func endRefusal(_ slots: inout ReceivedSlots, _ lender: Lender, in state: State)
+    {
+        guard state.require(slots.refused > 0, "a lot without a slot was refused one") else {
+            return
+        }
+        slots.endRefusal(at: lender.height)
     }
 
     // MARK: Records
@@ -91,7 +99,8 @@ extension Received {
         guard let entry = state.firstEntry(in: range) else { return nil }
         let key: ShareKey = State.decode(entry.value)
         guard let record = state.read(lender.record(of: key), as: ReceivedShares.self) else {
-            preconditionFailure("a lot in the order of sizes has a sum: \(key)")
+            state.violate("a lot in the order of sizes has a sum: \(key)")
+            return nil
         }
         return (LotSize(shares: record.shares, key: key), record.slot)
     }

@@ -26,7 +26,7 @@ enum Received {
         let lender = Lender(representative: representative, group: group, height: height)
         let before: ReceivedShares? = state.read(lender.record(of: key))
         let sum = before?.shares ?? 0
-        precondition(sum >= old, "a sum has all its parts: \(sum), \(old)")
+        guard state.require(sum >= old, "a sum has all its parts: \(sum), \(old)") else { return }
         switch key.place {
         case .pool: changePool(key, before, to: sum - old + new, lender, in: &state)
         case .lot: changeLot(key, before, to: sum - old + new, lender, in: &state)

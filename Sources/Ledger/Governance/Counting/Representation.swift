@@ -85,7 +85,7 @@ enum Representation {
         for range in [StateKeyRange.poolPositions(of: account), .lotPositions(of: account)] {
             for entry in state.entries(in: range, limit: .max) {
                 guard case .place(let place) = StakeHolding(positionKey: entry.key) else {
-                    preconditionFailure("a key of a position in a pool or lot names it")
+                    corruptStorage("a key of a position in a pool or lot names it")
                 }
                 found.append((place, State.decode(entry.value)))
             }

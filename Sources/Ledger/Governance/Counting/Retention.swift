@@ -35,7 +35,8 @@ enum Retention {
 
     private static func prune(_ id: ProposalID, _ left: inout Int, in state: inout State) {
         guard let old: Proposal = state.read(.proposal(id)) else {
-            preconditionFailure("a proposal that ended has a record: \(id)")
+            left = 0
+            return state.violate("a proposal that ended has a record: \(id)")
         }
         for range in ranges(of: old) {
             for entry in state.entries(in: range, limit: left) {

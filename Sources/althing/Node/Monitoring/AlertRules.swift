@@ -105,6 +105,14 @@ enum AlertRules {
                   description: >-
                     Install a release that supports it before it activates. `althing node status`
                     names the proposal.
+              - alert: AlthingBrokenInvariant
+                expr: althing_ledger_broken_invariants_total > 0
+                labels: {severity: critical}
+                annotations:
+                  summary: "{{ $labels.instance }} ran into a ledger bug ({{ $labels.stage }})."
+                  description: >-
+                    The state is unchanged. Run `althing db check`, and report the log line
+                    privately as a bug. A restart clears this alert.
               - alert: AlthingHaltHeightSet
                 expr: althing_health_problem{cause="halt_height"} == 1
                 labels: {severity: warning}
