@@ -208,7 +208,7 @@ let package = Package(
             name: "LedgerTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LedgerFixtures",
-                "Replica",
+                "Replica", "Host",
             ]),
         .testTarget(
             name: "ReplicaTests",

@@ -277,7 +277,8 @@ public struct BlockExecutor<Base: StateReader> {
         let built: BuiltBody
         do {
             built = try Ledger.build(
-                candidates, evidence: evidence, participation: participation, context: context,
+                candidates, isFirstOverdue: draft.isFirstOverdue, evidence: evidence,
+                participation: participation, context: context,
                 over: parent.reader, sets: sets, bytesMax: Limits.transactionsBytesMax,
                 signatures: signatures, election: election, onViolation: onViolation,
                 shouldStop: shouldStop)

@@ -15,7 +15,7 @@ struct BlockFiller {
         var quickHash: QuickHash { sender.words.quickHash(with: UInt64(number)) }
     }
 
-    private static let reservedParts = 10
+    fileprivate static let reservedParts = 10
     /// Urgent transactions that fail pay nothing, so the work on them is bounded.
     private static let urgentAttemptsMax = 1_024
 
@@ -32,7 +32,13 @@ struct BlockFiller {
     }
 
     /// A transaction without room is skipped with the rest of its lane, and holds up nobody else.
-    mutating func fill(from candidates: [Verified<SignedTransaction>], shouldStop: () -> Bool) {
+    ///
+    /// - Parameter isFirstOverdue: whether the first candidate precedes even urgent ones.
+    mutating func fill(
+        from candidates: [Verified<SignedTransaction>], isFirstOverdue: Bool, shouldStop: () -> Bool
+    ) {
+        var candidates = candidates
+        if isFirstOverdue, !candidates.isEmpty { take(candidates.removeFirst()) }
         let failures = hasRoom(forAll: candidates) ? [:] : takeUrgent(candidates, shouldStop)
         let urgent = Set(included.map(\.value.id))
         var skipped: Set<Lane> = []
@@ -46,17 +52,21 @@ struct BlockFiller {
                 continue
             }
             guard !shouldStop() else { return }
-            do {
-                try run.apply(candidate.value)
-                include(candidate)
-            } catch {
-                drop(candidate, error)
-            }
+            take(candidate)
+        }
+    }
+
+    private mutating func take(_ candidate: Verified<SignedTransaction>) {
+        do {
+            try run.apply(candidate.value)
+            include(candidate)
+        } catch {
+            drop(candidate, error)
         }
     }
 
     private func hasRoom(forAll candidates: [Verified<SignedTransaction>]) -> Bool {
-        var (gas, bytes) = (UInt128(0), 0)
+        var (gas, bytes) = (UInt128(run.gasUsed), bytes)
         return candidates.allSatisfy {
             gas += UInt128($0.value.transaction.gasLimit)
             bytes += $0.value.encodedByteCount
@@ -80,14 +90,16 @@ struct BlockFiller {
     private mutating func takeUrgent(
         _ candidates: [Verified<SignedTransaction>], _ shouldStop: () -> Bool
     ) -> [Digest: any Error] {
-        let gasMax = run.context.gasLimit / UInt64(Self.reservedParts)
+        let gasLimit = run.context.gasLimit
+        let gasMax = min(gasLimit, run.gasUsed + gasLimit / UInt64(Self.reservedParts))
+        let bytesMax = min(bytesMax, bytes + bytesMax / Self.reservedParts)
         var failures: [Digest: any Error] = [:]
         var senders: Set<Address> = []
         var attemptedGas: UInt64 = 0
         for candidate in candidates {
             let transaction = candidate.value.transaction
             guard transaction.gasLimit <= gasMax - run.gasUsed,
-                candidate.value.encodedByteCount <= bytesMax / Self.reservedParts - bytes,
+                candidate.value.encodedByteCount <= bytesMax - bytes,
                 isUrgent(transaction), senders.insert(transaction.sender).inserted
             else { continue }
             guard senders.count <= Self.urgentAttemptsMax, attemptedGas < run.context.gasLimit,
@@ -119,18 +131,11 @@ struct BlockFiller {
 
     /// Requiring stake makes it costly to use up the attempts with many accounts.
     private func isUrgent(_ action: Action, from sender: Address) -> Bool {
-        var hasStake: Bool { run.state.contains(.staking(.account(sender))) }
-        if case .castBallot(let ballot) = action {
-            return hasStake && !run.state.contains(.ballot(ballot.proposal, sender))
-        }
-        if case .community(.castRanking(let ballot)) = action {
-            return hasStake && !run.state.contains(.ballot(ballot.proposal, sender))
-        }
         if case .account(.stop) = action, let rights: Rights = run.state.read(.rights(sender)) {
             return rights.planned != nil || rights.agreed?.isStopped == false
         }
-        if case .signPetition = action { return hasStake }
-        return false
+        if case .signPetition = action { return run.state.contains(.staking(.account(sender))) }
+        return action.isFirstBallot(of: sender, in: run.state)
     }
 
     private mutating func include(_ candidate: Verified<SignedTransaction>) {
@@ -143,5 +148,29 @@ struct BlockFiller {
             return violations.append(BrokenInvariant(error))
         }
         dropped.append(BuiltBody.Dropped(id: candidate.value.id, rejection: rejection))
+    }
+}
+
+extension Ledger {
+    /// Whether a transaction is a ballot that a leader would try in the reserved block space.
+    public static func isFirstBallot(
+        _ transaction: Transaction, _ rules: Rules, over reader: some StateReader
+    ) -> Bool {
+        transaction.actions.count == 1
+            && transaction.gasLimit <= rules.blockGasLimit / UInt64(BlockFiller.reservedParts)
+            && transaction.actions[0].isFirstBallot(of: transaction.sender, in: State(over: reader))
+    }
+}
+
+extension Action {
+    /// Whether this is a staked account's first ballot in an open vote.
+    fileprivate func isFirstBallot(of sender: Address, in state: State) -> Bool {
+        var proposal: ProposalID?
+        if case .castBallot(let ballot) = self { proposal = ballot.proposal }
+        if case .community(.castRanking(let ballot)) = self { proposal = ballot.proposal }
+        guard let proposal else { return false }
+        return state.contains(.proposalOfStatus(.voting, proposal))
+            && state.contains(.staking(.account(sender)))
+            && !state.contains(.ballot(proposal, sender))
     }
 }

@@ -110,7 +110,8 @@ public enum Ledger {
     ///   - shouldStop: asked before each candidate: whether the time is up.
     /// - Throws: if a block step breaks an invariant.
     public static func build(
-        _ candidates: [Verified<SignedTransaction>], evidence: [ReportedEvidence] = [],
+        _ candidates: [Verified<SignedTransaction>], isFirstOverdue: Bool = false,
+        evidence: [ReportedEvidence] = [],
         participation: [Verified<Certificate>] = [], context: BlockContext,
         over reader: some StateReader, sets: [ValidatorSet] = [], bytesMax: Int,
         signatures: SignatureCheck = .ed25519, election: Election = .standing,
@@ -127,7 +128,7 @@ public enum Ledger {
         let offences = report(evidence, signatures: signatures, to: &execution)
         try execution.begin()
         var filler = BlockFiller(execution, bytesMax: bytesMax)
-        filler.fill(from: candidates, shouldStop: shouldStop)
+        filler.fill(from: candidates, isFirstOverdue: isFirstOverdue, shouldStop: shouldStop)
         for violation in filler.violations { onViolation(violation, .building) }
         return BuiltBody(
             included: filler.included, dropped: filler.dropped,

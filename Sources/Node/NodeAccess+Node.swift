@@ -60,7 +60,10 @@ struct AccessParts: Sendable {
             height: head.height, hash: head.hash, timestamp: head.timestamp, view: values.view,
             epoch: current.instance.epoch, finalizedView: values.finalizedView,
             peerCount: network.connectedPeers.count, mempoolCount: values.mempoolCount,
-            mempoolByteCount: values.mempoolByteCount, offerToExceed: values.offerToExceed,
+            mempoolByteCount: values.mempoolByteCount,
+            offerToExceed: values.offerToExceed.map {
+                FeeEstimate.capped($0, floor: current.rules.parameters.priceFloor)
+            },
             isDiskLow: isDiskLow,
             validatorIndex: epochs.seat(in: current.instance),
             validatorKey: epochs.consensusKey(in: current.instance, over: current.snapshot),
@@ -153,12 +156,11 @@ struct AccessParts: Sendable {
         let content = transaction.transaction
         let current = view.current
         let facts = AdmissionFacts(
+            transaction,
             nextSequence: Queries.nextSequence(
                 of: content.sender, lane: content.lane, at: current.head.height.advanced(by: 1),
                 over: current.snapshot),
-            source: nil,
-            payerBalance: Queries.balance(
-                of: content.feePayer ?? content.sender, over: current.snapshot))
+            source: nil, current.rules, over: current.snapshot)
         return await inputs.ask { $0.objection(to: transaction, facts: facts) }
     }
 

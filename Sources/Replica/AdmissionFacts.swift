@@ -9,6 +9,10 @@ public struct AdmissionFacts: Hashable, Sendable {
     public let source: PublicKey?
     /// The fee payer's balance in the finalized state; nil skips the check of its total fees.
     public let payerBalance: Amount?
+    /// Whether its gas limit exceeds half a block, so that even a half-empty block can skip it.
+    public var isBulky = false
+    /// Whether it is a staked account's first ballot on a proposal.
+    public var isFirstBallot = false
 
     public init(nextSequence: UInt64, source: PublicKey?, payerBalance: Amount? = nil) {
         self.nextSequence = nextSequence

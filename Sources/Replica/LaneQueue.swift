@@ -1,3 +1,4 @@
+import Chain
 import Cryptography
 
 /// What waits in one lane.
@@ -8,6 +9,8 @@ struct LaneQueue: Sendable {
     var waiting: [(sequence: UInt64, id: Digest)]
     /// What `ReadyLanes` has of this lane, so that the pool asks there only after a change.
     var readyID: Digest?
+    /// The finalized height at which `readyID` last changed.
+    var readySince = Height.genesis
 
     /// The transaction with a sequence, if it waits.
     func id(at sequence: UInt64) -> Digest? { waiting.first { $0.sequence == sequence }?.id }

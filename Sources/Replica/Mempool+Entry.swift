@@ -19,6 +19,7 @@ extension Mempool {
         let source: PublicKey?
         /// The last height at which it waits.
         let deadline: Height
+        let isBulky: Bool
 
         var sequence: UInt64 { transaction.value.transaction.sequence }
         var payer: Address { transaction.value.transaction.feePayer ?? lane.sender }
@@ -36,5 +37,11 @@ extension Mempool {
         let bytes: Int
         /// What has its sequence now.
         let replaced: Digest?
+        /// Whether it would exceed the share of the peer that sent it.
+        let exceedsShare: Bool
+        /// Whether it is bulky, or queued after a bulky transaction.
+        let isSkippable: Bool
+        /// Whether it gets a slot of the ballot reserve.
+        let isReserved: Bool
     }
 }

@@ -16,6 +16,8 @@ public struct Mempool: Sendable {
         public var transactions = 20_000
         public var perLane = 64
         public var perAccount = 1_024
+        /// First ballots that are kept on top of `transactions` and `bytes`.
+        public var reservedBallots = 1_024
         /// For how many blocks a transaction waits at most, whatever its `validUntil` says.
         public var heights: UInt64 = 20_000
         /// For how many blocks something waits behind a sequence that is missing: some seconds on a
@@ -30,15 +32,21 @@ public struct Mempool: Sendable {
     }
 
     public let limits: Limits
-    private var entries: [Digest: Entry] = [:]
-    private var lanes: [Lane: LaneQueue] = [:]
+    private(set) var entries: [Digest: Entry] = [:]
+    private(set) var lanes: [Lane: LaneQueue] = [:]
     private(set) var ready = ReadyLanes()
-    private var gaps = LaneGaps()
+    private(set) var gaps = LaneGaps()
     private var accountCounts = Counts<Address, Int>()
     /// The maximum fees of all waiting transactions, by payer.
     private var payerFees = Counts<Address, UInt128>()
     private var sourceBytes = Counts<PublicKey, Int>()
-    private var order = PriceOrder()
+    private(set) var order = PriceOrder()
+    /// The bulky transactions (`AdmissionFacts.isBulky`) again.
+    private(set) var bulky = PriceOrder()
+    private(set) var bulkyCount = 0
+    private(set) var reserve = BallotReserve()
+    /// The latest finalized block that was more than half full.
+    var lastBusyHeight = Height.genesis
     private var deadlines = Deadlines()
     /// Of the last final block that the pool has heard of.
     private(set) var height = Height.genesis
@@ -147,7 +155,8 @@ public struct Mempool: Sendable {
             transaction: transaction, lane: standing.lane, arrival: nextArrival, view: view,
             source: facts.source,
             deadline: min(
-                signed.transaction.validUntil, self.height.advanced(by: limits.heights)))
+                signed.transaction.validUntil, self.height.advanced(by: limits.heights)),
+            isBulky: facts.isBulky)
         for victim in try victims(of: standing) {
             spare(victim, .dropped(.outbid))
         }
@@ -155,6 +164,7 @@ public struct Mempool: Sendable {
             spare(replaced, .replaced(by: signed.id, isFinal: false))
         }
         insert(entry, rank: standing.rank, next: standing.next)
+        if standing.isReserved { reserve.insert(entry) }
         nextArrival += 1
         // Between two blocks as well: what is evicted leaves a stale place.
         sweepOrder()
@@ -201,13 +211,19 @@ public struct Mempool: Sendable {
                 throw .accountFull(limit: limits.perAccount)
             }
         }
-        if let source = facts.source {
-            let used = sourceBytes[source]
-            guard used + signed.encodedByteCount <= limits.bytes / 4 else { throw .sourceFull }
-        }
+        let bytes = signed.encodedByteCount
+        let followsBulky =
+            bulkyCount > 0
+            && (queue?.waiting ?? []).contains {
+                $0.sequence < content.sequence && entries[$0.id]?.isBulky == true
+            }
         return Standing(
-            lane: lane, sequence: content.sequence, next: next, rank: rank,
-            bytes: signed.encodedByteCount, replaced: replaced)
+            lane: lane, sequence: content.sequence, next: next, rank: rank, bytes: bytes,
+            replaced: replaced,
+            exceedsShare: facts.source.map { sourceBytes[$0] + bytes > limits.bytes / 4 } ?? false,
+            isSkippable: facts.isBulky || followsBulky,
+            isReserved: facts.isFirstBallot && content.sequence == next
+                && reserve.hasSlot(for: signed, replacing: replaced, of: limits.reservedBallots))
     }
 
     /// Without this, one balance could back any number of offers that are never paid.
@@ -232,51 +248,6 @@ public struct Mempool: Sendable {
         return !overflow && a >= needed
     }
 
-    /// What must go so that a newcomer fits: first what waits behind gaps, then what offers least.
-    ///
-    /// - Throws: `poolFull` if no block could contain the newcomer before them.
-    func victims(of newcomer: Standing) throws(MempoolError) -> [Digest] {
-        let replacedBytes = newcomer.replaced.flatMap { entries[$0]?.bytes } ?? 0
-        var eviction = Eviction(
-            bytes: byteCount + newcomer.bytes - replacedBytes - limits.bytes,
-            transactions: entries.count + (newcomer.replaced == nil ? 1 : 0) - limits.transactions)
-        guard !eviction.isDone else { return [] }
-        // What cannot be in the next block goes first. A newcomer that is behind a gap itself takes
-        // only the place of what has waited longer for its own: an account that sends nothing else
-        // cannot go on for ever, and what comes in another order than it was sent in gets in.
-        let queue = LaneQueue(next: newcomer.next, waiting: lanes[newcomer.lane]?.waiting ?? [])
-        let isBehindGap = newcomer.sequence > queue.end
-        let due = gaps.due(of: newcomer.lane) ?? height.advanced(by: limits.gapHeights)
-        for lane in gaps.oldest(before: isBehindGap ? due : Height(.max)) {
-            let missing = gaps.missing(in: lane) ?? .max
-            for (sequence, id) in (lanes[lane]?.waiting ?? []).reversed()
-            where sequence > missing {
-                guard !eviction.isDone else { return eviction.victims }
-                eviction.take(id, of: lane, bytes: entries[id]?.bytes ?? 0)
-            }
-        }
-        var places = order.places[...]
-        while !eviction.isDone {
-            guard !isBehindGap, let worst = places.last else { throw .poolFull }
-            guard let entry = entries[worst.id], entry.arrival == worst.arrival,
-                !eviction.contains(worst.id), worst.id != newcomer.replaced
-            else {
-                places.removeLast()
-                continue
-            }
-            // The last of its lane goes, so that no gap opens before what stays.
-            let left = lanes[entry.lane]?.waiting.dropLast(eviction.count(of: entry.lane))
-            guard newcomer.rank.precedes(worst), let last = left?.last else { throw .poolFull }
-            // Nor may one open before the newcomer.
-            guard entry.lane != newcomer.lane || last.sequence > newcomer.sequence else {
-                places.removeLast()
-                continue
-            }
-            eviction.take(last.id, of: entry.lane, bytes: entries[last.id]?.bytes ?? 0)
-        }
-        return eviction.victims
-    }
-
     /// Takes a transaction out of the pool that another node's pool may still have.
     private mutating func spare(_ id: Digest, _ departure: Departure) {
         if let entry = entries[id] { spare.insert(entry.transaction.value) }
@@ -297,6 +268,9 @@ public struct Mempool: Sendable {
             .insert(entry.sequence, id, next: next)
         refresh(entry.lane)
         order.insert(rank)
+        guard entry.isBulky else { return }
+        bulky.insert(rank)
+        bulkyCount += 1
     }
 
     /// - Parameter departure: why no block that is known here contains it.
@@ -311,6 +285,8 @@ public struct Mempool: Sendable {
         guard let entry = entries.removeValue(forKey: id) else { return nil }
         deadlines.remove(arrival: entry.arrival, at: entry.deadline)
         byteCount -= entry.bytes
+        if entry.isBulky { bulkyCount -= 1 }
+        reserve.remove(entry)
         accountCounts.subtract(1, from: entry.lane.sender)
         if entry.maxFee > 0 { payerFees.subtract(entry.maxFee, from: entry.payer) }
         if let source = entry.source { sourceBytes.subtract(entry.bytes, from: source) }
@@ -338,6 +314,7 @@ public struct Mempool: Sendable {
         guard id != old else { return }
         if old != nil { ready.remove(lane) }
         lanes.values[place].readyID = id
+        lanes.values[place].readySince = height
         guard let id, let entry = entries[id] else { return }
         ready.insert(
             ReadyLanes.Head(lane: lane, sequence: entry.sequence, id: id, deadline: entry.deadline),
@@ -492,6 +469,7 @@ public struct Mempool: Sendable {
     }
 
     private mutating func sweepOrder() {
+        bulky.sweep(live: bulkyCount) { [entries] in entries[$0.id]?.arrival == $0.arrival }
         order.sweep(live: entries.count) { [entries] in entries[$0.id]?.arrival == $0.arrival }
     }
 
@@ -521,19 +499,6 @@ public struct Mempool: Sendable {
         return found
     }
 
-    /// The cheapest offer of a full pool, which a newcomer must exceed; nil while there is room, or
-    /// would be, as what waits behind gaps goes first.
-    ///
-    /// A pool counts as full a little before it is: what a client offers now must also get in after
-    /// what others send until then.
-    public var offerToExceed: GasOffer? {
-        let isFull =
-            entries.count >= limits.transactions - limits.transactions / 16
-            || byteCount >= limits.bytes - limits.bytes / 16
-        guard isFull, gaps.isEmpty, let last = order.places.last else { return nil }
-        return GasOffer(maxFee: Amount(last.maxFee), gasLimit: last.gasLimit)
-    }
-
     /// How many places the order of prices has, the stale ones with them.
     var placeCount: Int { order.places.count }
 
@@ -558,6 +523,8 @@ public struct Mempool: Sendable {
             return false
         }
         return bytes == byteCount && deadlines.count == entries.count
+            && bulkyCount == entries.values.count(where: \.isBulky)
+            && reserve.count == entries.values.count(where: reserve.holds)
             && entries.values.allSatisfy { $0.deadline > expiredTo }
     }
 }

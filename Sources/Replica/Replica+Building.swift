@@ -71,19 +71,19 @@ extension Replica {
             effects.append(.setTimer(.build, due))
             return
         }
-        let candidates =
+        var candidates =
             request.mustBeEmpty ? [] : mempool.candidates(after: advances, height: height)
+        let isFirstOverdue = mempool.promoteOverdue(in: &candidates)
         tenure.builder = .building(request.view)
         effects.append(.cancelTimer(.build))
-        effects.append(
-            .build(
-                BlockDraft(
-                    instance: request.instance, epoch: instance.epoch,
-                    view: request.view, parentView: request.parentView, parent: request.parent,
-                    timestamp: max(now.wall, request.parent.timestamp.advanced(by: 1)),
-                    proposer: roster.own ?? 0, participation: participation(for: request),
-                    evidence: reported,
-                    candidates: candidates)))
+        var draft = BlockDraft(
+            instance: request.instance, epoch: instance.epoch,
+            view: request.view, parentView: request.parentView, parent: request.parent,
+            timestamp: max(now.wall, request.parent.timestamp.advanced(by: 1)),
+            proposer: roster.own ?? 0, participation: participation(for: request),
+            evidence: reported, candidates: candidates)
+        draft.isFirstOverdue = isFirstOverdue
+        effects.append(.build(draft))
     }
 
     /// The blocks besides its parent whose votes a block names.

@@ -66,8 +66,9 @@ extension Replica {
     /// leads no more (<doc:Leaders#Skipping-leaders>).
     ///
     /// - Parameter isWritten: whether the disk has the block already.
-    mutating func settle(_ body: BlockBody, height: Height, isWritten: Bool = false) {
-        mempool.blockFinalized(body.transactions, height: height, isWritten: isWritten)
+    mutating func settle(_ body: BlockBody, of header: Header, isWritten: Bool = false) {
+        mempool.blockFinalized(body.transactions, height: header.height, isWritten: isWritten)
+        mempool.noteUsage(of: header)
         guard !body.evidence.isEmpty else { return }
         pool.settle(body.evidence.map(\.evidence))
         isWorkStale = true

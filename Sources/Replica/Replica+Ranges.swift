@@ -77,7 +77,7 @@ extension Replica {
         guard let last = blocks.last, last.header.epoch == instance.epoch else { return }
         restraint.blockCame()
         for block in blocks {
-            settle(block.body, height: block.header.height, isWritten: true)
+            settle(block.body, of: block.header, isWritten: true)
         }
         if tip.replay(through: last.header) { isWorkStale = true }
         tree.prune(through: committed.height)

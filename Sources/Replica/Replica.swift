@@ -417,7 +417,7 @@ public struct Replica: Sendable {
         where header.height > finalized.height || Mutant.isActive(.takesFinalityTwice) {
             tip.finalize(header, intervalMilliseconds: tenure.blockIntervalMilliseconds)
             let body = tree[header.hash]?.block.body ?? BlockBody(transactions: [])
-            settle(body, height: header.height)
+            settle(body, of: header)
         }
     }
 

@@ -16,6 +16,8 @@ public struct BlockDraft: Sendable {
     public let evidence: [ReportedEvidence]
     /// In the order in which they are tried.
     public let candidates: [Verified<SignedTransaction>]
+    /// Whether half-empty blocks have skipped the first candidate, so that nothing may precede it.
+    public var isFirstOverdue = false
 
     public init(
         instance: Digest, epoch: Epoch, view: View, parentView: View, parent: BlockSummary,

@@ -34,10 +34,14 @@ public enum FeeEstimate {
     /// - Parameter prices: the clearing prices of those among them that were full.
     public static func offerToExceed(_ prices: [GasOffer], floor: Ratio) -> GasOffer? {
         guard prices.count > blockCount / 2 else { return nil }
-        let median = prices.sorted { $1.isLess(than: $0) }[blockCount / 2]
+        return capped(prices.sorted { $1.isLess(than: $0) }[blockCount / 2], floor: floor)
+    }
+
+    /// Bounds an offer that clients outbid automatically. Every input of an estimate passes here.
+    public static func capped(_ offer: GasOffer, floor: Ratio) -> GasOffer {
         let cap = GasOffer(
             maxFee: Amount(multipleMax * UInt64(floor.numerator)),
             gasLimit: UInt64(floor.denominator))
-        return cap.isLess(than: median) ? cap : median
+        return cap.isLess(than: offer) ? cap : offer
     }
 }

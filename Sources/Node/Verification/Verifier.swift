@@ -4,6 +4,7 @@ import Consensus
 import Cryptography
 import Dispatch
 import Foundation
+import Host
 import Ledger
 import Logging
 import Networking
@@ -222,9 +223,8 @@ final class Verifier: Sendable {
             let content = verified.value.transaction
             Ledger.prefetch(content, over: current.snapshot)
             let facts = AdmissionFacts(
-                nextSequence: next, source: source,
-                payerBalance: Queries.balance(
-                    of: content.feePayer ?? content.sender, over: current.snapshot))
+                verified.value, nextSequence: next, source: source, current.rules,
+                over: current.snapshot)
             inputs.append(
                 .replica(
                     .transaction(verified, facts, ticket: tickets?.ticket(at: index)),

@@ -193,11 +193,10 @@ extension World {
             }
             let content = transaction.transaction
             let facts = AdmissionFacts(
+                transaction,
                 nextSequence: Queries.nextSequence(
                     of: content.sender, lane: content.lane, at: height, over: node.published),
-                source: source,
-                payerBalance: Queries.balance(
-                    of: content.feePayer ?? content.sender, over: node.published))
+                source: source, node.rules, over: node.published)
             give(.transaction(verified, facts, ticket: source == nil ? 1 : nil), to: node)
         }
     }

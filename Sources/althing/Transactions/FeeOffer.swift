@@ -20,6 +20,7 @@ struct FeeOffer {
             GasOffer(maxFee: $0.maxFee, gasLimit: $0.gasLimit.value)
         }
         toExceed = [cheapest, congestion].compactMap(\.self).max { $0.isLess(than: $1) }
+            .map { FeeEstimate.capped($0, floor: floor) }
     }
 
     /// The highest fee for a gas limit.

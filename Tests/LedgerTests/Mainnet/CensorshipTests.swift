@@ -1,6 +1,7 @@
 import Chain
 import Codec
 import Cryptography
+import Host
 import Replica
 import StateTree
 import Testing
@@ -16,12 +17,14 @@ import Testing
 
     private let net: Mainnet
     private let ballot: Action
+    private let rules: Rules
     private var pool = Mempool()
     private var clearingPrices: [GasOffer] = []
     private var lastFees: UInt64 = 0
 
     init() throws {
         net = try Mainnet(age: 0)
+        rules = Rules(over: net.chain.state)
         ballot = try net.ballot(on: net.propose([]))
     }
 
@@ -29,28 +32,34 @@ import Testing
     @discardableResult
     private mutating func offer(
         _ action: Action, from sender: Address = Mainnet.alice, lane: UInt16,
-        sequence: UInt64 = 0, gas: UInt64, price: UInt64
+        sequence: UInt64 = 0, gas: UInt64, price: UInt64, via peer: PublicKey? = nil
     ) throws(MempoolError) -> Digest {
         var transaction = net.chain.transaction([action], from: sender, lane: lane)
-        let facts = AdmissionFacts(
-            nextSequence: transaction.sequence, source: nil,
-            payerBalance: Queries.balance(of: sender, over: net.chain.state))
+        let next = transaction.sequence
         transaction.sequence += sequence
         (transaction.gasLimit, transaction.maxFee) = (gas, Amount(gas / 1_000 * price))
         let signed = net.chain.signed(transaction)
+        let facts = AdmissionFacts(
+            signed, nextSequence: next, source: peer, rules, over: net.chain.state)
         try pool.admit(.restored(signed), facts: facts, height: net.chain.head.height, view: .zero)
         return signed.id
     }
 
     private mutating func nextBlock() throws -> [Digest] {
         let height = net.chain.head.height.advanced(by: 1)
-        let executed = try net.chain.append(pool.candidates(after: [], height: height).map(\.value))
+        var candidates = pool.candidates(after: [], height: height)
+        let isFirstOverdue = pool.promoteOverdue(in: &candidates)
+        var draft = net.chain.draft(candidates.map(\.value))
+        draft.isFirstOverdue = isFirstOverdue
+        let executed = try net.chain.append(draft)
         let (block, receipts) = (executed.block, executed.execution.receipts)
         if let price = FeeEstimate.clearingPrice(of: block, receipts: receipts) {
             clearingPrices.append(price)
         }
         lastFees = receipts.reduce(0) { $0 + $1.fee.value }
         pool.blockFinalized(block.body.transactions, height: height)
+        pool.noteUsage(of: block.header)
+        #expect(pool.isConsistent)
         return block.body.transactions.map(\.id)
     }
 
@@ -152,6 +161,90 @@ import Testing
         #expect((price * 97 / 100...price * 103 / 100).contains(lastFees))
         #expect(try nextBlock().contains(honest))
         #expect((price * 85 / 100..<price).contains(lastFees))
+    }
+
+    /// Fills a mempool of 4 MiB with offers that wait after gas limits of a whole block.
+    private mutating func holdPoolFull(price: UInt64, via peer: PublicKey? = nil) throws {
+        var limits = Mempool.Limits()
+        limits.bytes = 4 << 20
+        pool = Mempool(limits: limits)
+        for (action, sender) in [(Self.bulk, Mainnet.alice), (Self.transfer, Community.members[3])]
+        {
+            for sequence in 0..<32 as Range<UInt64> {
+                for lane in 1...16 as ClosedRange<UInt16> {
+                    _ = try? offer(
+                        action, from: sender, lane: lane, sequence: sequence, gas: 60_000_000,
+                        price: price, via: peer)
+                }
+            }
+        }
+        #expect(pool.byteCount > limits.bytes / (peer == nil ? 1 : 4) - 300)
+    }
+
+    @Test(arguments: [nil, Community.keys[0]])
+    mutating func `unpaid offers neither raise the fee nor keep a transfer out`(peer: PublicKey?)
+        throws
+    {
+        try holdPoolFull(price: 3_000, via: peer)
+        #expect(pool.offerToExceed == nil)
+        let honest = try offer(
+            Self.transfer, from: Mainnet.bob, lane: 0, gas: 50_000, price: 1, via: peer)
+        for lane in 1...16 as ClosedRange<UInt16> {
+            _ = try? offer(
+                Self.bulk, from: Community.members[4], lane: lane, gas: 60_000_000, price: 9_000,
+                via: peer)
+        }
+        #expect(try nextBlock().contains(honest))
+    }
+
+    @Test mutating func `a mempool full of unpaid offers costs what the manual says`() throws {
+        let figures = try AttackPrices.figures("Keep the mempool full")
+        try holdPoolFull(price: 100)
+        for index in 0..<5 {
+            // One small, better offer per block leaves no room for the others.
+            try offer(Self.transfer, lane: 0, gas: 50_000, price: 101)
+            #expect(try nextBlock().count == (index < 2 ? 1 : 2))
+            guard index >= 2 else { continue }
+            let perDay =
+                lastFees * (Milliseconds.day / net.chain.parameters.blockInterval) / Community.token
+            #expect((figures[0] * 97 / 100...figures[0] * 103 / 100).contains(perDay))
+        }
+    }
+
+    @Test mutating func `a transaction that two half-empty blocks skipped goes first`() throws {
+        let skipped = try offer(Self.transfer, lane: 1, gas: 60_000_000, price: 1)
+        for (index, voter) in Community.operators.prefix(3).enumerated() {
+            let urgent = try offer(ballot, from: voter, lane: 0, gas: 200_000, price: 5)
+            #expect(try nextBlock() == (index < 2 ? [urgent] : [skipped, urgent]))
+        }
+    }
+
+    @Test mutating func `full blocks let no cheap bulky transaction jump the queue`() throws {
+        let cheap = try offer(Self.transfer, lane: 1, gas: 60_000_000, price: 1)
+        for sequence in 0..<32 as Range<UInt64> {
+            try offer(Self.bulk, lane: 2, sequence: sequence, gas: 8_000_000, price: 2)
+        }
+        for _ in 0..<4 { #expect(try !nextBlock().contains(cheap)) }
+    }
+
+    @Test mutating func `a full mempool keeps a bounded reserve for first ballots`() throws {
+        var limits = Mempool.Limits()
+        (limits.transactions, limits.reservedBallots) = (4, 2)
+        pool = Mempool(limits: limits)
+        try net.send(ballot)
+        func vote(_ voter: Int, lane: UInt16 = 0) -> Digest? {
+            try? offer(ballot, from: Community.members[voter], lane: lane, gas: 200_000, price: 1)
+        }
+        for lane in 1...4 as ClosedRange<UInt16> {
+            try offer(Self.transfer, lane: lane, gas: 50_000, price: 500)
+        }
+        // Alice has voted, Bob gets one slot, and the fourth voter finds none.
+        let ballots = [vote(0), vote(1), vote(1, lane: 1), vote(2), vote(3)]
+        #expect(ballots.map { $0 != nil } == [false, true, false, true, false])
+        try offer(Self.transfer, lane: 5, gas: 50_000, price: 900)
+        #expect(pool.count == 6)
+        #expect(pool.offerToExceed == GasOffer(maxFee: Amount(25_000), gasLimit: 50_000))
+        #expect(Set(try nextBlock()).isSuperset(of: ballots.compactMap(\.self)))
     }
 
     @Test mutating func `one balance cannot back many offers`() throws {
