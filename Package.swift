@@ -97,6 +97,7 @@ let package = Package(
             exclude: ["SDK", "Standard", "Template"]),
 
         // The shells: sockets, disk, HTTP.
+        .target(name: "Metering"),
         .target(
             name: "Sockets",
             dependencies: ["Discovery", .product(name: "NIOCore", package: "swift-nio"), log]),
@@ -110,12 +111,14 @@ let package = Package(
             ]),
         .target(
             name: "Storage",
-            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Host", "CRocksDB"]),
+            dependencies: [
+                "Codec", "Cryptography", "StateTree", "Chain", "Host", "Metering", "CRocksDB",
+            ]),
         .target(
             name: "APIServer",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-                "PageFiles", "Discovery", "Sockets", "CZlib",
+                "PageFiles", "Discovery", "Sockets", "CZlib", "Metering",
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -129,7 +132,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
-                "Sockets", "LightClient", lifecycle, log,
+                "Sockets", "LightClient", "Metering", lifecycle, log,
                 .product(name: "TOMLKit", package: "TOMLKit"),
             ]),
         .target(
@@ -253,7 +256,7 @@ let package = Package(
             name: "APITests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
-                "ContractKit", "Discovery", "Sockets",
+                "ContractKit", "Discovery", "Sockets", "Metering",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 lifecycle, log,

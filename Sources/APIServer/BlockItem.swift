@@ -1,6 +1,7 @@
 import API
 import Chain
 import Cryptography
+import Metering
 
 /// One thing that a finalized block says.
 struct BlockItem {
@@ -34,6 +35,7 @@ extension FinalizedBlock {
 
     private func forEachItem(from first: Int, _ body: (BlockItem) -> Bool) {
         var position = 0
+        defer { WorkMeter.charge(max(0, position - first), .item) }
         func visit(_ content: @autoclosure () -> BlockItem.Content) -> Bool {
             defer { position += 1 }
             guard position >= first else { return true }

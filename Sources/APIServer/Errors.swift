@@ -30,6 +30,7 @@ struct Problem: Error, Equatable {
     var facts: [String: FactJSON]?
     /// Whether the connection is of no more use: the rest of a request is still on its way.
     var closesConnection = false
+    var retrySeconds: Int?
 
     init(
         _ kind: ProblemKind, _ detail: String, hint: String? = nil,
@@ -84,6 +85,7 @@ struct Problem: Error, Equatable {
 
     func response() -> Response {
         var response = problemResponse(document, status: kind.status)
+        if let retrySeconds { response.headers[.retryAfter] = String(retrySeconds) }
         if closesConnection {
             response.headers[.connection] = "close"
         }

@@ -4,6 +4,7 @@ import Cryptography
 import Discovery
 import HTTPTypes
 import HummingbirdCore
+import Metering
 import NIOCore
 
 /// Where one stream stands: a place instead of a queue, so that a slow reader costs no memory.
@@ -64,13 +65,13 @@ private final class StreamPlace: Sendable {
     private let client: IPAddress
 
     init(_ gate: Gate, _ client: IPAddress) throws(Problem) {
-        try gate.openStream(client)
+        try gate.throttle.openStream(client)
         self.gate = gate
         self.client = client
     }
 
     deinit {
-        gate.closeStream(client)
+        gate.throttle.closeStream(client)
     }
 }
 
@@ -98,7 +99,7 @@ extension Handlers {
         let place = try StreamPlace(gate, context.client)
         response.body = ResponseBody { writer in
             defer { withExtendedLifetime(place) {} }
-            try await tell(topics, from: position, to: &writer)
+            try await tell(topics, from: position, for: context.client, to: &writer)
             try await writer.finish(nil)
         }
         return response
@@ -124,7 +125,7 @@ extension Handlers {
     /// place that is long past.
     @concurrent
     private func tell(
-        _ topics: Subscription, from start: StreamPosition,
+        _ topics: Subscription, from start: StreamPosition, for client: IPAddress,
         to writer: inout any ResponseBodyWriter
     ) async throws {
         let hearsViews = topics.contains(.view)
@@ -133,9 +134,9 @@ extension Handlers {
         var position = start
         var views: [ViewJSON] = []
         try await writer.write(.place(position.cursor))
-        _ = try await catchUp(&position, topics, to: &writer)
+        _ = try await catchUp(&position, topics, for: client, to: &writer)
         for await _ in signals {
-            var hasSpoken = try await catchUp(&position, topics, to: &writer)
+            var hasSpoken = try await catchUp(&position, topics, for: client, to: &writer)
             if hearsViews, views != feed.views {
                 let before = views
                 views = feed.views
@@ -155,11 +156,11 @@ extension Handlers {
     /// - Returns: whether anything was written.
     @concurrent
     private func catchUp(
-        _ position: inout StreamPosition, _ topics: Subscription,
+        _ position: inout StreamPosition, _ topics: Subscription, for client: IPAddress,
         to writer: inout any ResponseBodyWriter
     ) async throws -> Bool {
         var hasSpoken = false
-        var silentBlocks = 0
+        var (silentBlocks, spokenAt) = (0, ContinuousClock.now)
         while true {
             // The node's status is too costly to read for every stream and block.
             let head = if let announced = feed.head { announced } else { await self.head() }
@@ -171,22 +172,32 @@ extension Handlers {
                 try await writer.write(.place(position.cursor))
                 return true
             case .read(let height, let cursor):
-                // A block that was pruned between two looks is a gap at the next one.
-                guard let block = await finalizedBlock(height) else { continue }
-                let batch = StreamBatch(
-                    after: cursor, topics: topics, dates: await dates(of: block))
-                messages = self.messages(of: batch, in: block)
+                // A replay may write nothing for a long time, and must not keep its thread.
+                if height < head { await Task.yield() }
+                try Task.checkCancellation()
+                messages = await gate.throttle.paced(for: client) {
+                    // A block that was pruned between two looks is a gap at the next one.
+                    guard let block = await finalizedBlock(height) else { return ByteBuffer() }
+                    let batch = StreamBatch(
+                        after: cursor, topics: topics, dates: await dates(of: block))
+                    let rendered = self.messages(of: batch, in: block)
+                    WorkMeter.charge(rendered.readableBytes, .transferredByte)
+                    return rendered
+                }
                 silentBlocks += 1
             case .gap(let cursor, let height):
                 let gap = GapJSON(since: cursor, resumesAt: height, oldest: oldest)
                 messages.writeMessage(id: nil, event: "gap", gap)
             }
-            if messages.readableBytes == 0, silentBlocks == Handlers.silentBlocksMax {
+            // Only a write shows that the client of a paused replay has left.
+            if messages.readableBytes == 0,
+                silentBlocks == Handlers.silentBlocksMax || .now > spokenAt + .seconds(5)
+            {
                 messages = .place(position.cursor)
             }
             guard messages.readableBytes > 0 else { continue }
             hasSpoken = true
-            silentBlocks = 0
+            (silentBlocks, spokenAt) = (0, .now)
             try await writer.write(messages)
         }
     }

@@ -1,11 +1,14 @@
 import HTTPTypes
 import HummingbirdCore
+import Metering
 import NIOCore
 
 let jsonType = "application/json; charset=utf-8"
 
 func jsonBytes(_ value: some Encodable) -> ByteBuffer {
-    ByteBuffer(bytes: JSONWriter.bytes(of: value))
+    let bytes = JSONWriter.bytes(of: value)
+    WorkMeter.charge(bytes.count, .encodedJSONByte)
+    return ByteBuffer(bytes: bytes)
 }
 
 func jsonResponse(_ value: some Encodable, status: HTTPResponse.Status = .ok) -> Response {

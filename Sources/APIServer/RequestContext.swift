@@ -10,6 +10,7 @@ struct APIContext: Sendable {
     var client: IPAddress
     /// What stands in the path for the route's parameters.
     var parameters: PathParameters = []
+    var bill: Throttle.Bill?
 
     init(_ channel: any Channel) {
         self.channel = channel

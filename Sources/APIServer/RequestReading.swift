@@ -4,6 +4,7 @@ import Codec
 import Cryptography
 import HTTPTypes
 import HummingbirdCore
+import Metering
 import NIOCore
 
 extension Problem {
@@ -39,19 +40,24 @@ extension Request {
                 throw Problem.bodyTooLarge(limit: limit)
             }
         }
-        // A client that sends a byte a minute loses its connection.
-        let deadline = context.channel?.eventLoop.scheduleTask(in: time) {
-            [channel = context.channel] in
-            channel?.close(promise: nil)
-        }
-        defer { deadline?.cancel() }
-        if headers.values(of: "Expect").contains(where: { $0.lowercased() == "100-continue" }) {
-            context.channel?.triggerUserOutboundEvent(BodyIsWelcome(), promise: nil)
-        }
-        do {
-            return try await body.collect(upTo: limit)
-        } catch is NIOTooManyBytesError {
-            throw Problem.bodyTooLarge(limit: limit)
+        // In advance, because a body takes memory while it arrives.
+        WorkMeter.charge(
+            headers[.contentLength].flatMap { Int(decimal: $0) } ?? limit, .transferredByte)
+        return try await context.waiting {
+            // A client that sends a byte a minute loses its connection.
+            let deadline = context.channel?.eventLoop.scheduleTask(in: time) {
+                [channel = context.channel] in
+                channel?.close(promise: nil)
+            }
+            defer { deadline?.cancel() }
+            if headers.values(of: "Expect").contains(where: { $0.lowercased() == "100-continue" }) {
+                context.channel?.triggerUserOutboundEvent(BodyIsWelcome(), promise: nil)
+            }
+            do {
+                return try await body.collect(upTo: limit)
+            } catch is NIOTooManyBytesError {
+                throw Problem.bodyTooLarge(limit: limit)
+            }
         }
     }
 

@@ -31,15 +31,9 @@ public struct Server: Service {
         /// Whose `X-Forwarded-For` is believed.
         public var proxies = TrustedProxies.standard
         public var origins = CrossOrigins()
-        /// What an address may ask after a pause, and a second: on this machine, from others.
-        public var loopbackBurst = 10_000
-        public var loopbackPerSecond = 10_000
-        public var burst = 200
-        public var perSecond = 50
-        /// How many connections there are at once, and how many of one client; a trusted proxy
-        /// counts as no client. One more takes the place of an idle one.
-        public var connectionsMax = 1_024
-        public var connectionsPerClient = 128
+        public var limits = ClientLimits()
+        /// How many connections there are at once. One more takes the place of an idle one.
+        public var connectionsMax = 4_096
         /// How long a client may take to send a body.
         public var bodyTime = TimeAmount.seconds(15)
         /// How long a connection may say nothing.
@@ -70,7 +64,7 @@ public struct Server: Service {
 
     private let configuration: Configuration
     private let connections: Connections
-    private let api: Handlers
+    let api: Handlers
     private let logger: Logger
     private let onListening: @Sendable (Int) async -> Void
 
@@ -82,20 +76,15 @@ public struct Server: Service {
         self.configuration = configuration
         self.logger = logger
         self.onListening = onListening
-        let limiter = RateLimiter(
-            loopback: RateLimiter.Limits(
-                burst: Int64(configuration.loopbackBurst),
-                perSecond: Int64(configuration.loopbackPerSecond)),
-            others: RateLimiter.Limits(
-                burst: Int64(configuration.burst), perSecond: Int64(configuration.perSecond)))
         connections = Connections(
-            countMax: configuration.connectionsMax, clientMax: configuration.connectionsPerClient,
+            countMax: configuration.connectionsMax, limits: configuration.limits,
             proxies: configuration.proxies)
         api = Handlers(
             node: node, feed: feed, connections: connections,
             gate: Gate(
                 hosts: HostRule(names: configuration.allowedHosts + [configuration.host]),
-                proxies: configuration.proxies, limiter: limiter, origins: configuration.origins),
+                proxies: configuration.proxies, limits: configuration.limits,
+                origins: configuration.origins),
             metricsNamespace: configuration.metricsNamespace, bodyTime: configuration.bodyTime,
             hasMetricsListener: configuration.metricsListener != nil)
     }
@@ -191,7 +180,7 @@ struct Handlers: Sendable {
         // The first client that asks waits a tenth of a second for it, and no start does.
         let document = MadeOnce { OpenAPI.document(of: routes) }
         table.keep(Routes.openAPI) { _, _ in (document.value, .whileUnchanged) }
-        return Router(routes: table.routes, states: StateRule(node: node, gate: gate))
+        return Router(routes: table.routes, states: StateRule(node: node))
     }
 
     func makeTable() -> RouteTable {

@@ -210,10 +210,14 @@ public final class Node: Service {
         server.proxies = TrustedProxies(configuration.apiProxies) ?? .standard
         server.origins = CrossOrigins(configuration.corsOrigins) ?? CrossOrigins()
         server.metricsListener = configuration.operations.metrics.map { ($0.host, $0.port) }
-        let wanted = server.connectionsMax
+        server.limits = configuration.operations.limits
+        // One client never gets more than a quarter of the connections.
+        let wanted = max(server.connectionsMax, 4 * server.limits.connections)
         server.connectionsMax = files.connectionsOfAPI(
             wanted: wanted, peers: configuration.networkLimits)
         if server.connectionsMax < wanted {
+            server.limits.connections = min(server.limits.connections, server.connectionsMax / 4)
+            server.limits.streams = min(server.limits.streams, server.connectionsMax / 4)
             logger.warning(
                 """
                 The open file limit is low, so the API accepts fewer clients. Raise `LimitNOFILE` \

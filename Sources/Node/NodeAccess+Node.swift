@@ -98,34 +98,6 @@ struct AccessParts: Sendable {
         DataFolder.diskBytes(at: dataPath).map { $0.free < AccessParts.diskBytesMin } ?? false
     }
 
-    func block(at height: Height) -> FinalizedBlock? {
-        guard let hash = blocks.hash(at: height), let block = blocks.block(hash),
-            let (receipts, events) = blocks.outcome(of: block)
-        else { return nil }
-        let finalization = blocks.finalization(at: height).flatMap {
-            try? Certificate(decoding: $0)
-        }
-        return FinalizedBlock(
-            block: block, receipts: receipts, events: events, finalization: finalization)
-    }
-
-    func blockHead(at height: Height) -> BlockHead? {
-        guard let hash = blocks.hash(at: height), let header = blocks.header(hash) else {
-            return nil
-        }
-        if let count = blocks.transactionCount(at: height) {
-            return try? BlockHead(header: Header(decoding: header), transactionCount: count)
-        }
-        return blocks.body(hash).flatMap { try? BlockHead(frontOf: header + $0.prefix(8)) }
-    }
-
-    func heightOfBlock(_ hash: Digest) -> Height? {
-        guard let bytes = blocks.header(hash), let header = try? Header(decoding: bytes),
-            blocks.hash(at: header.height) == hash
-        else { return nil }
-        return header.height
-    }
-
     /// Why the node takes part in nothing, if so.
     var abstention: NodeFailure? {
         if case .safety(let halt)? = halt { return .safetyHalt(halt) }
@@ -194,18 +166,8 @@ extension NodeAccess {
             })
         onViolation = parts.violations.record
         documents = parts.documents.access
-        connectRecords(parts)
-        block = { parts.block(at: $0) }
-        blockHead = { parts.blockHead(at: $0) }
-        oldestHeight = { parts.blocks.lowest }
-        heightOfBlock = { parts.heightOfBlock($0) }
-        transactionPlace = { id in
-            // A client that hears of the end asks for a balance next, so the state must be there.
-            guard let found = parts.blocks.transaction(id),
-                found.height <= parts.view.current.head.height
-            else { return nil }
-            return TransactionPlace(height: found.height, index: found.index)
-        }
+        connect(parts.blocks) { parts.view.current.snapshot.forOthers() }
+        connect(parts.documents.shelf)
         pending = { id in await parts.inputs.ask { $0.waitingTransaction(id) } }
         nextSequence = { sender, lane in
             await parts.inputs.ask { $0.nextSequence(of: sender, lane: lane) }
@@ -223,30 +185,7 @@ extension NodeAccess {
         departure = { id in await parts.inputs.ask { $0.departure(id) } }
         objection = { await parts.objection(to: $0) }
         powers = { parts.epochs.powers(of: $0) }
-        laneSigner = { parts.blocks.signer(of: $0) }
         views = { await parts.openViews() }
-        history = { HistoryPlaces(AccountIndex(parts.blocks), $0) }
-        uptimes = { parts.blocks.uptimes(of: $0, in: $1) }
-        keptUptimes = { parts.blocks.keptUptimes }
-        finalState = { height throws(StateAbsence) in try parts.finalState(at: height) }
-        epochProofs = { epoch, limit throws(EpochProofAbsence) in
-            try parts.epochProofs(from: epoch, limit: limit)
-        }
         genesis = { parts.genesis.encoded() }
-    }
-}
-
-extension HistoryPlaces {
-    fileprivate init(_ index: AccountIndex<NodeTables>, _ question: HistoryQuestion) {
-        // The lister may get further while the page is made, and the page lacks what it adds.
-        let completeFrom = index.completeFrom ?? Height(1)
-        let page = index.places(
-            of: question.account, with: question.activity,
-            before: question.before.map { .init(height: $0.height, position: $0.position) },
-            limit: question.limit)
-        self.init(
-            page.found.map { Cursor(height: $0.height, position: $0.position) },
-            next: page.next.map { Cursor(height: $0.height, position: $0.position) },
-            completeFrom: completeFrom)
     }
 }

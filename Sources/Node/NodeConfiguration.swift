@@ -365,7 +365,7 @@ extension NodeConfiguration {
     private static let lists = [
         "p2p.peers", DiscoverySettings.knownKey, DiscoverySettings.privateKey, "api.hosts",
         "api.corsOrigins",
-        "api.proxies", knownKey,
+        "api.proxies", knownKey, ClientLimits.exemptKey,
     ]
 
     /// The text of `althing.toml` with one value changed, and with all else as the operator wrote

@@ -1,3 +1,4 @@
+import APIServer
 import Chain
 import Texts
 
@@ -7,19 +8,20 @@ public struct OperationsSettings: Equatable, Sendable {
     public static let signerKey = "signer.remote"
     public static let metricsKey = "metrics.listen"
     static let haltKey = "node.haltHeight"
-    static let keys = [haltKey, metricsKey, signerKey]
+    static let keys = [haltKey, metricsKey, signerKey] + ClientLimits.keys
 
     public var signer: NodeConfiguration.Peer?
     public var metrics: NodeConfiguration.Endpoint?
     /// The last block that the node executes.
     public var haltHeight: Height?
+    public var limits = ClientLimits()
 
     func value(of key: String) -> String? {
         switch key {
         case Self.signerKey: signer?.description ?? ""
         case Self.metricsKey: metrics?.description ?? ""
         case Self.haltKey: haltHeight?.description ?? "0"
-        default: nil
+        default: limits.value(of: key)
         }
     }
 
@@ -42,6 +44,7 @@ public struct OperationsSettings: Equatable, Sendable {
                 return "\(key): expected a block height, or 0 for none, not \(text)"
             }
             haltHeight = height == 0 ? nil : Height(height)
+        case _ where ClientLimits.keys.contains(key): return limits.set(key, to: text)
         default: return "\(key): unknown key"
         }
         return nil
@@ -50,7 +53,10 @@ public struct OperationsSettings: Equatable, Sendable {
     func added(to toml: String) -> String {
         Self.keys.reduce(toml) { toml, key in
             guard let value = value(of: key), value != Self().value(of: key) else { return toml }
-            return SettingsFile.changing(toml, key) { _ in SettingsFile.quoted(value) }
+            return SettingsFile.changing(toml, key) { old in
+                guard key == ClientLimits.exemptKey else { return SettingsFile.quoted(value) }
+                return SettingsFile.list(value.split(separator: ",").map(String.init), after: old)
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 import CRocksDB
 import Host
+import Metering
 
 /// RocksDB behind types: columns, bytes, and nothing that can be forgotten to close.
 ///
@@ -208,7 +209,9 @@ public final class Database: @unchecked Sendable {
             unsafe rocksdb_get_pinned_cf(
                 handle, options.handle(use), columnHandle(column), key, count, &message)
         }
-        return unsafe take(slice, &message)
+        let value = unsafe take(slice, &message)
+        WorkMeter.current?.addRow(value)
+        return value
     }
 
     func get(

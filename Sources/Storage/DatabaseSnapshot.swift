@@ -1,5 +1,6 @@
 import CRocksDB
 import Host
+import Metering
 
 /// The whole database at one moment. Holding it keeps old rows on disk, so it is held briefly.
 public final class DatabaseSnapshot: @unchecked Sendable {
@@ -48,6 +49,7 @@ public struct RowIterator: ~Copyable {
     private let holding: DatabaseSnapshot?
     private let options: RangeOptions
     private let handle: OpaquePointer
+    private let meter = WorkMeter.current
     private var isStarted = false
 
     /// - Parameter isLast: whether it begins at the last row of the range and not at the first.
@@ -62,10 +64,13 @@ public struct RowIterator: ~Copyable {
         // Safe because the iterator is destroyed before the objects that it reads from.
         unsafe handle = rocksdb_create_iterator_cf(
             database.handle, self.options.handle, database.columnHandle(column))
-        if isLast {
-            unsafe rocksdb_iter_seek_to_last(handle)
-        } else {
-            unsafe rocksdb_iter_seek_to_first(handle)
+        meter?.add(1, .seek)
+        WorkMeter.countingTombstones(meter) { [handle] in
+            if isLast {
+                unsafe rocksdb_iter_seek_to_last(handle)
+            } else {
+                unsafe rocksdb_iter_seek_to_first(handle)
+            }
         }
     }
 
@@ -78,7 +83,7 @@ public struct RowIterator: ~Copyable {
     public mutating func next() -> (key: [UInt8], value: [UInt8])? {
         // Safe because key and value are copied before the iterator moves.
         if isStarted, unsafe rocksdb_iter_valid(handle) != 0 {
-            unsafe rocksdb_iter_next(handle)
+            WorkMeter.countingTombstones(meter) { unsafe rocksdb_iter_next(handle) }
         }
         isStarted = true
         guard unsafe rocksdb_iter_valid(handle) != 0 else {
@@ -89,7 +94,9 @@ public struct RowIterator: ~Copyable {
         let keyStart = unsafe rocksdb_iter_key(handle, &count)
         let key = unsafe copyBytes(keyStart, count)
         let valueStart = unsafe rocksdb_iter_value(handle, &count)
-        return unsafe (key, copyBytes(valueStart, count))
+        let value = unsafe copyBytes(valueStart, count)
+        meter?.addRow(value)
+        return (key, value)
     }
 
     /// Reads the rest of the rows, and returns a failure instead of ending the process.

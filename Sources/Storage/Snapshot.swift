@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import Host
+import Metering
 import StateTree
 
 /// The state at one finalized height, while later blocks are committed: what queries read and
@@ -37,9 +38,17 @@ public struct Snapshot: CommittedState {
     public var root: TreeRoot { status.tree }
 
     public func value(for key: [UInt8]) -> [UInt8]? {
-        if case .known(let value) = cache.value(for: key, at: status.version) { return value }
+        if case .known(let value) = cache.value(for: key, at: status.version) {
+            return cached(value)
+        }
         let value = rows.get(.flat, key, cache: use)
         if use == .fill { cache.found(value, for: key, at: status.version) }
+        return value
+    }
+
+    /// A cached row is still decoded, so others pay for it like for any row.
+    private func cached(_ value: [UInt8]?) -> [UInt8]? {
+        if use == .pass { WorkMeter.current?.addRow(value) }
         return value
     }
 
@@ -48,6 +57,7 @@ public struct Snapshot: CommittedState {
         if isCacheable,
             let known = cache.scans.scan(to: upper, at: status.version)?.firstEntry(from: lower)
         {
+            _ = cached(known?.value)
             return known
         }
         let known = cache.searchStart(from: lower, at: status.version)
@@ -94,7 +104,7 @@ public struct Snapshot: CommittedState {
     }
 
     public func node(_ key: NodeKey) -> [UInt8]? {
-        if let node = cache.node(key) { return node }
+        if let node = cache.node(key) { return cached(node) }
         guard let node = rows.get(.nodes, key.bytes, cache: use) else { return nil }
         if use == .fill { cache.found(node, for: key) }
         return node

@@ -3,6 +3,7 @@ import Codec
 import ContractKit
 import Cryptography
 import Discovery
+import Metering
 import Testing
 
 @testable import API
@@ -100,15 +101,14 @@ struct ContractRoutesTests {
     }
 
     @Test func `a client waits until it has paid for the gas of its questions`() {
-        let limits = RateLimiter.Limits(burst: 5, perSecond: 1)
-        var limiter = RateLimiter(loopback: limits, others: limits)
+        var limiter = RateLimiter(.strict(burst: 5, rate: 1))
         var allowed = [limiter.takeRequest(from: .unknown, at: 0)]
-        limiter.charge(20, to: .unknown, at: 0)
+        limiter.charge(20 * Work.request.nanoseconds, to: .unknown, at: 0)
         allowed += [16_999, 17_000].map { limiter.takeRequest(from: .unknown, at: $0) }
         #expect(allowed == [true, false, true])
     }
 
-    /// A dry run that fails counts as all the gas of a proposal, which is that of ten requests.
+    /// A dry run that fails counts as all the gas of a proposal, which is that of 160 requests.
     @Test(arguments: ["", "&at=3", "&proof=1"])
     func `a dry run of now is charged to the client, over whichever state`(_ more: String)
         async throws
@@ -132,8 +132,7 @@ struct ContractRoutesTests {
         }
         chain.keepState()
         var configuration = Server.Configuration(port: 0)
-        configuration.loopbackBurst = 5
-        configuration.loopbackPerSecond = 0
+        configuration.limits = .strict(burst: 100)
         try await withServer(chain, configuration: configuration) { client in
             let run = try await client.get("/v1/gov/proposals/1/dryrun?now=1" + more)
             #expect(run["ok"] as? Bool == false)

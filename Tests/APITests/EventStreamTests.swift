@@ -266,11 +266,11 @@ struct EventStreamTests {
         async throws
     {
         let chain = FakeChain()
-        try await withServer(chain) { client in
+        try await withServer(chain, limits: .strict()) { client in
             try await withThrowingTaskGroup(of: Void.self) { tasks in
                 let (opened, source) = AsyncStream<Void>.makeStream()
                 let (closing, closer) = AsyncStream<Void>.makeStream()
-                for _ in 0..<RateLimiter.streamsMax {
+                for _ in 0..<ClientLimits.strict().streams {
                     tasks.addTask {
                         try await client.stream("/v1/stream") { events in
                             try await events.waitUntilOpen()
@@ -282,7 +282,7 @@ struct EventStreamTests {
                     }
                 }
                 var openings = opened.makeAsyncIterator()
-                for _ in 0..<RateLimiter.streamsMax {
+                for _ in 0..<ClientLimits.strict().streams {
                     await openings.next()
                 }
                 let answer = try await client.get("/v1/stream")
@@ -310,8 +310,8 @@ struct EventStreamTests {
     }
 
     @Test func `a head of a stream takes no place`() async throws {
-        try await withServer(FakeChain()) { client in
-            for _ in 0...RateLimiter.streamsMax {
+        try await withServer(FakeChain(), limits: .strict()) { client in
+            for _ in 0...ClientLimits.strict().streams {
                 let answer = try await client.send("HEAD", "/v1/stream")
                 #expect(answer.status == 200)
             }

@@ -40,9 +40,10 @@ func ip(_ text: String) -> IPAddress {
 @Suite
 struct RateLimiterTests {
     private func limiter() -> RateLimiter {
-        RateLimiter(
-            loopback: RateLimiter.Limits(burst: 1_000, perSecond: 1_000),
-            others: RateLimiter.Limits(burst: 3, perSecond: 2))
+        var limits = ClientLimits.strict(burst: 3, rate: 2)
+        limits.exemptsLoopback = true
+        limits.exempt = [IPRange(ip("192.0.2.0"), bitCount: 24)]
+        return RateLimiter(limits)
     }
 
     /// How many of `count` requests at one time are allowed.
@@ -53,7 +54,7 @@ struct RateLimiterTests {
     }
 
     private func opens(_ limiter: inout RateLimiter, from address: String) -> Bool {
-        limiter.openStream(from: ip(address), at: 0)
+        limiter.openStream(from: ip(address))
     }
 
     @Test func `a burst is allowed, then so many a second`() {
@@ -85,10 +86,12 @@ struct RateLimiterTests {
         #expect(ip(address).client == ip(client))
     }
 
-    @Test func `this machine may ask more`() {
+    @Test func `this machine and exempt clients have no limit`() {
         var limiter = limiter()
-        #expect(allowed(&limiter, 2_000, from: "127.0.0.1", at: 0) == 1_000)
-        #expect(allowed(&limiter, 2_000, from: "::1", at: 0) == 1_000)
+        let counts = ["127.0.0.1", "::1", "192.0.2.9", "192.0.3.9"].map {
+            allowed(&limiter, 2_000, from: $0, at: 0)
+        }
+        #expect(counts == [2_000, 2_000, 2_000, 3])
     }
 
     @Test func `a clock that goes back gives nothing`() {
@@ -99,13 +102,13 @@ struct RateLimiterTests {
 
     @Test func `streams are counted by address`() {
         var limiter = limiter()
-        for _ in 0..<RateLimiter.streamsMax {
+        for _ in 0..<ClientLimits.strict().streams {
             #expect(opens(&limiter, from: "10.0.0.1"))
         }
         #expect(!opens(&limiter, from: "10.0.0.1"))
         #expect(opens(&limiter, from: "10.0.0.2"))
         limiter.closeStream(from: ip("10.0.0.1"))
-        #expect(limiter.streamCount == RateLimiter.streamsMax)
+        #expect(limiter.streamCount == ClientLimits.strict().streams)
         #expect(opens(&limiter, from: "10.0.0.1"))
     }
 

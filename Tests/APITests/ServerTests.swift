@@ -116,9 +116,9 @@ struct ServerTests {
 
     @Test func `an address that asks too often is told so`() async throws {
         var configuration = Server.Configuration(port: 0)
-        configuration.loopbackBurst = 3
-        configuration.loopbackPerSecond = 0
+        configuration.limits = .strict(burst: 4)
         try await withServer(FakeChain(), configuration: configuration) { client in
+            // The bytes of the responses take a part of the fourth unit.
             for _ in 0..<3 {
                 let answer = try await client.get("/livez")
                 #expect(answer.status == 200)
@@ -127,6 +127,7 @@ struct ServerTests {
             #expect(answer.status == 429)
             #expect(answer.code == "request.rate_limited")
             #expect(answer.headers["retry-after"] == "1")
+            #expect(try await client.get("/").status == 200)
         }
     }
 

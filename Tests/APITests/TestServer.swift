@@ -46,3 +46,22 @@ func withServer(
         try await tasks.waitForAll()
     }
 }
+
+func withServer(_ chain: FakeChain, limits: ClientLimits, _ body: (Client) async throws -> Void)
+    async throws
+{
+    var configuration = Server.Configuration(port: 0)
+    configuration.limits = limits
+    try await withServer(chain, configuration: configuration, body)
+}
+
+extension ClientLimits {
+    /// Limits that apply to loopback too. By default, nothing refills.
+    static func strict(burst: Int = 100_000, rate: Int = 0) -> ClientLimits {
+        var limits = ClientLimits()
+        (limits.burst, limits.rate, limits.streams, limits.exemptsLoopback) = (
+            burst, rate, 64, false
+        )
+        return limits
+    }
+}

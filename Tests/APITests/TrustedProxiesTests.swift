@@ -75,8 +75,8 @@ struct TrustedProxiesTests {
 
     @Test func `clients behind one proxy have limits of their own`() async throws {
         var configuration = Server.Configuration(port: 0)
-        configuration.burst = 2
-        configuration.perSecond = 0
+        // Two requests and the bytes of their responses.
+        (configuration.limits.burst, configuration.limits.rate) = (3, 0)
         func ask(_ client: Client, for name: String) async throws -> Int {
             try await client.get("/livez", headers: ["X-Forwarded-For": name]).status
         }

@@ -194,6 +194,24 @@ import Testing
         }
     }
 
+    @Test func `a peer's ballots never evict the node's own records`() throws {
+        let archive = try full()
+        var all = history.proposals.keys.sorted().compactMap { archive.inventory(of: $0) }
+        let budget = all.reduce(0) { $0 + $1.bytes }
+        let padded = try #require(all.lastIndex { $0.isExecuted })
+        all[padded].hasFetchedBallots = true
+        all[padded][.ballots].bytes += 12_000_000
+        let changed = ArchiveInventory.fit(all, into: budget)
+        #expect(changed.map(\.id) == [all[padded].id])
+        #expect(changed.map(\.missing) == [[.ballots]])
+
+        // The purge must not make them count as the node's own.
+        changed.forEach(archive.save)
+        sync(archive, budget: 6_000_000)
+        sync(archive, budget: 6_000_000)
+        #expect(all.flatMap { archive.inventory(of: $0.id)?.missing ?? [] } == [.ballots])
+    }
+
     @Test func `no record that matches a receipt changes its text or crashes the API`() throws {
         let (archive, dice) = (Archive(try history.node()), Dice(seed: 2))
         let (chain, dates) = (

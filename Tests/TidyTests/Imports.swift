@@ -30,12 +30,13 @@ enum Imports {
         "Sources/ContractKit": pure.union([
             "Chain", "ContractFiles", "Foundation", "Ledger", "Machine", "StateTree", "Texts",
         ]),
+        "Sources/Metering": ["Synchronization"],
         "Sources/Sockets": system.union(["Discovery", "Logging", "NIOCore"]),
         "Sources/Networking": pure.union(system).union([
             "Discovery", "Logging", "NIOCore", "NIOPosix", "Sockets",
         ]),
         "Sources/Storage": pure.union(system).union([
-            "Chain", "CRocksDB", "Host", "StateTree",
+            "Chain", "CRocksDB", "Host", "Metering", "StateTree",
         ]),
         "Tools/indexer": system.union([
             "ArgumentParser", "CIndexer", "FoundationEssentials", "PackageDescription",
@@ -47,12 +48,12 @@ enum Imports {
         "Sources/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",
             "NIOCore", "NIOHTTP1", "NIOPosix", "PageFiles", "ServiceLifecycle", "Sockets",
-            "StateTree", "Texts", "UnixSignals", "CZlib",
+            "StateTree", "Texts", "UnixSignals", "CZlib", "Metering",
         ]),
         "Sources/Node": pure.union(system).union([
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",
             "Logging", "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree",
-            "Storage", "TOMLKit", "Texts",
+            "Storage", "TOMLKit", "Texts", "Metering",
         ]),
         "Sources/althing": pure.union(system).union([
             "API", "APIServer", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",

@@ -13,24 +13,28 @@ final class Connections: Sendable {
     }
 
     private let countMax: Int
+    private let limits: ClientLimits
     private let proxies: TrustedProxies
     private let state: Mutex<State>
 
-    init(countMax: Int, clientMax: Int, proxies: TrustedProxies) {
+    init(countMax: Int, limits: ClientLimits, proxies: TrustedProxies) {
+        self.limits = limits
         self.countMax = countMax
         self.proxies = proxies
-        state = Mutex(State(table: ConnectionTable(countMax: countMax, clientMax: clientMax)))
+        state = Mutex(
+            State(table: ConnectionTable(countMax: countMax, clientMax: limits.connections)))
     }
 
     /// Gives a connection its place until it ends; nil if there is none, not even for one that was
     /// idle.
     func admit(_ channel: any Channel) -> ConnectionTable.ID? {
         let remote = IPAddress(channel.remoteAddress) ?? .unknown
-        let isProxy = proxies.trust(remote, own: IPAddress(channel.localAddress))
+        let isUnlimited =
+            limits.exempts(remote) || proxies.trust(remote, own: IPAddress(channel.localAddress))
         let (id, idle) = state.withLock { state -> (ConnectionTable.ID?, (any Channel)?) in
             state.nextID += 1
             let id = state.nextID
-            switch state.table.admit(id, of: isProxy ? nil : remote.client) {
+            switch state.table.admit(id, of: isUnlimited ? nil : remote.client) {
             case .refused:
                 state.refusedCount += 1
                 return (nil, nil)

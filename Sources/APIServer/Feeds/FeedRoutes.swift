@@ -4,6 +4,7 @@ import Cryptography
 import HTTPTypes
 import HummingbirdCore
 import Ledger
+import Metering
 import NIOCore
 
 /// What the feed and the calendar are made from.
@@ -25,19 +26,19 @@ struct FeedSource {
 
 extension Handlers {
     func addFeedRoutes(to table: inout RouteTable) {
-        table.respond(Routes.feed) { request, context in
-            let feed = AtomFeed(source: await source(ProposalStatus.allCases, request, context))
+        table.respond(Routes.feed) { request, _ in
+            let feed = AtomFeed(source: await source(ProposalStatus.allCases, request))
             return request.answer(feed.text, as: "application/atom+xml")
         }
-        table.respond(Routes.calendar) { request, context in
+        table.respond(Routes.calendar) { request, _ in
             let open = ProposalStatus.allCases.filter { !$0.isFinal }
-            let calendar = DeadlineCalendar(source: await source(open, request, context))
+            let calendar = DeadlineCalendar(source: await source(open, request))
             return request.answer(calendar.text, as: "text/calendar")
         }
     }
 
     /// Reads each status separately, so that a flood of cheap proposals hides no open vote.
-    private func source(_ statuses: [ProposalStatus], _ request: Request, _ context: APIContext)
+    private func source(_ statuses: [ProposalStatus], _ request: Request)
         async -> FeedSource
     {
         let (state, dates) = (await node.state(), await dates())
@@ -45,7 +46,7 @@ extension Handlers {
             let isUrgent = $0 == .voting || $0 == .queued
             return GovernanceQueries.proposals(status: $0, limit: isUrgent ? 100 : 25, over: state)
         }
-        gate.charge(Int64(views.count / 25), to: context.client)
+        WorkMeter.charge(views.count, .request)
         let name = Queries.profile(of: ModuleAccounts.treasury, over: state).name
         let isSecure = request.headers.values(of: "X-Forwarded-Proto").first == "https"
         return FeedSource(

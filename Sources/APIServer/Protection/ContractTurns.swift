@@ -1,6 +1,7 @@
 import API
 import Chain
 import Ledger
+import Metering
 
 /// Lets one request at a time run contracts, so that clients who pay nothing take one core at most.
 /// The limit of connections bounds the line.
@@ -22,26 +23,28 @@ actor ContractTurns {
 }
 
 extension Handlers {
-    /// So much gas counts as one more request of the client.
-    static let requestGas: UInt64 = 1_000_000
+    /// What reading a contract's interface is charged.
+    static let interfaceGas: UInt64 = 250_000
 
-    /// Runs what may call contracts in its turn, and charges its gas to the client's rate.
+    /// Runs what may call contracts in its turn, and charges its gas.
     func inTurn<Value>(
-        of context: APIContext, _ body: () async -> (Value, gas: UInt64)
+        _ body: () async -> (Value, gas: UInt64)
     ) async -> (Value, gas: UInt64) {
         await ContractTurns.shared.begin()
         let (value, gas) = await body()
         await ContractTurns.shared.end()
-        gate.charge(Int64(gas / Handlers.requestGas), to: context.client)
+        WorkMeter.charge(Int(gas), .gas)
         return (value, gas)
     }
 
     /// Simulates a transaction; one that runs no contract waits for no other.
-    func trial(of signed: SignedTransaction, _ context: APIContext) async -> SimulationAnswer {
+    func trial(of signed: SignedTransaction) async -> SimulationAnswer {
         guard signed.transaction.actions.contains(where: \.mayRunContracts) else {
-            return await node.simulate(signed)
+            let answer = await node.simulate(signed)
+            WorkMeter.charge(Int(answer.simulation?.receipt.gasUsed ?? 0), .gas)
+            return answer
         }
-        return await inTurn(of: context) {
+        return await inTurn {
             let answer = await node.simulate(signed)
             return (answer, answer.simulation?.receipt.gasUsed ?? 0)
         }.0

@@ -2,6 +2,7 @@ import API
 import Discovery
 import HTTPTypes
 import HummingbirdCore
+import Metering
 import NIOCore
 import Sockets
 import Synchronization
@@ -13,32 +14,23 @@ struct RequestCounts: Sendable {
     var submitted: UInt64 = 0
 }
 
-/// The rules that every request passes before its route: the host it names, and how often its
-/// address asks. All that goes wrong behind it becomes a problem document here.
+/// The rules that every request passes before its route: its host, its origin and its
+/// allowance. All that goes wrong behind it becomes a problem document here.
 final class Gate: Sendable {
     private let hosts: HostRule
     private let proxies: TrustedProxies
     private let origins: CrossOrigins
-    private let clock = ContinuousClock()
-    private let start: ContinuousClock.Instant
-    private let limiter: Mutex<RateLimiter>
+    let throttle: Throttle
     private let counts = Mutex(RequestCounts())
 
     init(
-        hosts: HostRule, proxies: TrustedProxies, limiter: RateLimiter,
+        hosts: HostRule, proxies: TrustedProxies, limits: ClientLimits,
         origins: CrossOrigins = .init()
     ) {
         self.origins = origins
         self.hosts = hosts
         self.proxies = proxies
-        self.limiter = Mutex(limiter)
-        start = clock.now
-    }
-
-    /// Milliseconds since the gate was built.
-    var now: Int64 {
-        let (seconds, attoseconds) = start.duration(to: clock.now).components
-        return seconds * 1_000 + attoseconds / 1_000_000_000_000_000
+        throttle = Throttle(limits)
     }
 
     func pass(
@@ -50,10 +42,11 @@ final class Gate: Sendable {
             own: IPAddress(context.channel?.localAddress))
         var response: Response
         do {
-            try admit(request, context)
+            try admit(request)
+            // The app's files are precompressed, and a browser does not retry a refused script.
             response =
-                if let preflight = origins.preflight(request) { preflight } else {
-                    try await router.respond(to: request, context)
+                if let file = PageRoutes.answer(request) { file } else {
+                    try await route(request, context, to: router)
                 }
         } catch let problem as Problem {
             response = answer(problem, context)
@@ -68,7 +61,7 @@ final class Gate: Sendable {
         return response
     }
 
-    private func admit(_ request: Request, _ context: APIContext) throws(Problem) {
+    private func admit(_ request: Request) throws(Problem) {
         guard hosts.allows(request.head.authority) else {
             throw Problem(
                 .badHost,
@@ -76,11 +69,18 @@ final class Gate: Sendable {
                 hint: "Use the node's IP address, or add the name to api.hosts in althing.toml.")
         }
         try origins.checkWrite(request)
-        guard limiter.withLock({ $0.takeRequest(from: context.client, at: now) }) else {
-            throw Problem(
-                .rateLimited,
-                "Rate limit exceeded.",
-                hint: "Use /v1/txs/batch to send many transactions in one request.")
+    }
+
+    private func route(_ request: Request, _ context: APIContext, to router: Router) async throws
+        -> Response
+    {
+        try await throttle.request(of: context.client) { bill in
+            if let preflight = origins.preflight(request) { return preflight }
+            var context = context
+            context.bill = bill
+            let response = try await router.respond(to: request, context)
+            WorkMeter.charge(response.body.contentLength ?? 0, .transferredByte)
+            return response
         }
     }
 
@@ -91,24 +91,6 @@ final class Gate: Sendable {
         return problem.response()
     }
 
-    /// Counts a request that was dear as so many more.
-    func charge(_ requests: Int64, to client: IPAddress) {
-        limiter.withLock { $0.charge(requests, to: client, at: now) }
-    }
-
-    /// Takes one of the address's places for streams.
-    func openStream(_ client: IPAddress) throws(Problem) {
-        guard limiter.withLock({ $0.openStream(from: client, at: now) }) else {
-            throw Problem(
-                .tooManyStreams,
-                "This address has reached the limit of \(RateLimiter.streamsMax) open streams.")
-        }
-    }
-
-    func closeStream(_ client: IPAddress) {
-        limiter.withLock { $0.closeStream(from: client) }
-    }
-
     func countSubmitted(_ count: Int) {
         counts.withLock { $0.submitted += UInt64(count) }
     }
@@ -116,7 +98,7 @@ final class Gate: Sendable {
     /// The API's own metrics.
     var metrics: [MetricFamily] {
         let counts = counts.withLock { $0 }
-        let streams = limiter.withLock { $0.streamCount }
+        let streams = throttle.streamCount
         let samples = (1...5).map { index in
             MetricSample(
                 MetricValue(counts.byClass[index]), labels: [("status", "\(index)xx")])
@@ -128,6 +110,9 @@ final class Gate: Sendable {
             .counter(
                 "api_transactions_submitted_total", "Transactions submitted through the API.",
                 MetricValue(counts.submitted)),
+            .counter(
+                "api_work_units_total", "Metered work of all clients, in rate limit units.",
+                MetricValue(throttle.meteredNanoseconds / Work.request.nanoseconds)),
             .gauge("api_streams", "Open event streams.", MetricValue(streams)),
         ]
     }

@@ -3,13 +3,14 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import Metering
 
 extension Handlers {
     func addBlockRoutes(to table: inout RouteTable) {
         table.answer(Routes.blocks) { request, _ in try await blocks(request) }
         table.keep(Routes.block) { _, context in try await block(context) }
-        table.answer(Routes.events) { try await events($0, $1) }
-        table.answer(Routes.blockRange) { try await range($0, $1) }
+        table.answer(Routes.events) { request, _ in try await events(request) }
+        table.answer(Routes.blockRange) { request, _ in try await range(request) }
     }
 
     /// A block from memory or from the store.
@@ -42,11 +43,7 @@ extension Handlers {
     /// About one full block, in units of `FinalizedBlock.work`. A page ends once it is reached.
     private static let workPerPage = 8_192
 
-    private func charge(_ work: Int, to context: APIContext) {
-        gate.charge(Int64(work / 1_024), to: context.client)
-    }
-
-    private func range(_ request: Request, _ context: APIContext) async throws -> Page<
+    private func range(_ request: Request) async throws -> Page<
         BlockContentsJSON
     > {
         let query = request.query
@@ -67,7 +64,7 @@ extension Handlers {
             work += block.work
             height = height.advanced(by: 1)
         }
-        charge(work, to: context)
+        WorkMeter.charge(work, .item)
         return Page(items: items, next: height <= last ? height.description : nil)
     }
 
@@ -115,7 +112,7 @@ extension Handlers {
     /// Blocks that one request looks through; most have no events on a quiet chain.
     private static let blocksPerPage: UInt64 = 256
 
-    private func events(_ request: Request, _ context: APIContext) async throws -> EventPageJSON {
+    private func events(_ request: Request) async throws -> EventPageJSON {
         let query = request.query
         let size = try query.pageSize()
         let head = await head()
@@ -131,7 +128,6 @@ extension Handlers {
         var items: [PlacedEventJSON] = []
         let filter = try EventFilter(query, self)
         var (seen, work) = (since, 0)
-        defer { if !filter.isEmpty { charge(work, to: context) } }
         var height = max(since.height, oldest)
         let last = min(head, height.advanced(by: Handlers.blocksPerPage - 1))
         while height <= last, items.count < size, work < Self.workPerPage,

@@ -22,8 +22,6 @@ public struct BookAccess: Sendable {
 }
 
 extension Handlers {
-    /// A page takes several database seeks for each item.
-    private static let itemsPerRequest = 50
 
     func addBookRoutes(to table: inout RouteTable) {
         table.answer(Routes.statement) { try await statement($0.query, $1) }
@@ -52,7 +50,6 @@ extension Handlers {
             period: since..<max(since, until),
             cursor: try query.text("cursor").map { try AccountStatement.Cursor($0) },
             limit: try query.pageSize())
-        gate.charge(Int64(request.limit / Self.itemsPerRequest), to: context.client)
         let now = await node.status().timestamp
         let page = try await readBooks(through: request.cursor?.closing ?? .genesis) {
             try node.books.statement(request)

@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import Metering
 import NIOCore
 import StateTree
 import Texts
@@ -12,9 +13,10 @@ extension Handlers {
         table.answer(Routes.build) { request, context in
             let body = try await request.collectBody(
                 limit: TransactionIntent.bytesMax, within: bodyTime, context)
+            WorkMeter.charge(body.readableBytes, .parsedJSONByte)
             do throws(IntentProblem) {
                 let intent = try TransactionIntent(reading: Array(buffer: body), node.chain)
-                return await build(intent, context)
+                return await build(intent)
             } catch {
                 throw Problem(
                     .malformedIntent,
@@ -30,7 +32,7 @@ extension Handlers {
     /// at once must not get the same bytes, of which one would be for nothing.
     private static let validityHeights: ClosedRange<UInt64> = 1_000...9_999
 
-    private func build(_ intent: TransactionIntent, _ context: APIContext) async -> BuildJSON {
+    private func build(_ intent: TransactionIntent) async -> BuildJSON {
         let status = await node.status()
         let state = await node.state()
         let stored = Queries.nextSequence(
@@ -54,19 +56,19 @@ extension Handlers {
         }
         let parameters = Queries.parameters(over: state)
         transaction.gasLimit = min(
-            await gasLimit(of: transaction, parameters, context), parameters.blockGasLimit)
+            await gasLimit(of: transaction, parameters), parameters.blockGasLimit)
         let rivals = [status.offerToExceed, await congestionPrice()].compactMap(\.self)
         transaction.maxFee =
             intent.maxFee
             ?? leastFee(
                 forGas: transaction.gasLimit, parameters, rivals.max { $0.isLess(than: $1) })
         let signed = SignedTransaction(transaction: transaction, signatures: [])
-        let answer = await trial(of: signed, context)
+        let answer = await trial(of: signed)
         var simulation = SimulationJSON(
             answer, isSigned: false, objection: await objection(to: signed, answer), node.chain,
             DeadlineDates(after: status))
         simulation.warnings = await warnings(about: transaction)
-        let sentences = await sentences(for: transaction, context, over: state)
+        let sentences = await sentences(for: transaction, over: state)
         return BuildJSON(transaction, simulation, sentences, node.chain)
     }
 
@@ -74,7 +76,7 @@ extension Handlers {
     private static let descriptionsMax = 8
 
     private func sentences(
-        for transaction: Transaction, _ context: APIContext, over state: some StateReader
+        for transaction: Transaction, over state: some StateReader
     ) async -> ActionSentences {
         var sentences = ActionSentences(amount: { amount, asset in
             Queries.asset(asset, over: state).map {
@@ -99,8 +101,8 @@ extension Handlers {
         let codes = Set(actions.compactMap { $0.run?.code } + sentences.presentCode.values)
         for code in codes.sorted().prefix(Handlers.descriptionsMax) {
             guard let image = new[code] ?? Queries.image(code, over: state) else { continue }
-            (sentences.interfaces[code], _) = await inTurn(of: context) {
-                (Queries.interface(of: image), Handlers.requestGas)
+            (sentences.interfaces[code], _) = await inTurn {
+                (Queries.interface(of: image), Handlers.interfaceGas)
             }
         }
         return sentences
@@ -115,7 +117,7 @@ extension Handlers {
 
     /// What a transaction asks for, by dry runs at the least price.
     private func gasLimit(
-        of transaction: Transaction, _ parameters: Chain.Parameters, _ context: APIContext
+        of transaction: Transaction, _ parameters: Chain.Parameters
     ) async -> UInt64 {
         var trial = GasTrial(most: parameters.blockGasLimit)
         while true {
@@ -123,7 +125,7 @@ extension Handlers {
             attempt.gasLimit = trial.limit
             attempt.maxFee = leastFee(forGas: trial.limit, parameters, nil)
             let answer = await self.trial(
-                of: SignedTransaction(transaction: attempt, signatures: []), context)
+                of: SignedTransaction(transaction: attempt, signatures: []))
             let code = answer.failure?.code ?? ""
             if GasTrial.shortOfFunds.contains(code), trial.isTooDear() { continue }
             if GasTrial.shortOfGas.contains(code), trial.isTooLittle() { continue }

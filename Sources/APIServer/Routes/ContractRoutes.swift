@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import Metering
 import NIOCore
 import StateTree
 import Texts
@@ -13,7 +14,7 @@ extension Handlers {
         table.answer(Routes.contract) { _, context in
             let state = await node.state()
             let view = try contract(context, over: state)
-            return json(view, await interface(of: view, context, over: state), await node.status())
+            return json(view, await interface(of: view, over: state), await node.status())
         }
         table.answer(Routes.contractTable) { request, context in
             try await storage(request.query, context)
@@ -21,6 +22,7 @@ extension Handlers {
         table.answer(Routes.contractQuery) { request, context in
             let body = try await request.collectBody(
                 limit: ContractQueryJSON.bytesMax, within: bodyTime, context)
+            WorkMeter.charge(body.readableBytes, .parsedJSONByte)
             do {
                 return try await answer(ContractQueryJSON(reading: Array(buffer: body)), context)
             } catch let error as IntentProblem {
@@ -35,7 +37,7 @@ extension Handlers {
             guard let image = Queries.image(code, over: await node.state()) else {
                 throw Problem(.codeNotFound, "The chain has no code \(code).")
             }
-            return await inTurn(of: context) { (CodeJSON(image: image), 0) }.0
+            return await inTurn { (CodeJSON(image: image), Self.interfaceGas) }.0
         }
     }
 
@@ -77,7 +79,7 @@ extension Handlers {
         let state = await node.state()
         let view = try contract(context, over: state)
         let caller = try query.caller.map { try address("caller", $0.text) }
-        guard let method = await interface(of: view, context, over: state)?[query.method] else {
+        guard let method = await interface(of: view, over: state)?[query.method] else {
             throw Problem(
                 .methodNotFound, "The contract has no such method.",
                 hint: "Its methods are at /v1/contracts/ADDRESS.")
@@ -86,7 +88,7 @@ extension Handlers {
             arguments: try ContractText.encode(
                 query.arguments ?? [], for: method, prefix: node.chain.addressPrefix),
             payments: query.payments?.map(\.value) ?? [], depositMax: .zero)
-        let (outcome, gas) = await inTurn(of: context) {
+        let (outcome, gas) = await inTurn {
             Queries.call(
                 method.name, of: view.address, terms,
                 as: caller ?? Address(words: Digest.zero.words), after: status.height,
@@ -108,12 +110,11 @@ extension Handlers {
         return view
     }
 
-    /// A description takes a few milliseconds at most, which the request itself counts for.
     private func interface(
-        of view: ContractView, _ context: APIContext, over state: some StateReader
+        of view: ContractView, over state: some StateReader
     ) async -> ContractInterface? {
         let image = Queries.image(view.record.code, over: state)
-        return await inTurn(of: context) { (image.flatMap(Queries.interface), 0) }.0
+        return await inTurn { (image.flatMap(Queries.interface), Self.interfaceGas) }.0
     }
 
     private func json(

@@ -8,9 +8,6 @@ import Ledger
 import NIOCore
 
 extension Handlers {
-    /// What a download counts for each chunk, so that one client gets about 6 MiB a second.
-    private static let requestsPerChunk: Int64 = 2
-
     func addDocumentRoutes(to table: inout RouteTable) {
         table.answer(Routes.documentBytes) { _, _ in
             DocumentBytesJSON(bytes: DocumentQueries.bytes(over: await node.state()))
@@ -24,8 +21,8 @@ extension Handlers {
         }
         table.respond(Routes.document) { _, context in
             let document = try await document(context)
-            gate.charge(Handlers.requestsPerChunk * Int64(document.chunkCount), to: context.client)
-            if let fault = await node.documents.complete(document) { throw await problem(fault) }
+            let fault = try await context.waiting { await node.documents.complete(document) }
+            if let fault { throw await problem(fault) }
             return download(document)
         }
         table.respond(Routes.documentChunk) { request, context in

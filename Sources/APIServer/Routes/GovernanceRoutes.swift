@@ -61,7 +61,7 @@ extension Handlers {
         var run = view.dryRun(of: option)
         if isNow {
             let block = BlockContext(after: status, at: status.timestamp, over: state)
-            (run, _) = await inTurn(of: context) {
+            (run, _) = await inTurn {
                 let run = GovernanceQueries.dryRunNow(
                     of: id, option: option, in: block, over: state, onViolation: node.onViolation)
                 // A dry run does not tell the gas of the decision that failed.

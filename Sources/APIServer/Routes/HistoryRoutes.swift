@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import Metering
 
 /// Which places of an account's history are asked for.
 public struct HistoryQuestion: Sendable {
@@ -40,9 +41,6 @@ extension Handlers {
         }
     }
 
-    /// Transactions that one page reads: a place costs its whole block, which may have thousands.
-    static let transactionsPerPage = 16_384
-
     private func history(_ request: Request, _ context: APIContext) async throws -> HistoryJSON {
         let account = try address(in: context)
         let query = request.query
@@ -59,13 +57,11 @@ extension Handlers {
         var seen: Cursor?
         var block: FinalizedBlock?
         var parts: [BlockItem] = []
-        var transactionCount = 0
         for place in found.places {
             if block?.height != place.height {
-                guard transactionCount < Handlers.transactionsPerPage else { break }
+                guard seen == nil || !WorkMeter.isPageFull else { break }
                 block = await finalizedBlock(place.height)
                 parts = block?.items ?? []
-                transactionCount += block?.receipts.count ?? 0
             }
             seen = place
             guard let block, let entry = block.entry(at: place, among: parts) else { continue }

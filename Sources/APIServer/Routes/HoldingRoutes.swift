@@ -50,8 +50,6 @@ extension Handlers {
             let shifts = Revision(version: version).map {
                 Queries.powerShifts(upgradingTo: $0, over: state)
             }
-            // The elections read every validator.
-            gate.charge(10, to: context.client)
             return UpgradePreviewJSON(
                 version, from: Queries.revision(over: state), shifts ?? [], node.chain)
         }

@@ -2,7 +2,7 @@ import API
 import HTTPTypes
 import HummingbirdCore
 
-/// Finds what answers a request: a route of the table, or a file of the page.
+/// Finds the route that answers a request.
 struct Router: Sendable {
     /// A request is held against the few routes of its subject.
     private let routes: [Substring?: [ServedRoute]]
@@ -21,10 +21,7 @@ struct Router: Sendable {
         // What stands for a parameter elsewhere may be the name of a path of its own.
         let named = found.filter(\.parameters.isEmpty)
         let offered = named.isEmpty ? found : named
-        guard !offered.isEmpty else {
-            guard let file = PageRoutes.answer(request) else { throw Problem.unknownRoute }
-            return file
-        }
+        guard !offered.isEmpty else { throw Problem.unknownRoute }
         guard let match = offered.first(where: { $0.route.methods.contains(request.method) }) else {
             var response = Problem.unknownMethod.response()
             response.headers[.allow] =
@@ -34,7 +31,7 @@ struct Router: Sendable {
         var context = context
         context.parameters = match.parameters
         if match.route.description.isOfState,
-            let response = try await states.respond(to: request, context)
+            let response = try await states.respond(to: request)
         {
             return response
         }

@@ -5,6 +5,7 @@ import Cryptography
 import HTTPTypes
 import HummingbirdCore
 import Ledger
+import Metering
 import NIOCore
 
 extension Handlers {
@@ -17,7 +18,7 @@ extension Handlers {
         }
         table.answer(Routes.simulate) { request, context in
             let transaction = try await readTransaction(request, context)
-            let answer = await simulate(transaction, context)
+            let answer = await simulate(transaction)
             var json = SimulationJSON(
                 answer, isSigned: !transaction.signatures.isEmpty,
                 objection: await objection(to: transaction, answer), node.chain, await dates())
@@ -99,7 +100,9 @@ extension Handlers {
         defer { feed.stopWaiting(for: transaction.id, waiter.id) }
         try await admit(transaction)
         if await node.transactionPlace(transaction.id) == nil {
-            await firstSignal(of: waiter.signal, within: .milliseconds(Int64(timeout)))
+            try await context.waiting {
+                await firstSignal(of: waiter.signal, within: .milliseconds(Int64(timeout)))
+            }
         }
         guard let final = await finalTransaction(transaction.id) else {
             throw Problem(
@@ -145,6 +148,8 @@ extension Handlers {
 
     /// Hands transactions in. One that is final already is not refused: its sender asks twice.
     private func refusals(of transactions: [SignedTransaction]) async -> [Refusal?] {
+        // Other threads check these, out of the meter's sight.
+        WorkMeter.charge(transactions.reduce(0) { $0 + max(1, $1.signatures.count) }, .signature)
         var refusals = await node.submit(transactions)
         for (index, transaction) in zip(refusals.indices, transactions) {
             guard refusals[index] != nil else { continue }
@@ -191,10 +196,11 @@ extension Handlers {
     /// What would come of a transaction, or why the pool would not take it as it is. One that has
     /// no signature yet is tried as if it had.
     private func simulate(
-        _ transaction: SignedTransaction, _ context: APIContext
+        _ transaction: SignedTransaction
     ) async -> SimulationAnswer {
-        let answer = await trial(of: transaction, context)
+        let answer = await trial(of: transaction)
         guard case .executed = answer, !transaction.signatures.isEmpty else { return answer }
+        WorkMeter.charge(transaction.signatures.count, .signature)
         let verified = try? Verified(transaction, genesisHash: node.chain.genesisHash)
         return verified == nil ? .refused(Refusal(.badSignature)) : answer
     }

@@ -19,7 +19,7 @@ extension Handlers {
         table.answer(Routes.statusOfCopies) { request, context in
             let signed = try await readTransaction(request, context)
             if let answer = await result(of: signed.id) { return answer }
-            return await status(ofCopies: signed, context)
+            return await status(ofCopies: signed)
         }
     }
 
@@ -47,7 +47,7 @@ extension Handlers {
         return Answer(.replaced, hash: facts?["other"].flatMap { Digest(hex: $0.value) })
     }
 
-    private func status(ofCopies signed: SignedTransaction, _ context: APIContext) async -> Answer {
+    private func status(ofCopies signed: SignedTransaction) async -> Answer {
         let transaction = signed.transaction
         let (sender, lane) = (transaction.sender, transaction.lane)
         let pooled = await node.nextSequence(sender, lane) ?? 0
@@ -68,7 +68,7 @@ extension Handlers {
             let isPending = await node.pending(signed.id) != nil
             return Answer(isPending ? .pending : .unknown, unused: !isPending, queued: isQueued)
         }
-        let (found, rival, isComplete) = await search(for: transaction, context)
+        let (found, rival, isComplete) = await search(for: transaction)
         if let found { return Answer(found) }
         guard let rival, isLaneIntact || isComplete else {
             return Answer(isExpired && isComplete ? .expired : .unknown)
@@ -81,12 +81,15 @@ extension Handlers {
                 ? "It becomes valid again when its lane expires, unless you cancel it." : nil)
     }
 
+    /// An entry of the history costs its whole block, which may have thousands of transactions.
+    private static let transactionsSearchedMax = 16_384
+
     /// Searches the sender's history by content: the hash depends on who signed.
     ///
     /// - Returns: a copy's receipt, the latest other transaction with the same sequence, and
     ///   whether every block that could contain a copy was searched.
     private func search(
-        for wanted: Transaction, _ context: APIContext
+        for wanted: Transaction
     ) async -> (found: Receipt?, rival: Digest?, isComplete: Bool) {
         let lifetime = wanted.lane == 0 ? .max : Limits.laneValidityHeightsMax(.newest)
         let first = max(wanted.validUntil.lowered(by: lifetime), Height(1))
@@ -95,16 +98,14 @@ extension Handlers {
                 account: wanted.sender, activity: nil, before: Cursor(endOf: wanted.validUntil),
                 limit: Self.searchedMax))
         var (rival, block, items) = (Digest?.none, FinalizedBlock?.none, [BlockItem]())
-        var (blockCount, transactionCount) = (0, 0)
-        defer { gate.charge(Int64(blockCount / RequestLimits.pageItemsMax), to: context.client) }
+        var transactionCount = 0
         for place in history.places where place.height >= first {
             if block?.height != place.height {
-                guard transactionCount < Self.transactionsPerPage else {
+                guard transactionCount < Self.transactionsSearchedMax else {
                     return (nil, rival, false)
                 }
                 block = await finalizedBlock(place.height)
                 items = block?.items ?? []
-                blockCount += 1
                 transactionCount += block?.receipts.count ?? 0
             }
             guard let entry = block?.entry(at: place, among: items) else {

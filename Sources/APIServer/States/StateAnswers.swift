@@ -16,33 +16,29 @@ public struct StateAnswers: Sendable {
     }
 
     private let routes: [ServedRoute]
-    private let client: IPAddress
 
     /// - Parameter archived: used only where they match a receipt in the state.
     public init(
         over state: any StateReader & Sendable, after header: Header,
         archived: [ArchivedProposal] = []
     ) {
-        let limits = RateLimiter.Limits(burst: 1, perSecond: 1)
-        let gate = Gate(
-            hosts: HostRule(names: []), proxies: .standard,
-            limiter: RateLimiter(loopback: limits, others: limits))
-        self.init(over: state, after: header, for: .unknown, behind: gate) { id in
+        self.init(over: state, after: header, onViolation: { _, _ in }) { id in
             archived.first { $0.proposal.id == id }
         }
     }
 
-    /// - Parameter gate: where the handlers charge the client for the contracts that they run.
     init(
-        over state: any StateReader & Sendable, after header: Header, for client: IPAddress,
-        behind gate: Gate, archived: @escaping @Sendable (ProposalID) -> ArchivedProposal?
+        over state: any StateReader & Sendable, after header: Header,
+        onViolation: @escaping BrokenInvariant.Handler,
+        archived: @escaping @Sendable (ProposalID) -> ArchivedProposal?
     ) {
-        self.client = client
         var node = NodeAccess(over: state, after: header)
         node.archive.proposal = archived
+        node.onViolation = onViolation
         routes = Handlers(
             node: node, feed: FinalityFeed(),
-            connections: Connections(countMax: 0, clientMax: 0, proxies: .standard), gate: gate,
+            connections: Connections(countMax: 0, limits: ClientLimits(), proxies: .standard),
+            gate: Gate(hosts: HostRule(names: []), proxies: .standard, limits: ClientLimits()),
             metricsNamespace: "", bodyTime: .zero
         ).makeTable().routes.filter(\.description.isOfState)
     }
@@ -59,7 +55,7 @@ public struct StateAnswers: Sendable {
             else { continue }
             do {
                 try route.description.check(request.query)
-                return .value(try await answer(request, APIContext(parameters, for: client)))
+                return .value(try await answer(request, APIContext(parameters, for: .unknown)))
             } catch let problem as Problem {
                 return .problem(problem.document)
             }

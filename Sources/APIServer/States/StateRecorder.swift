@@ -1,5 +1,6 @@
 import Codec
 import Ledger
+import Metering
 import StateTree
 import Synchronization
 
@@ -35,7 +36,9 @@ final class StateRecorder: StateReader, Sendable {
 
     /// What was read, in the order of the keys, each with its proof.
     func records() -> [StateRecord] {
-        keys.withLock { $0 }.sorted { BytesKey.precedes($0.bytes, $1.bytes) }.map { key in
+        // Each proof hashes a path of the tree.
+        WorkMeter.charge(4 * keys.withLock { $0.count }, .item)
+        return keys.withLock { $0 }.sorted { BytesKey.precedes($0.bytes, $1.bytes) }.map { key in
             StateRecord(
                 key: key.bytes, value: base.value(for: key.bytes),
                 proof: StateTree.prove(key.bytes, in: base))

@@ -4,6 +4,7 @@ import Codec
 import HTTPTypes
 import HummingbirdCore
 import Ledger
+import Metering
 import StateTree
 import Synchronization
 
@@ -11,10 +12,9 @@ import Synchronization
 /// answer them, over a node that knows nothing but that state.
 struct StateRule: Sendable {
     let node: NodeAccess
-    let gate: Gate
 
     /// Nil for a question about the newest state without a proof, which its route answers.
-    func respond(to request: Request, _ context: APIContext) async throws -> Response? {
+    func respond(to request: Request) async throws -> Response? {
         let query = request.query
         guard [.get, .head].contains(request.method),
             query.text("at") != nil || query.text("proof") != nil
@@ -27,9 +27,11 @@ struct StateRule: Sendable {
         } catch {
             throw Problem(error)
         }
+        // For the second route table.
+        WorkMeter.charge(2, .request)
         let recorder = StateRecorder(state.reader)
         let answers = StateAnswers(
-            over: recorder, after: state.block.header, for: context.client, behind: gate
+            over: recorder, after: state.block.header, onViolation: node.onViolation
         ) { id in
             let record = node.archive.proposal(id)
             if let record { recorder.archived.withLock { $0.append(record) } }

@@ -93,9 +93,9 @@ struct ArchiveAudit<Disk: Tables> {
 
     private mutating func purge(_ part: ArchivePart) -> Step {
         let kinds: [ArchivePart: [ArchiveKey]] = [
-            .comments: [.comment], .revisions: [.revision], .ballots: [.ballot, .fetchedBallot],
+            .comments: [.comment], .revisions: [.revision],
+            .ballots: inventory.hasFetchedBallots ? [.fetchedBallot] : [.ballot, .fetchedBallot],
         ]
-        if part == .ballots { inventory.hasFetchedBallots = false }
         if !kinds[part, default: []].contains(where: deleteSome) { settle(bytes: 0) }
         return .working
     }
@@ -153,6 +153,8 @@ struct ArchiveAudit<Disk: Tables> {
         let (count, lastKey) = progress.ownBallots
         let rows = archive.tables.rows(
             .index, prefix: ArchiveKey.ballot.prefix(id), after: lastKey, limit: Self.rowsPerStep)
+        // The size of an earlier download must not count as the node's own ballots.
+        if inventory.hasFetchedBallots { inventory[.ballots].bytes = 0 }
         inventory.hasFetchedBallots = false
         if let last = rows.last {
             progress.ownBallots = (count + UInt64(rows.count), last.key)

@@ -17,6 +17,7 @@ struct ArchiveInventory: CanonicalCodable, Equatable, Sendable {
 
     let id: ProposalID
     let isExecuted: Bool
+    /// Also remembered after an eviction.
     var hasFetchedBallots = false
     private var holdings = ArchivePart.allCases.map { _ in Holding() }
 
@@ -71,13 +72,18 @@ extension ArchiveInventory {
     {
         let old = all.sorted { $0.id < $1.id }
         var (new, total) = (old, old.reduce(0) { $0 + $1.bytes })
+        func fit(_ part: ArchivePart, of index: Int) {
+            let (holding, isEvicted) = (new[index][part], total > budget)
+            if isEvicted { total -= holding.bytes }
+            guard holding.bytes > 0, isEvicted != holding.isEvicted else { return }
+            new[index][part] = Holding(bytes: holding.bytes, isEvicted: isEvicted)
+        }
+        // A peer can pad ballots, so they only get the space that everything else leaves.
+        for index in old.indices where old[index].hasFetchedBallots { fit(.ballots, of: index) }
         for (isExecuted, parts) in evictionOrder {
-            for index in new.indices where new[index].isExecuted == isExecuted {
-                for part in parts where new[index][part].bytes > 0 {
-                    let (holding, isEvicted) = (new[index][part], total > budget)
-                    if isEvicted { total -= holding.bytes }
-                    guard isEvicted != holding.isEvicted else { continue }
-                    new[index][part] = Holding(bytes: holding.bytes, isEvicted: isEvicted)
+            for index in old.indices where old[index].isExecuted == isExecuted {
+                for part in parts where part != .ballots || !old[index].hasFetchedBallots {
+                    fit(part, of: index)
                 }
             }
         }

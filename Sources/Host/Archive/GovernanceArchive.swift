@@ -62,7 +62,9 @@ public struct GovernanceArchive<Disk: Tables> {
         else { return nil }
         if let inventory = inventory(of: id) {
             record.status.missing = inventory.missing
-            if inventory.hasFetchedBallots { record.status.unverified.append(.ballots) }
+            if inventory.hasFetchedBallots, !inventory.missing.contains(.ballots) {
+                record.status.unverified.append(.ballots)
+            }
         }
         return record
     }

@@ -89,6 +89,14 @@ public struct Journal<Disk: Tables> {
             .flatMap { try? Height(decoding: $0.value) } ?? .genesis
     }
 
+    /// The last block that changed a state key.
+    func lastChange(of key: [UInt8]) -> Height? {
+        tables.lastRow(
+            .index, from: JournalKey.undo(key, .genesis), to: JournalKey.undo(key, Height(.max))
+        )
+        .map { Height(endOf: $0.key) }
+    }
+
     /// The first undo row of a state key after a height.
     func firstChange(of key: [UInt8], after height: Height) -> Row? {
         tables.rows(

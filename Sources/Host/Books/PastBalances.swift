@@ -31,11 +31,13 @@ struct PastBalances<Disk: Tables>: StateReader {
 
     /// The keys that had a value at any recorded height, in order.
     func keys(from lower: [UInt8], to upper: [UInt8]) -> some Sequence<[UInt8]> {
-        sequence(state: lower) { lower in
-            let found = [
-                current.firstEntry(from: lower, to: upper)?.key,
-                firstLoggedKey(from: lower, to: upper),
-            ]
+        // Searched once per key that it finds, because each search steps over deleted rows.
+        var live = current.firstEntry(from: lower, to: upper)?.key
+        return sequence(state: lower) { lower in
+            if let key = live, BytesKey.precedes(key, lower) {
+                live = current.firstEntry(from: lower, to: upper)?.key
+            }
+            let found = [live, firstLoggedKey(from: lower, to: upper)]
             guard let key = found.compactMap(\.self).min(by: BytesKey.precedes) else { return nil }
             // After every undo row of the key. No logged key is a prefix of another.
             lower = key + [.max]

@@ -20,6 +20,7 @@ public struct StatementBuilder<Disk: Tables> {
     private let journal: Journal<Disk>
     private let state: Disk.State
     private let request: AccountStatement.Request
+    private var stakes = StakeHistory<Disk>()
     private var account: Address { request.account }
     private var isTreasury: Bool { account == ModuleAccounts.treasury }
 
@@ -27,6 +28,9 @@ public struct StatementBuilder<Disk: Tables> {
         _ request: AccountStatement.Request, _ blocks: BlockStore<Disk>, over state: Disk.State
     ) {
         (journal, self.state, self.request) = (Journal(blocks), state, request)
+        if request.asset == .native, !isTreasury {
+            stakes = StakeHistory(of: account, past(state.height))
+        }
     }
 
     /// - Precondition: the heights of the request's cursor are in order, and not above the state's.
@@ -67,9 +71,6 @@ public struct StatementBuilder<Disk: Tables> {
         -> AccountStatement.Cursor?
     {
         let end = journal.lastHeight(through: start.closing)
-        // Each valuation visits every position that the account has ever had.
-        let positions = StateKeyRange.positions(of: account)
-        let positionCount = Array(past(end).keys(from: positions.lower, to: positions.upper)).count
         var (cursor, position, work) = (start, position(at: start.height), 0)
         while cursor.height < end,
             let block = journal.journal(at: nextStop(after: position, through: end))
@@ -83,6 +84,7 @@ public struct StatementBuilder<Disk: Tables> {
                 return cursor
             }
             (cursor.height, cursor.skip) = (block.height, 0)
+            let positionCount = stakes.openCount(at: block.height)
             work += Self.workPerBlock * (1 + positionCount / 2) + block.movements.count
         }
         return nil
@@ -147,8 +149,7 @@ public struct StatementBuilder<Disk: Tables> {
     }
 
     private func stake(at height: Height) -> Amount {
-        request.asset == .native && !isTreasury
-            ? StakeQueries.value(of: account, over: past(height)) : .zero
+        stakes.value(over: past(height))
     }
 
     private func past(_ height: Height) -> PastBalances<Disk> {

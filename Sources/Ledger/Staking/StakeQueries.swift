@@ -291,8 +291,16 @@ public enum StakeQueries {
 
     /// The value of an account's bonded and unbonding stake. It reads only `stakeRecords`.
     public static func value(of account: Address, over reader: some StateReader) -> Amount {
+        value(
+            ofPositions: State(over: reader).entries(in: .positions(of: account), limit: .max),
+            over: reader)
+    }
+
+    public static func value(ofPositions positions: [StateEntry], over reader: some StateReader)
+        -> Amount
+    {
         let state = State(over: reader)
-        return state.entries(in: .positions(of: account), limit: .max).reduce(.zero) { sum, entry in
+        return positions.reduce(.zero) { sum, entry in
             let worth = StakeHolding(positionKey: entry.key).flatMap {
                 Staking.worth(of: State.decode(entry.value), in: $0, state)
             }

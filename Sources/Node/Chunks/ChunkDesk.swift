@@ -6,6 +6,7 @@ import Cryptography
 import Host
 import LightClient
 import Logging
+import Metering
 import Networking
 import Replica
 import Storage
@@ -158,10 +159,12 @@ actor ChunkDesk {
     private func serve(_ turns: inout ChunkTurns) {
         let now = MonotonicClock.now()
         guard let question = turns.next(at: now),
-            node.network.hasRoom(on: .snapshots, for: PeerID(question.peer)),
-            let answer = answer(question.message)
+            node.network.hasRoom(on: .snapshots, for: PeerID(question.peer))
         else { return }
-        turns.charge(question.peer, bytes: send(answer, to: question.peer), at: now)
+        let (response, meter) = WorkMeter.measure { answer(question.message) }
+        let sent = response.map { send($0, to: question.peer) } ?? 0
+        // A page of proofs or ballots may read more than fits in a message.
+        turns.charge(question.peer, bytes: max(sent, meter.bytesRead), at: now)
     }
 
     private func answer(_ message: ChunkMessage) -> ChunkMessage? {

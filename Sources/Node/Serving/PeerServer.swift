@@ -2,6 +2,7 @@ import Chain
 import Consensus
 import Cryptography
 import Host
+import Metering
 import Networking
 import Replica
 import Storage
@@ -45,11 +46,12 @@ actor PeerServer {
 
     private func answer(_ request: ServeRequest, to peer: PublicKey) {
         if let channel = request.bulkChannel, !answers.hasRoom(channel, peer) { return }
-        guard let answer = disk.answer(request, over: view.current.snapshot.forOthers()) else {
-            return
+        let (answer, meter) = WorkMeter.measure {
+            disk.answer(request, over: view.current.snapshot.forOthers())
         }
-        answers.send(answer, peer)
-        questions.charge(peer, bytes: answer.bulkBytes)
+        if let answer { answers.send(answer, peer) }
+        // A range may be read and then not sent, for lack of a finalization.
+        questions.charge(peer, bytes: max(answer?.bulkBytes ?? 0, meter.bytesRead))
     }
 }
 

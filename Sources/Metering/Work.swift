@@ -1,0 +1,33 @@
+/// What a request is charged for (<doc:HTTPInterface#Rate-limits>).
+public enum Work: Sendable {
+    /// The unit of rate limits.
+    case request
+    case seek, row
+    /// A deleted row that a seek has to step over.
+    case tombstone
+    /// Read and decoded, as for a block.
+    case storedByte
+    /// An event or transaction that is filtered or converted.
+    case item
+    case gas, signature
+    /// Of a request or response body.
+    case transferredByte
+    case encodedJSONByte, parsedJSONByte
+
+    /// Approximate CPU time on a 2 GHz core. `Tests/Requests/benchmark` checks the proportions.
+    public var nanoseconds: Int {
+        switch self {
+        case .request: 250_000
+        case .seek: 10_000
+        case .row: 3_000
+        case .tombstone: 300
+        case .storedByte: 20
+        case .item: 8_000
+        case .gas: 4
+        case .signature: 80_000
+        case .transferredByte: 20
+        case .encodedJSONByte: 50
+        case .parsedJSONByte: 3_000
+        }
+    }
+}
