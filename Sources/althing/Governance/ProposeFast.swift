@@ -138,7 +138,8 @@ enum PrintedDraft {
         guard let printed = json["simulation"]?["proposals"]?.items?.first else { return }
         let encoded = JSON(sent: ActionJSON(.submitProposal(draft), chain.description))
         let shown = ["title", "body", "actions", "conditions"].filter { printed[$0] != nil }
-        guard shown.allSatisfy({ agrees(printed[$0], with: encoded[$0] ?? .null) })
+        guard shown.allSatisfy({ agrees(printed[$0], with: encoded[$0] ?? .null) }),
+            agrees(printed.addingStreamDates(), with: printed)
         else {
             throw CommandError(
                 "proposal.file",

@@ -3,7 +3,7 @@ import Foundation
 import Terminal
 
 /// What a node answered: what it means, and as it was sent, which may say more than this program
-/// knows and goes to scripts unchanged.
+/// knows and goes to scripts unchanged, but for `addingStreamDates`.
 @dynamicMemberLookup
 struct Answered<Value: Codable & Sendable>: JSONConvertible {
     let value: Value
@@ -11,7 +11,7 @@ struct Answered<Value: Codable & Sendable>: JSONConvertible {
 
     /// - Throws: `node.answer` if the value is another one, or lacks something.
     init(_ json: JSON) throws {
-        self.json = json
+        self.json = json.addingStreamDates()
         do {
             value = try JSONDecoder().decode(Value.self, from: Data(json.compact.utf8))
         } catch {
