@@ -193,7 +193,7 @@ test('a node cannot obtain a ballot with forged content, fee or expiry', async (
     ['proof.invalid', 'gov/proposals/1', set({ title: 'Harmless' })],
     ['proof.invalid', 'gov/proposals/1', set({ contentHash: seed(0) })],
     ['proof.invalid', 'gov/proposals/1', substitute],
-    ['wallet.fee_limit', 'txs/simulate', set({ congestion: { numerator: 9, denominator: 1 } })],
+    ['wallet.fee_limit', 'txs/simulate', set({ gasUsed: 1e9 })],
     ['node.bad_response', 'txs/simulate', set({ gasUsed: 'plenty' })],
     ['node.bad_response', 'status', set({ height: 1e6 })],
   ]) {
@@ -201,6 +201,20 @@ test('a node cannot obtain a ballot with forged content, fee or expiry', async (
     await fails(code, () => wallet.vote(1, 'yes'), path);
   }
   assert.deepEqual(mock.sent, []);
+});
+
+test('the automatic fee is capped, whatever price the node reports', async () => {
+  const mock = await mockNode(main);
+  const wallet = await (await open(mock)).wallet(seed(1));
+  const { fee: usual } = await wallet.transfer(v1.address, 1);
+  for (const reported of [
+    { congestion: { numerator: 9, denominator: 1 } },
+    { pool: { leastFee: '90000000' } },
+  ]) {
+    mock.edits = { 'txs/simulate': set(reported) };
+    const { fee } = await wallet.transfer(v1.address, 1);
+    assert.ok(Number(fee) > 100 * usual && Number(fee) <= 113 * usual, `${fee}, usually ${usual}`);
+  }
 });
 
 test('a lost response pays once, and an error after sending has the hash', async () => {

@@ -6,6 +6,9 @@ import { withoutStreamTransfers } from './streams.js';
 /** @typedef {{numerator: Integer, denominator: Integer}} GasPrice */
 /** @typedef {{type: string, from?: string, to?: string, amount?: string}} ChainEvent */
 
+/** The highest price that the automatic fee outbids, as a multiple of the price floor. */
+const FLOOR_MULTIPLE_MAX = 100n;
+
 /**
  * The fee for an amount of gas, rounded up.
  * @param {Integer} gas
@@ -27,6 +30,22 @@ export function outbid(fee, gas, congestion) {
     denominator: 8n * BigInt(congestion.denominator),
   });
   return raised > fee ? raised : fee;
+}
+
+/**
+ * The maximum fee to offer. Unpaid offers or a dishonest node can report any price, so it is capped.
+ * @param {Integer} gas
+ * @param {GasPrice} floor
+ * @param {{admission?: GasPrice, congestion?: GasPrice}} reported `admission` is the price that the
+ *   mempool requires, which already includes the raise by an eighth
+ */
+export function automaticFee(gas, floor, { admission, congestion }) {
+  const minimum = atPrice(gas, floor);
+  const admitted = atPrice(gas, admission ?? floor);
+  const wanted = outbid(admitted > minimum ? admitted : minimum, gas, congestion);
+  const numerator = FLOOR_MULTIPLE_MAX * BigInt(floor.numerator);
+  const cap = outbid(minimum, gas, { ...floor, numerator });
+  return { maxFee: wanted > cap ? cap : wanted, isFeeCapped: wanted > cap };
 }
 
 /**

@@ -3,7 +3,7 @@
 import { keyOf, keysOf } from './authority.js';
 import { concat, digest, fromHex, toHex, utf8 } from './bytes.js';
 import { encoded } from './codec.js';
-import { atPrice, outbid } from './fees.js';
+import { atPrice, automaticFee } from './fees.js';
 import { duration, pace } from './format.js';
 import { sign } from './keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
@@ -20,6 +20,8 @@ import * as wire from './wire.js';
 const signatureGas = { ed25519: 10_960, p256: 21_000, passkey: 24_000 };
 /** In this order: the highest fee is set aside first, so that who has little needs less gas. */
 const trialGas = [10_000_000, 1_000_000, 200_000, 60_000];
+/** Bounds `Retry-After`, so that a caller can still enforce its own timeout. */
+const RESEND_DELAY_MAX_MS = 30_000;
 const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.cannot_pay',
   'account.daily_limit'];
 /** What a session key must be allowed for each action. */
@@ -114,15 +116,13 @@ export async function plan(sender, actions, options = {}) {
   const spare = actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
   const gasLimit = spare + Math.ceil(1.25 * (chosen ?? sets.flatMap((set) => set.keys)).reduce(
     (gas, { kind }) => gas + signatureGas[kind], Number(simulation.gasUsed)));
-  let maxFee = atPrice(gasLimit, floor);
-  if (simulation.pool) {
-    const { leastFee } = simulation.pool;
-    if (!leastFee) throw new Problem({ ...simulation.pool, detail: simulation.pool.error }, 503);
-    maxFee = atPrice(gasLimit, { numerator: leastFee, denominator: transaction.gasLimit });
-  }
-  maxFee = outbid(maxFee, gasLimit, simulation.congestion);
+  const { pool, congestion } = simulation;
+  if (pool && !pool.leastFee) throw new Problem({ ...pool, detail: pool.error }, 503);
+  const admission = pool && { numerator: pool.leastFee, denominator: transaction.gasLimit };
+  const { maxFee, isFeeCapped } = automaticFee(gasLimit, floor, { admission, congestion });
   return { transaction: { ...transaction, gasLimit, maxFee }, simulation, sets, session,
-    head, isWhole: Boolean(chosen), isShortened, pace: isShortened && await blockTime() };
+    isFeeCapped, head, isWhole: Boolean(chosen), isShortened,
+    pace: isShortened && await blockTime() };
 }
 
 export async function signWith(keys, transaction) {
@@ -162,7 +162,7 @@ export async function send(bytes, onSilence) {
         throw problem;
       }
       onSilence?.();
-      await sleep(1_500);
+      await sleep(Math.min(problem.retryInMs ?? 1_500, RESEND_DELAY_MAX_MS));
     }
   }
 }

@@ -168,8 +168,8 @@ function form(page) {
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
     ? 'Waiting for finality…' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
       ? 'Sign and share' : 'Request signatures'}</button>${!isBusy && back}</p>
-    ${state.isSilent && caution('care', 'Submission is not confirmed yet.', `The node is not
-      responding. The app keeps resending this transaction, which can execute only once.`)}
+    ${state.isSilent && caution('care', 'Submission is not confirmed yet.', `The node is busy or
+      not responding. The app keeps resending this transaction, which can execute only once.`)}
     ${small(isWhole ? 'Your private key never leaves this browser.'
     : 'More signatures are required. You get a file and a link for the other signers.')}</form>`;
 }
@@ -194,9 +194,12 @@ export const storageRows = ({ deposit, fee }) => [
   fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
 ];
 
-const costs = ({ deed, transaction, simulation }, storage) => [
+const costs = ({ deed, transaction, simulation, isFeeCapped }, storage) => [
   ['Fee', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
-  simulation.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
+  isFeeCapped && ['Fee cap', 'The node asks for a higher fee than this wallet offers.',
+    'The transaction may be delayed or rejected. To offer more, use the CLI with --fee.'],
+  !isFeeCapped && simulation.congestion && ['Congestion',
+    'Blocks are full, so the minimum fee is not enough.',
     'This fee outbids the gas price of recent blocks by an eighth.'],
   ...storageRows(storage),
 ];
