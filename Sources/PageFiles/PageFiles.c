@@ -158,6 +158,9 @@ static const struct PageFile files[] = {
     {"js/client/ranking.js", (const unsigned char[]){
 #embed "www/js/client/ranking.js" suffix(, 0)
     }},
+    {"js/client/refresh.js", (const unsigned char[]){
+#embed "www/js/client/refresh.js" suffix(, 0)
+    }},
     {"js/client/session.js", (const unsigned char[]){
 #embed "www/js/client/session.js" suffix(, 0)
     }},
@@ -301,6 +304,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/verification.js", (const unsigned char[]){
 #embed "www/js/components/verification.js" suffix(, 0)
+    }},
+    {"js/load-failure.js", (const unsigned char[]){
+#embed "www/js/load-failure.js" suffix(, 0)
     }},
     {"js/screens/account.js", (const unsigned char[]){
 #embed "www/js/screens/account.js" suffix(, 0)

@@ -6,8 +6,8 @@ import { dirname, join } from 'node:path';
 import test from 'node:test';
 
 /** A module may import from its own layer and from earlier ones. */
-const LAYERS = ['client', 'components', 'screens', 'app.js'];
-/** A node allows a burst of 200 requests, and the validator list needs about 100 for its data. */
+const LAYERS = ['client', 'components', 'screens', 'app.js', 'load-failure.js'];
+/** Each module takes a request on every visit, even if the browser has cached it. */
 const MODULES_PER_SCREEN_MAX = 60;
 
 const root = new URL('../../Sources/PageFiles/www/js/', import.meta.url);
@@ -58,7 +58,7 @@ test('the client layer loads without a DOM and never uses one', async () => {
   }
 });
 
-test('a first visit to any screen stays within the rate limit', () => {
+test('a first visit to any screen loads a bounded number of modules', () => {
   for (const file of files) {
     const count = dependencies('app.js', file).add('app.js').add(file).size;
     assert.ok(count <= MODULES_PER_SCREEN_MAX, `${file} loads ${count} modules`);

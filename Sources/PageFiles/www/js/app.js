@@ -4,10 +4,12 @@
 import { chainNow, syncClock } from './client/clock.js';
 import { date, duration } from './client/format.js';
 import { beginSeal, lie } from './client/light/seal.js';
-import { Problem, contact, follow, get, sleep } from './client/node.js';
+import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
+import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
 import { begin, chain, community } from './client/session.js';
 import { draw, html, printable } from './components/dom.js';
-import { bdi, caution, heading, paragraphs, trouble } from './components/parts.js';
+import { bdi, button, caution, heading, paragraph, paragraphs, trouble }
+  from './components/parts.js';
 import { seal, warning } from './components/verification.js';
 
 /**
@@ -31,8 +33,8 @@ let visit;
 let status;
 /** In blocks, as of the last poll: block events do not report the network's height. */
 let lag = 0;
-/** Topics of which something happened since the page last asked. */
-let news = new Set();
+const schedule = new RefreshSchedule();
+let hasSession = false;
 
 function parse(hash) {
   const [path, query] = hash.replace('#sign=', 'sign?file=').replace(/^#\/?/, '').split('?');
@@ -45,7 +47,7 @@ function memory(own) {
   const kept = new Map();
   return (name, ask, topic) => {
     const before = kept.get(name);
-    if (before && Date.now() - before.at < 20_000 && !own.news.has(topic)) return before.answer;
+    if (before && Date.now() - before.at < CACHE_MS && !own.news.has(topic)) return before.answer;
     const answer = ask();
     kept.set(name, { answer, at: Date.now() });
     answer.catch(() => kept.delete(name));
@@ -65,6 +67,14 @@ function visitOf(place) {
   });
 }
 
+/** @param {string} name */
+const importScreen = (name) => import(`./screens/${name}.js`).catch((error) => {
+  console.error(error);
+  // Browsers remember a failed import until the tab reloads.
+  throw pageProblem('load_failed', 'Part of the app did not load.',
+    'Check your connection, then reload.');
+});
+
 async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
@@ -79,9 +89,11 @@ async function open() {
     if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Loading…</p>`);
   }, 500);
   try {
-    if (!chain) await begin();
-    const module = await import(`./screens/${name}.js`);
+    if (!hasSession) await begin();
+    hasSession = true;
+    const module = await importScreen(name);
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
+    if (own.isOpen()) schedule.reset();
     own.data = await own.module.load?.(own) ?? null;
   } catch (error) {
     own.problem = error;
@@ -99,12 +111,17 @@ async function open() {
 
 const siteName = () => printable(community.name) || 'Althing';
 
+/** @param {Error} error */
+const mayBeTemporary = (error) => !(error instanceof Problem) || error.status === 429
+  || error.status >= 500 || ['node.unreachable', 'page.load_failed'].includes(error.code);
+
 function show(own) {
   if (!own.isOpen()) return;
   if (own.problem) {
     if (!(own.problem instanceof Problem)) console.error(own.problem);
     document.title = siteName();
-    draw(places.main, [heading('Cannot load this page'), trouble(own.problem)]);
+    draw(places.main, [heading('Cannot load this page'), trouble(own.problem),
+      mayBeTemporary(own.problem) && paragraph(button('Reload', () => location.reload(), ''))]);
   } else if (own.data !== undefined) {
     draw(places.main, own.module.view(own));
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
@@ -114,10 +131,10 @@ function show(own) {
 }
 
 /** Asks again for what the page shows; what is there stays if the node does not answer. */
-async function refresh(own) {
+async function refresh(own, topics = new Set()) {
   if (!own.isOpen() || own.isAsking || !own.module?.load) return;
   own.isAsking = true;
-  [own.news, news] = [news, new Set()];
+  own.news = topics;
   try {
     own.data = await own.module.load(own);
     own.problem = null;
@@ -168,14 +185,9 @@ function hear(event, data) {
   if (event === 'block' && status) status = { ...status, height: data.height, standstill: null };
   // A hidden tab receives no blocks, so it may have missed a warp.
   if (event === 'gap' && chain?.kind === 'dev') pollStatus();
-  news.add('block');
-  // The `gov` topic would deliver every ballot. After a gap, anything may have happened.
-  if (event === 'gap' || data.govEvents > 0) news.add('gov');
+  schedule.record(event, data);
   showFrame();
 }
-
-/** Blocks come several times a second; people read more slowly. */
-const restMilliseconds = 2_000;
 
 async function pollStatus() {
   const fresh = await get('status').catch(() => null);
@@ -186,15 +198,16 @@ async function pollStatus() {
 }
 
 async function keepFresh() {
-  // All tabs share six connections to a node, so a hidden tab releases its stream.
-  document.addEventListener('visibilitychange',
-    follow(['block', 'view'], hear, () => !document.hidden));
   for (let turn = 0; ; turn += 1) {
     // Without a block the status says why.
     if (turn % 5 === 0 && !document.hidden) await pollStatus();
     showFrame();
-    if (news.size && !document.hidden) await refresh(visit);
-    await sleep(restMilliseconds);
+    const isLoading = visit.isAsking || (visit.data === undefined && !visit.problem);
+    if (!isLoading && !document.hidden) {
+      const topics = schedule.takeDue(contact.rateLimitedAt);
+      if (topics.size) await refresh(visit, topics);
+    }
+    await sleep(REFRESH_INTERVAL_MS);
   }
 }
 
@@ -213,5 +226,9 @@ if (new URLSearchParams(location.search).has('checkpoint')) {
   history.replaceState(null, '', `${location.pathname}#/network${location.search}`);
 }
 addEventListener('hashchange', open);
+// Subscribing first saves a second load to cover the time in between. All tabs share six
+// connections to a node, so a hidden tab releases its stream.
+document.addEventListener('visibilitychange',
+  follow(['block', 'view'], hear, () => !document.hidden));
 await open();
 keepFresh();

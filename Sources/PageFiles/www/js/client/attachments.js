@@ -3,14 +3,13 @@
 
 import { documentTree } from './actions.js';
 import { Writer, utf8 } from './bytes.js';
-import { pageProblem, put, sleep } from './node.js';
+import { pageProblem, put } from './node.js';
 
 /** @typedef {{name: string, length: number, root: string, isPublished?: boolean}} Attachment */
 
 const COUNT_MAX = 8;
 const TOTAL_BYTES_MAX = 10 << 20;
 const NAME_BYTES_MAX = 64;
-const RATE_LIMIT_RETRIES = 10;
 
 /**
  * By root. Too large for session storage, so a reload loses them.
@@ -76,18 +75,6 @@ export function requireLoaded(attachments) {
   );
 }
 
-/**
- * @param {string} path
- * @param {Uint8Array} body
- * @returns {Promise<unknown>}
- */
-const putChunk = (path, body, retries = RATE_LIMIT_RETRIES) =>
-  put(path, body).catch(async (error) => {
-    if (error.status !== 429 || !retries) throw error;
-    await sleep(1_000);
-    return putChunk(path, body, retries - 1);
-  });
-
 /** @param {Attachment[]} attachments of a final proposal */
 export async function upload(attachments) {
   requireLoaded(attachments);
@@ -97,7 +84,7 @@ export async function upload(attachments) {
         .blob(bytes)
         .count(siblings.length)
         .raw(...siblings).bytes;
-      await putChunk(`documents/${root}/${length}/${index}`, body);
+      await put(`documents/${root}/${length}/${index}`, body);
     }
   }
 }

@@ -22,21 +22,62 @@ export const pageProblem = (code, detail, hint) =>
 export const sleep = (milliseconds) => new Promise((done) => { setTimeout(done, milliseconds); });
 
 /** When the node last answered; the page tells how old it is from that. */
-export const contact = { at: Date.now(), isLost: false };
+export const contact = { at: Date.now(), isLost: false, rateLimitedAt: -Infinity };
 
+/** The total time that a request waits for the rate limit before it fails. */
+const RATE_LIMIT_WAIT_MAX_MS = 60_000;
+/** POST routes that change nothing. */
+const READ_ONLY_POSTS = /^(txs\/(simulate|status)|contracts\/\w+\/query)$/;
+
+/**
+ * Keeps clients that were refused together from retrying together.
+ * @param {number} milliseconds
+ */
+const withJitter = (milliseconds) => milliseconds + Math.random() * Math.min(milliseconds, 5_000);
+
+/** @param {Response} response with status 429; a proxy's has an HTML body */
+async function rateLimitProblem(response) {
+  Object.assign(contact, { at: Date.now(), isLost: false, rateLimitedAt: Date.now() });
+  const header = response.headers.get('Retry-After');
+  const waitMs = /^[\d.]+$/.test(header) ? header * 1_000 : Date.parse(header) - Date.now();
+  const problem = new Problem({ code: 'request.rate_limited', detail: 'Rate limit exceeded.',
+    ...await response.json().catch(() => null), hint: 'Wait a minute, then try again.' }, 429);
+  return Object.assign(problem, { retryInMs: withJitter(Math.max(waitMs || 0, 1_000)) });
+}
+
+/** Sends a request, and waits out the rate limit if the request is safe to repeat. */
 export async function get(path, query = {}, options, patience = 15_000, read = 'json') {
+  const isRepeatable = options?.method !== 'POST' || READ_ONLY_POSTS.test(path);
+  for (let waitedMs = 0; ;) {
+    try {
+      return await request(path, query, options, patience, read);
+    } catch (problem) {
+      if (problem.status !== 429 || !isRepeatable) throw problem;
+      waitedMs += problem.retryInMs;
+      if (waitedMs > RATE_LIMIT_WAIT_MAX_MS) throw problem;
+      await sleep(problem.retryInMs);
+    }
+  }
+}
+
+/**
+ * @type {(path: string, query: object, options: RequestInit | undefined, patience: number,
+ *   read: string) => Promise<any>}
+ */
+async function request(path, query, options, patience, read) {
   const url = new URL(path, base);
   url.search = new URLSearchParams(Object.entries(query).filter(([, value]) => value != null));
   let response;
   let answer;
   try {
     response = await fetch(url, { ...options, signal: AbortSignal.timeout(patience) });
-    answer = await response[response.ok ? read : 'json']();
+    if (response.status !== 429) answer = await response[response.ok ? read : 'json']();
   } catch {
     // A proxy refuses private routes with an HTML page, which says nothing about the node.
     if (![403, 404].includes(response?.status)) contact.isLost = true;
     throw new Problem({});
   }
+  if (response.status === 429) throw await rateLimitProblem(response);
   // A proxy answers for a node that is gone.
   contact.isLost = response.status === 502 || (response.status >= 500 && !answer.code);
   if (!contact.isLost) contact.at = Date.now();
@@ -87,7 +128,7 @@ export function follow(topics, tell, isWanted) {
     source.onopen = () => tell('gap', {});
     source.onerror = () => {
       // A browser does not come back by itself to a node that refused it.
-      if (source.readyState === EventSource.CLOSED) setTimeout(look, 5_000);
+      if (source.readyState === EventSource.CLOSED) setTimeout(look, withJitter(5_000));
     };
   };
   const look = () => {

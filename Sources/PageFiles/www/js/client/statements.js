@@ -1,6 +1,6 @@
 // Reads account statements, and checks that they add up. No proof covers them.
 
-import { get, pageProblem, sleep } from './node.js';
+import { get, pageProblem } from './node.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -15,7 +15,6 @@ import { get, pageProblem, sleep } from './node.js';
 
 export const DAY_MS = 86_400_000;
 const PAGE_SIZE = 100;
-const RATE_LIMIT_RETRIES = 30;
 
 /** @param {number} timeMs */
 export const utcDay = (timeMs) => new Date(timeMs).toISOString().slice(0, 10);
@@ -40,15 +39,13 @@ export function periodOf(since, until) {
   return { sinceMs, untilMs };
 }
 
-/** @type {(path: string, query: object, retries?: number) => Promise<Fields>} */
-const getPage = (path, query, retries = RATE_LIMIT_RETRIES) =>
-  get(path, query).catch(async (error) => {
+/** @type {(path: string, query: object) => Promise<Fields>} */
+const getPage = (path, query) =>
+  get(path, query).catch((error) => {
     if (error.status === 404) {
       throw pageProblem('statement', 'This node does not serve statements.', 'Use a newer node.');
     }
-    if (error.status !== 429 || !retries) throw error;
-    await sleep(1_000);
-    return getPage(path, query, retries - 1);
+    throw error;
   });
 
 /** @type {(before: Position | null, after: Fields | null) => void} */

@@ -10,6 +10,7 @@ import { eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd
 import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/proposals.js';
 import { isRanked, slatesIn } from '../client/ranking.js';
+import { ballotCacheMs } from '../client/refresh.js';
 import { chain, me, whoText } from '../client/session.js';
 import { signersOf } from '../client/signers.js';
 import { answers, verdict } from '../client/tally.js';
@@ -39,16 +40,32 @@ const BALLOTS_PER_PAGE = 200;
 
 const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
 
+/**
+ * Reuses a long ballot list for a while, unless the vote ends or the user's own ballot changes.
+ * @type {(state: object, limit: number, proposal: object, weight: object?) => Promise<object[]>}
+ */
+async function cachedBallots(state, limit, proposal, weight) {
+  const key = JSON.stringify([limit, proposal.status, proposal.isReceipt, weight]);
+  if (state.ballots?.key !== key || Date.now() >= state.ballots.expiresAt) {
+    const items = await listBallots(proposal, limit);
+    state.ballots = { key, items, expiresAt: Date.now() + ballotCacheMs(items.length) };
+  }
+  return state.ballots.items;
+}
+
 export function load({ id, recall, state }) {
   state.thread ??= new Thread();
   state.ballotsMax ??= BALLOTS_PER_PAGE;
   const path = `gov/proposals/${id}`;
   return recall(`proposal${state.ballotsMax}`, async () => {
     const [proposal, { ballotsMax }] = [provenProposal(id), state];
+    const weight = me && get(`${path}/votes/${me.address}`);
     const data = await gather({
-      proposal, ballotsMax, weight: me && get(`${path}/votes/${me.address}`),
-      staking: me && get('staking'),
-      votes: proposal.then((each) => listBallots(each, ballotsMax)),
+      proposal, ballotsMax, weight,
+      // Only explains why an account cannot vote.
+      staking: weight?.then(({ power }) => power === '0' && get('staking')),
+      votes: Promise.all([proposal, weight])
+        .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
       upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
     });
     Object.assign(data, await state.thread.load(data.proposal));

@@ -1,0 +1,21 @@
+// Reveals the notice in index.html as soon as the app fails to start. This is a classic script
+// without imports, so that it runs even if no module loads. The app's first screen replaces the
+// notice. If a request hangs, or this script fails too, style.css reveals it after a delay.
+
+addEventListener(
+  'error',
+  (event) => {
+    if (event.target === window || event.target instanceof HTMLScriptElement) {
+      document.documentElement.classList.add('failed');
+    }
+  },
+  // A script's load error does not bubble.
+  { capture: true },
+);
+
+addEventListener('click', (event) => {
+  if (event.target !== document.getElementById('reload')) return;
+  // Following the link would drop the URL's fragment, which names the screen.
+  event.preventDefault();
+  location.reload();
+});
