@@ -316,7 +316,11 @@ var fuzzed: [Target.Dependency] {
     [
         "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Consensus", "Ledger", "Replica",
         "Host", "LightClient", "Networking", "Storage", "Terminal", "KeyTool", "GenesisTool",
-        "Machine", "Discovery", "LedgerFixtures", .product(name: "NIOCore", package: "swift-nio"),
+        "Machine", "Discovery", "LedgerFixtures", "API", "APIServer", "Node", "Metering",
+        "ContractKit", "CRocksDB", log,
+        .product(name: "HTTPTypes", package: "swift-http-types"),
+        .product(name: "HummingbirdCore", package: "hummingbird"),
+        .product(name: "NIOCore", package: "swift-nio"),
     ]
 }
 

@@ -51,6 +51,13 @@ extension State {
         return condition
     }
 
+    /// For queries that execute: whether no invariant broke, which the handler is told otherwise.
+    func isSound(_ onViolation: BrokenInvariant.Handler) -> Bool {
+        guard let invariant = violation.invariant else { return true }
+        onViolation(BrokenInvariant(invariant: invariant, transaction: nil), .simulation)
+        return false
+    }
+
     /// Throws the violation, if there was one, and clears it.
     func checkInvariants(of transaction: Digest? = nil) throws(BrokenInvariant) {
         guard let invariant = violation.invariant.take() else { return }

@@ -23,7 +23,7 @@ public enum Work: Sendable {
         case .tombstone: 300
         case .storedByte: 20
         case .item: 8_000
-        case .gas: 4
+        case .gas: 2
         case .signature: 80_000
         case .transferredByte: 20
         case .encodedJSONByte: 50

@@ -108,7 +108,7 @@ struct ContractRoutesTests {
         #expect(allowed == [true, false, true])
     }
 
-    /// A dry run that fails counts as all the gas of a proposal, which is that of 160 requests.
+    /// A dry run that fails counts as all the gas of a proposal, which is that of 80 requests.
     @Test(arguments: ["", "&at=3", "&proof=1"])
     func `a dry run of now is charged to the client, over whichever state`(_ more: String)
         async throws
@@ -132,7 +132,7 @@ struct ContractRoutesTests {
         }
         chain.keepState()
         var configuration = Server.Configuration(port: 0)
-        configuration.limits = .strict(burst: 100)
+        configuration.limits = .strict(burst: 50)
         try await withServer(chain, configuration: configuration) { client in
             let run = try await client.get("/v1/gov/proposals/1/dryrun?now=1" + more)
             #expect(run["ok"] as? Bool == false)

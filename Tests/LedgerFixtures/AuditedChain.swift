@@ -55,15 +55,18 @@ struct AuditedChain {
 
     /// Signs with the keys that currently control the sender and the fee payer.
     func signed(_ transaction: Transaction, sessionKey: AccountKey? = nil) -> SignedTransaction {
+        let (known, owners) = (
+            Community.keys + Community.newcomerKeys, Community.accounts + Community.newcomers
+        )
         var sets = [transaction.sender, transaction.otherPayer].compactMap(\.self).map { account in
             Queries.rights(of: account, over: state)?.custody.signers
-                ?? SignerSet(Community.keys[Community.accounts.firstIndex(of: account) ?? 0])
+                ?? SignerSet(known[owners.firstIndex(of: account) ?? 0])
         }
         if let id = transaction.acceptedInvitation, let view = Queries.invitation(id, over: state) {
             sets[1] = SignerSet(view.invitation.key)
         }
         if let sessionKey { sets[0] = SignerSet(sessionKey) }
-        let all = Community.keys.map(AccountKey.ed25519)
+        let all = known.map(AccountKey.ed25519)
         let keys = SignerSet.choose(from: all, for: sets + transaction.newSigners) ?? [all[0]]
         return SignedTransaction(
             transaction: transaction,
@@ -237,7 +240,7 @@ struct AuditedChain {
         try require(held == owed, "the deposit escrow holds \(held) and owes \(owed)")
     }
 
-    private func require(_ holds: Bool, _ message: @autoclosure () -> String) throws(AuditFailure) {
+    func require(_ holds: Bool, _ message: @autoclosure () -> String) throws(AuditFailure) {
         guard holds else { throw AuditFailure(description: "height \(head.height): \(message())") }
     }
 }

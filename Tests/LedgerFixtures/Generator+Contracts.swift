@@ -28,6 +28,33 @@ extension Generator {
         return (view?.address ?? account(), view?.record.keeper ?? account())
     }
 
+    /// Stores and instantiates a contract whose methods make random host calls.
+    func randomContract() -> [Action] {
+        let steps = Self.methods.keys.sorted().map { ($0, dice.list(upTo: 4, hostCall)) }
+        let image = Assembler.image(Dictionary(uniqueKeysWithValues: steps))
+        return [
+            .contract(.store(image: image)),
+            .contract(.create(code: Digest(.code, image), keeper: admin(), terms())),
+        ]
+    }
+
+    private func hostCall() -> Assembler.Step {
+        let funds = AssetBalance(asset: asset(), amount: amount())
+        let (owner, amount) = (
+            Assembler.Operand.address(recipient()), Assembler.Operand.number(funds.amount.value)
+        )
+        let asset = dice.pick([Assembler.Operand.number(funds.asset.value), .answer])
+        return dice.pick([
+            .host(.pay, [owner, asset, amount]), .host(.mint, [owner, asset, amount]),
+            .host(.burn, [asset, amount]), .host(.seal, [asset]),
+            .host(.createAsset, [.text("gold"), .text("Gold"), 6]),
+            .store(dice.number(1, 100, 900)), .host(.remove, [0, .text("k")]),
+            .call(
+                contract().address, dice.pick(Self.methods.keys.sorted()),
+                paying: dice.oneIn(2) ? [] : [funds]),
+        ])
+    }
+
     func admin() -> Address? { dice.usually([recipient(), ModuleAccounts.treasury]) }
 
     func storeCode() -> ContractAction { .store(image: dice.usually(Self.images) ?? []) }

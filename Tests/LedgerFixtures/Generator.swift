@@ -11,6 +11,8 @@ struct Generator {
     let dice: Dice
     /// The accounts that most actions are drawn for.
     var actors = Community.accounts
+    /// If set, these addresses and amounts at the edge of a balance appear in every role.
+    var addressBook: AddressBook?
 
     var state: MemoryState { chain.state }
 
@@ -49,10 +51,14 @@ struct Generator {
 
     var sessionKey: AccountKey { .ed25519(Community.keys[11]) }
 
-    func account() -> Address { dice.pick(actors) }
+    func account() -> Address {
+        if let addressBook, dice.oneIn(16) { return addressBook.any(dice) }
+        return dice.pick(actors)
+    }
 
     func recipient() -> Address {
         guard dice.oneIn(5) else { return account() }
+        if let addressBook { return addressBook.any(dice) }
         return dice.pick(
             ModuleAccounts.all + [
                 ModuleAccounts.deposits, Address(words: Digest.zero.words), contract().address,
@@ -60,8 +66,19 @@ struct Generator {
             ])
     }
 
+    /// An account's whole balance, or nearly: with and without the fee or a minimum balance.
+    func edge(of account: Address, _ asset: AssetID = .native) -> Amount {
+        let balance = Queries.balance(of: account, asset: asset, over: state)
+        return balance.lowered(
+            by: dice.pick([0, 0, Community.token]) + dice.pick([0, 0, 0, 1, 4_000]))
+    }
+
     func amount() -> Amount {
-        Amount(dice.number(4_001, 1_000_001, 50_000_000, 1_234_567_891, 20_000_000_000))
+        guard addressBook == nil || !dice.oneIn(6) else {
+            return dice.oneIn(2)
+                ? Amount(dice.next() >> dice.below(64)) : edge(of: account(), asset())
+        }
+        return Amount(dice.number(4_001, 1_000_001, 50_000_000, 1_234_567_891, 20_000_000_000))
     }
 
     func basisPoints() -> UInt16 { UInt16(truncatingIfNeeded: dice.number(0, 500, 3_333)) }

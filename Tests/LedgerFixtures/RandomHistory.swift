@@ -3,12 +3,12 @@ import Cryptography
 import Ledger
 
 /// Drives a chain through random transactions, votes, downtime and double-signing, and audits it
-/// after every block. The property tests and the `ledger` fuzz target share it.
+/// after every block.
 ///
 /// A program is a list of steps. Each step has its own seed, so a fuzzer can change or move one
 /// step without scrambling those after it.
 struct RandomHistory {
-    private enum Step {
+    enum Step {
         case act(ActionKind)
         case propose(DecisionKind)
         case voteTogether, wait, doubleSign, toggleDowntime
@@ -17,11 +17,13 @@ struct RandomHistory {
     /// One byte selects the step and the others seed it.
     static let stepBytes = 4
 
-    private static let steps: [Step] =
+    static let steps: [Step] =
         ActionKind.allCases.map(Step.act) + DecisionKind.allCases.map(Step.propose)
         + repeatElement(.voteTogether, count: 10) + [.wait, .wait, .doubleSign, .toggleDowntime]
 
     var chain: AuditedChain
+    private(set) var executedCount = 0
+    var simulatedCount = 0
     private(set) var succeededActions: Set<ActionKind> = []
     private(set) var failedActions: Set<ActionKind> = []
     private(set) var executedDecisions: Set<DecisionKind> = []
@@ -53,7 +55,7 @@ struct RandomHistory {
         }
     }
 
-    private mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
+    mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
         let seat = UInt16(dice.below(chain.instance.validators.count))
         switch step {
         case .act(.executeProposal) where chain.genesis.revision.limitsEveryAsset && dice.oneIn(8):
@@ -97,7 +99,7 @@ struct RandomHistory {
     }
 
     /// Everybody casts the same ballot on every new proposal. Random ballots would pass nothing.
-    private func ballots(_ dice: Dice) -> [SignedTransaction] {
+    func ballots(_ dice: Dice) -> [SignedTransaction] {
         let open = GovernanceQueries.proposals(status: .voting, limit: 8, over: chain.state)
         let actions = open.map(\.proposal).filter { $0.vote?.ballots ?? 0 < 4 }.map {
             guard dice.oneIn(10) else { return $0.approval }
@@ -109,13 +111,14 @@ struct RandomHistory {
     }
 
     /// A tick is a fortieth of the initial voting period.
-    private mutating func append(
+    mutating func append(
         _ transactions: [SignedTransaction] = [], evidence: [ReportedEvidence] = [],
         ticks: UInt64 = 1
     ) throws(AuditFailure) {
         let tick = chain.genesis.parameters.row(.text).period / 40
         let executed = try chain.append(transactions, evidence: evidence, after: ticks * tick)
         try chain.audit()
+        executedCount += executed.execution.receipts.count
         for (signed, receipt) in zip(executed.block.body.transactions, executed.execution.receipts)
         {
             let kinds = signed.transaction.actions.map(ActionKind.init)

@@ -92,7 +92,7 @@ extension Handlers {
             Queries.call(
                 method.name, of: view.address, terms,
                 as: caller ?? Address(words: Digest.zero.words), after: status.height,
-                at: status.timestamp, over: state)
+                at: status.timestamp, over: state, onViolation: node.onViolation)
         }
         return QueryResultJSON(
             outcome, gas: gas, of: method, arguments: terms.arguments, after: status, node.chain)

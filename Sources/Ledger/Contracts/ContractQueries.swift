@@ -60,7 +60,8 @@ extension Queries {
     ///   - time: of that block.
     public static func call(
         _ method: String, of contract: Address, _ terms: CallTerms, as caller: Address,
-        after height: Height, at time: Timestamp, over reader: some StateReader
+        after height: Height, at time: Timestamp, over reader: some StateReader,
+        onViolation: BrokenInvariant.Handler = BrokenInvariant.trap
     ) -> (result: Result<[UInt8], Rejection>, gas: UInt64) {
         var state = State(over: reader)
         let rules = Rules(over: reader)
@@ -77,6 +78,9 @@ extension Queries {
             return try state.chargingChanges { state throws(Rejection) in
                 try calls.run(Call(method, of: contract, terms), in: &state)
             }
+        }
+        guard state.isSound(onViolation) else {
+            return (.failure(.outOfGas(limit: callGasMax)), callGasMax)
         }
         return (result, min(state.spentGas, callGasMax))
     }

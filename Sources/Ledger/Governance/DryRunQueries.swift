@@ -30,12 +30,6 @@ extension GovernanceQueries {
         let report = DryRuns.run(
             content.alternatives[option], spendTrack: tracks[option], at: context, in: &state
         ).report
-        do {
-            try state.checkInvariants()
-            return report
-        } catch {
-            onViolation(error, .simulation)
-            return nil
-        }
+        return state.isSound(onViolation) ? report : nil
     }
 }

@@ -172,7 +172,7 @@ extension Staking {
         for amount: StakeAmount, of position: StakePosition, in record: ShareRecord
     ) throws(Rejection) -> UInt128 {
         guard case .tokens(let wanted) = amount else { return position.shares }
-        try check(wanted, within: record.value(of: position.shares, in: state))
+        try check(wanted, within: record.value(of: position.shares))
         return record.sharesFor(withdrawal: UInt128(wanted.value), owned: position.shares)
     }
 

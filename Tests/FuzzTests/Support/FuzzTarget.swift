@@ -17,7 +17,7 @@ struct FuzzTarget: Sendable {
 
     static let all: [FuzzTarget] = [
         .chain, .wire, .text, .certificates, .engine, .cluster, .replica, .log, .proofs,
-        .transport, .signatures, .machine, .ledger,
+        .transport, .signatures, .machine, .ledger, .api,
     ]
 
     /// The inputs in a file of Corpus: one a line, in hexadecimal; `#` begins a remark.

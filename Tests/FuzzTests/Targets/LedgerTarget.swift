@@ -1,27 +1,43 @@
 import Chain
 
+@testable import APIServer
 @testable import LedgerFixtures
 
 extension FuzzTarget {
-    /// The first step's bytes select the chain; the rest is a `RandomHistory` program.
+    /// Each is built once. Half of the inputs run under the newest protocol version.
+    private static let preparedChains = [Revision.newest, .newest, .two, .one].enumerated().map {
+        index, revision in
+        MadeOnce {
+            Result {
+                try RandomHistory.prepared(revision, kind: index % 2 == 0 ? .main : .development)
+            }
+        }
+    }
+
+    /// The first step's bytes select the chain and the focus; the rest is a `RandomHistory` program.
     static let ledger = FuzzTarget(
         name: "ledger",
-        summary: "every action and decision in the block executor, with supply and escrow audits",
-        bytesMax: 400 * RandomHistory.stepBytes,
+        summary: "signed and unsigned transactions on prepared chains, audited after each block",
+        bytesMax: 100 * RandomHistory.stepBytes,
         seeds: {
-            Revision.allCases.indices.map {
-                [UInt8($0), 0, 0, 0] + RandomHistory.program(seed: UInt64($0), steps: 20)
+            preparedChains.indices.map {
+                [UInt8($0), 0, 0, 0] + RandomHistory.program(seed: UInt64($0), steps: 3)
             }
         },
-        run: { input throws(FuzzFailure) in
-            var setup = ByteProgram(input)
-            var history = RandomHistory(
-                setup.element(of: Revision.allCases.reversed()) ?? .newest,
-                kind: setup.flag() ? .main : .development)
-            do throws(AuditFailure) {
-                try history.run(Array(input.dropFirst(RandomHistory.stepBytes)))
-            } catch {
-                throw FuzzFailure(description: error.description)
-            }
-        })
+        run: { input throws(FuzzFailure) in _ = try history(after: input) })
+
+    static func history(after input: [UInt8]) throws(FuzzFailure) -> RandomHistory {
+        var setup = ByteProgram(input)
+        do {
+            var history = try preparedChains[setup.choice(of: preparedChains.count)].value.get()
+            let before = history.executedCount
+            try history.runCrowded(
+                Array(input.dropFirst(RandomHistory.stepBytes)), focus: UInt64(setup.uint16()))
+            FuzzCounts.add(history.executedCount - before, "transactions in blocks")
+            FuzzCounts.add(history.simulatedCount, "simulated transactions")
+            return history
+        } catch {
+            throw FuzzFailure(description: "\(error)")
+        }
+    }
 }

@@ -1,0 +1,39 @@
+import Chain
+import Codec
+import Cryptography
+import Ledger
+import StateTree
+
+/// The addresses on a chain, by kind.
+struct AddressBook {
+    /// Multisigs and other accounts that have changed their keys.
+    private(set) var multisigs: [Address] = []
+    let streams: [Address]
+    let invitations: [Address]
+    let contracts: [Address]
+    private var kinds: [[Address]] = []
+
+    init(_ chain: AuditedChain) {
+        let state = chain.state
+        streams = Queries.streams(limit: 20, at: chain.head.timestamp, over: state).map(
+            \.id.account)
+        invitations = Community.accounts.flatMap {
+            Queries.invitations(of: $0, limit: 2, over: state)
+        }.map(\.id.account)
+        contracts = Queries.contracts(of: nil, after: nil, limit: 20, over: state).map(\.address)
+        Queries.forEachRights(over: state) { account, _ in multisigs.append(account) }
+        // Ended ones, and ones that are yet to be created.
+        let numbered = (1...UInt64(16)).flatMap {
+            [StreamID($0).account, InvitationID($0).account]
+        }
+        kinds = [
+            Community.accounts, Community.newcomers + [Address(words: Digest.zero.words)],
+            multisigs,
+            ModuleAccounts.all, [ModuleAccounts.deposits], streams, invitations, contracts,
+            numbered,
+        ].filter { !$0.isEmpty }
+    }
+
+    /// Every kind is equally likely.
+    func any(_ dice: Dice) -> Address { dice.pick(dice.pick(kinds)) }
+}
