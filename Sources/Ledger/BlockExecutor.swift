@@ -227,9 +227,14 @@ public struct BlockExecutor<Base: StateReader> {
             draft.epoch == Queries.epoch(over: parent.reader),
             let version = version(after: parent)
         else { return nil }
-        let filled = fill(
-            draft, on: parent, version, candidates: draft.candidates, evidence: draft.evidence,
-            participation: draft.participation, shouldStop: shouldStop)
+        func attempt(with evidence: [ReportedEvidence]) -> FilledBlock? {
+            fill(
+                draft, on: parent, version, candidates: draft.candidates, evidence: evidence,
+                participation: draft.participation, shouldStop: shouldStop)
+        }
+        var filled = attempt(with: draft.evidence)
+        // Evidence that breaks an invariant stays pooled, and must not keep transactions out.
+        if filled == nil, !draft.evidence.isEmpty { filled = attempt(with: []) }
         if let filled { beforeCheck(filled.block) }
         var block = check(filled, on: parent, version)
         let isSubstitute = block == nil

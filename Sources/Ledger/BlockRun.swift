@@ -147,7 +147,9 @@ struct BlockRun {
         let transaction = signed.transaction
         state.checkpoint()
         let (status, gas, fee) = runAndCharge(signed, admission)
-        if state.isViolated { state.revert() } else { state.commit() }
+        state.require(state.checkpointCount == 1, "a transaction closes its checkpoints")
+        if !state.isViolated { state.commit() }
+        while state.checkpointCount > 0 { state.revert() }
         var events = state.takeEvents()
         try state.checkInvariants(of: signed.id)
         collectedFees = collectedFees.advanced(by: fee.value)

@@ -190,6 +190,8 @@ public enum Ledger {
             do {
                 try execution.report(entry, signatures: signatures)
             } catch {
+                // `begin` reports it.
+                if execution.state.isViolated { break }
                 throw .evidence(index: index, error)
             }
         }

@@ -366,6 +366,8 @@ public struct State {
         return taken
     }
 
+    var checkpointCount: Int { marks.count }
+
     public mutating func checkpoint() {
         overlay.checkpoint()
         marks.append((events.count, movements.count))

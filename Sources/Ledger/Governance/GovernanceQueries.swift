@@ -149,7 +149,8 @@ public enum GovernanceQueries {
     static func view(of id: ProposalID, in state: State) -> ProposalView? {
         guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
         let content: ProposalContent? =
-            proposal.isReceipt ? nil : Governance.content(of: proposal.id, in: state)
+            proposal.isReceipt
+            ? nil : state.read(.proposalContent(proposal.id), as: ProposalContent.self)
         // A proposal without documents is told from the same records as under version 1, so that
         // its proof is the same from any node.
         let hasDocuments = content.map { $0.hash != proposal.contentHash } ?? false

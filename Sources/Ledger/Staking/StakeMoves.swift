@@ -108,7 +108,7 @@ extension Staking {
             throw .staking(.noPosition)
         }
         var pool = poolOfKnown(validator, in: state)
-        let shares = try shares(for: amount, of: position, in: pool.stake)
+        let shares = try shares(for: amount, of: position, in: pool.stake, state)
         let tokens = pool.redeem(shares, in: state)
         if let principal = position.principal {
             var rest = principal.rebased(to: pool.index)
@@ -160,7 +160,7 @@ extension Staking {
         guard var position = position(of: account, in: holding, state),
             var record = bucket(id, in: state)
         else { throw .staking(.noPosition) }
-        let shares = try shares(for: amount, of: position, in: record)
+        let shares = try shares(for: amount, of: position, in: record, state)
         let tokens = UInt64(truncatingIfNeeded: record.redeem(shares, in: state))
         position.shares -= shares
         setBucket(record, id, in: &state)
@@ -169,10 +169,10 @@ extension Staking {
     }
 
     private static func shares(
-        for amount: StakeAmount, of position: StakePosition, in record: ShareRecord
+        for amount: StakeAmount, of position: StakePosition, in record: ShareRecord, _ state: State
     ) throws(Rejection) -> UInt128 {
         guard case .tokens(let wanted) = amount else { return position.shares }
-        try check(wanted, within: record.value(of: position.shares))
+        try check(wanted, within: record.value(of: position.shares, in: state))
         return record.sharesFor(withdrawal: UInt128(wanted.value), owned: position.shares)
     }
 

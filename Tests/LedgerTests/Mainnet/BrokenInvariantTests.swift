@@ -127,6 +127,18 @@ import Testing
         #expect(try net.proposal(id).status == .queued)
     }
 
+    @Test func `evidence that breaks an invariant keeps no transaction out`() throws {
+        let net = try Mainnet(age: 0)
+        try Self.damage(net) { $0.remove(.balance(ModuleAccounts.bondedPool, .native)) }
+        let good = net.chain.signed(net.chain.transaction([Self.transfer], from: Mainnet.alice))
+        var executor = executor(net)
+        let built = executor.build(
+            net.chain.draft([good], evidence: net.chain.doubleSigning(by: 0)), shouldStop: { false }
+        )
+        #expect(built?.block.body.transactions == [good])
+        #expect(stages == [.building])
+    }
+
     @Test func `a violation survives a revert and a discarded copy`() {
         let state = State(over: MemoryState())
         var copy = state
