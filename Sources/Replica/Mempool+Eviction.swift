@@ -20,13 +20,15 @@ extension Mempool {
                 - limits.bytes,
             transactions: entries.count - reserve.count + (replaced == nil ? 1 : 0)
                 - limits.transactions)
-        if newcomer.exceedsShare { return try victims(overShare: newcomer) }
+        // Unpaid offers that a peer relayed must not keep out the other clients of that peer.
+        if newcomer.exceedsShare { eviction = Eviction(bytes: newcomer.bytes, transactions: 1) }
         guard !eviction.isDone else { return [] }
         // What cannot be in the next block goes first. A newcomer that is behind a gap itself takes
         // only the place of what has waited longer for its own: an account that sends nothing else
         // cannot go on for ever, and what comes in another order than it was sent in gets in.
         let queue = LaneQueue(next: newcomer.next, waiting: lanes[newcomer.lane]?.waiting ?? [])
         let isBehindGap = newcomer.sequence > queue.end
+        if newcomer.exceedsShare, isBehindGap || newcomer.isSkippable { throw .sourceFull }
         let due = gaps.due(of: newcomer.lane) ?? height.advanced(by: limits.gapHeights)
         for lane in gaps.oldest(before: isBehindGap ? due : Height(.max)) {
             let missing = gaps.missing(in: lane) ?? .max
@@ -37,6 +39,7 @@ extension Mempool {
             }
         }
         if !isBehindGap { evictSkippable(for: newcomer, &eviction) }
+        if newcomer.exceedsShare, !eviction.isDone { throw .sourceFull }
         var places = order.places[...]
         while !eviction.isDone {
             guard !isBehindGap, let worst = places.last else { throw .poolFull }
@@ -60,14 +63,6 @@ extension Mempool {
             }
             eviction.take(last.id, of: entry.lane, bytes: entries[last.id]?.bytes ?? 0)
         }
-        return eviction.victims
-    }
-
-    /// Unpaid offers that a peer relayed must not keep out the other clients of that peer.
-    private func victims(overShare newcomer: Standing) throws(MempoolError) -> [Digest] {
-        var eviction = Eviction(bytes: newcomer.bytes, transactions: 1)
-        if !newcomer.isSkippable { evictSkippable(for: newcomer, &eviction) }
-        guard eviction.isDone else { throw .sourceFull }
         return eviction.victims
     }
 

@@ -12,24 +12,26 @@ extension Mempool {
         lastBusyHeight = max(lastBusyHeight, header.height)
     }
 
-    /// Moves to the front the bulky candidate that has been next in its lane for longest, if the
-    /// last two blocks skipped it and were half empty. A fuller block resets the count, so that this
-    /// is no way around the fee market.
+    /// Moves to the front a bulky candidate that the last two blocks, both half empty, have skipped.
+    /// A fuller block resets the count, so that this is no way around the fee market.
     ///
     /// - Returns: whether there is one.
     public func promoteOverdue(in candidates: inout [Verified<SignedTransaction>]) -> Bool {
-        guard bulkyCount > 0 else { return false }
-        var oldest: (index: Int, since: Height)?
-        for (index, candidate) in candidates.enumerated() {
-            guard let entry = entries[candidate.value.id], entry.isBulky,
-                let queue = lanes[entry.lane], queue.readyID == candidate.value.id,
-                queue.readySince < oldest?.since ?? Height(.max)
-            else { continue }
-            oldest = (index, queue.readySince)
+        guard bulkyCount > 0, lastBusyHeight.advanced(by: Self.skipsMax) <= height else {
+            return false
         }
-        guard let (index, since) = oldest,
-            max(since, lastBusyHeight).advanced(by: Self.skipsMax) <= height
-        else { return false }
+        let overdue = candidates.indices.compactMap { index -> (index: Int, since: Height)? in
+            let id = candidates[index].value.id
+            guard let entry = entries[id], entry.isBulky, let queue = lanes[entry.lane],
+                queue.readyID == id,
+                queue.readySince.advanced(by: Self.skipsMax) <= height
+            else { return nil }
+            return (index, queue.readySince)
+        }
+        // The best offer and the oldest alternate, so that neither kind can hold up the other.
+        let chosen =
+            height.value.isMultiple(of: 2) ? overdue.first : overdue.min { $0.since < $1.since }
+        guard let index = chosen?.index else { return false }
         candidates.insert(candidates.remove(at: index), at: 0)
         return true
     }

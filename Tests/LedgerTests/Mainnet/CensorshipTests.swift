@@ -219,6 +219,33 @@ import Testing
         }
     }
 
+    @Test mutating func `a backlog of cheap overdue offers holds up no better one`() throws {
+        for lane in 1...16 as ClosedRange<UInt16> {
+            try offer(Self.transfer, lane: lane, gas: 60_000_000, price: 1)
+        }
+        for _ in 0..<2 { _ = try nextBlock() }
+        let better = try offer(Self.transfer, from: Mainnet.bob, lane: 0, gas: 60_000_000, price: 2)
+        #expect(try (0..<4).flatMap { _ in try nextBlock() }.contains(better))
+    }
+
+    @Test mutating func `offers after a gap do not use up the share of the peer that relays them`()
+        throws
+    {
+        var limits = Mempool.Limits()
+        limits.bytes = 16_000
+        pool = Mempool(limits: limits)
+        let peer = Community.keys[0]
+        #expect(throws: MempoolError.sourceFull) {
+            for sequence in 1..<60 as Range<UInt64> {
+                try offer(
+                    Self.transfer, lane: 1, sequence: sequence, gas: 50_000, price: 9, via: peer)
+            }
+        }
+        let honest = try offer(
+            Self.transfer, from: Mainnet.bob, lane: 0, gas: 50_000, price: 1, via: peer)
+        #expect(try nextBlock() == [honest])
+    }
+
     @Test mutating func `full blocks let no cheap bulky transaction jump the queue`() throws {
         let cheap = try offer(Self.transfer, lane: 1, gas: 60_000_000, price: 1)
         for sequence in 0..<32 as Range<UInt64> {
