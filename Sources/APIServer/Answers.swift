@@ -42,7 +42,9 @@ extension Request {
         var response = Response(
             status: .ok, headers: [.contentType: type],
             body: ResponseBody(byteBuffer: kept.bytes))
-        if headers[values: .ifNoneMatch].contains(where: { EntityTags.name(kept.tag, in: $0) }) {
+        if let tags = headers[.ifNoneMatch], tags.utf8.count <= 1_024,
+            EntityTags.name(kept.tag, in: tags)
+        {
             response = Response(status: .notModified)
         }
         response.headers[.eTag] = kept.tag

@@ -35,7 +35,7 @@ extension FinalizedBlock {
 
     private func forEachItem(from first: Int, _ body: (BlockItem) -> Bool) {
         var position = 0
-        defer { WorkMeter.charge(max(0, position - first), .item) }
+        defer { WorkMeter.charge(max(0, position - first), .scannedItem) }
         func visit(_ content: @autoclosure () -> BlockItem.Content) -> Bool {
             defer { position += 1 }
             guard position >= first else { return true }

@@ -1,6 +1,7 @@
 import API
 import Chain
 import Cryptography
+import Metering
 
 /// The events that a request asks for. An event must match every filter that is given.
 struct EventFilter: Equatable, Sendable {
@@ -33,6 +34,7 @@ struct EventFilter: Equatable, Sendable {
     func json(of event: Event, _ dates: DeadlineDates) -> EventJSON? {
         if let account, !event.accounts.contains(account) { return nil }
         if let contract, event.subjectContract != contract { return nil }
+        WorkMeter.charge(1, .item)
         let json = EventJSON(event, chain, dates)
         return types?.contains(json.type) == false ? nil : json
     }

@@ -141,8 +141,10 @@ extension Handlers {
                 let before = views
                 views = feed.views
                 var messages = ByteBuffer()
-                for view in views where !before.contains(view) {
-                    messages.writeMessage(id: nil, event: "view", view)
+                await gate.throttle.paced(for: client) {
+                    for view in views where !before.contains(view) {
+                        messages.writeMessage(id: nil, event: "view", view)
+                    }
                 }
                 if messages.readableBytes > 0 {
                     hasSpoken = true

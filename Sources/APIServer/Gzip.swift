@@ -5,8 +5,10 @@ import NIOCore
 enum Gzip {
     /// Whether the `Accept-Encoding` header values allow gzip (RFC 9110, section 12.5.3).
     static func isAccepted(by values: [String]) -> Bool {
-        let codings = values.joined(separator: ",").lowercased().filter { !$0.isWhitespace }
-            .split(separator: ",").map { $0.split(separator: ";") }
+        let codings = values.joined(separator: ",").prefix(256).lowercased().filter {
+            !$0.isWhitespace
+        }
+        .split(separator: ",").map { $0.split(separator: ";") }
         let match = codings.first { $0.first == "gzip" } ?? codings.first { $0.first == "*" }
         guard let match else { return false }
         guard let weight = match.first(where: { $0.hasPrefix("q=") }) else { return true }

@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import Metering
 import StateTree
 
 /// Finds accounts by signer key.
@@ -24,6 +25,7 @@ actor KeyIndex {
             update(to: head, over: state, feed)
             height = head
         }
+        WorkMeter.charge(accounts[key]?.count ?? 0, .scannedItem)
         return accounts[key]?.sorted() ?? []
     }
 

@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import Metering
 import StateTree
 import Synchronization
 
@@ -57,6 +58,7 @@ struct NameIndex: Sendable {
         // The treasury stands first, because anybody can give its name to something else.
         entries =
             [Entry(treasury, called: "treasury")] + validators + proposals + assets + parameters
+        WorkMeter.charge(entries.count, .item)
     }
 
     /// Only a draft's title can change, so all others are added to `known`.
@@ -84,6 +86,7 @@ struct NameIndex: Sendable {
     func find(_ text: String, limit: Int) -> [FoundJSON] {
         let words = NameIndex.words(of: text)
         guard !words.isEmpty else { return [] }
+        WorkMeter.charge(entries.count, .scannedItem)
         var ranks: [[FoundJSON]] = [[], [], []]
         for entry in entries {
             guard let rank = rank(of: entry.words, for: words), ranks[rank].count < limit else {

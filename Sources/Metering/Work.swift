@@ -7,8 +7,12 @@ public enum Work: Sendable {
     case tombstone
     /// Read and decoded, as for a block.
     case storedByte
-    /// An event or transaction that is filtered or converted.
+    /// An event, transaction or index entry that is looked at in memory.
+    case scannedItem
+    /// One that is converted for a response.
     case item
+    /// A query to the consensus thread.
+    case roundTrip
     case gas, signature
     /// Of a request or response body.
     case transferredByte
@@ -22,6 +26,8 @@ public enum Work: Sendable {
         case .row: 3_000
         case .tombstone: 300
         case .storedByte: 20
+        case .scannedItem: 400
+        case .roundTrip: 50_000
         case .item: 8_000
         case .gas: 2
         case .signature: 80_000

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Host
+import Metering
 import Networking
 import Replica
 
@@ -37,7 +38,9 @@ extension Mailbox<LoopInput> {
     func ask<Answer: Sendable>(
         _ read: @escaping @Sendable (borrowing Replica) -> Answer?
     ) async -> Answer? {
-        await withCheckedContinuation { (continuation: CheckedContinuation<Answer?, Never>) in
+        WorkMeter.charge(1, .roundTrip)
+        return await withCheckedContinuation {
+            (continuation: CheckedContinuation<Answer?, Never>) in
             let question = LoopInput.question(
                 answer: { continuation.resume(returning: read($0)) },
                 refuse: { continuation.resume(returning: nil) })

@@ -23,8 +23,6 @@ actor ContractTurns {
 }
 
 extension Handlers {
-    /// What reading a contract's interface is charged.
-    static let interfaceGas: UInt64 = 250_000
 
     /// Runs what may call contracts in its turn, and charges its gas.
     func inTurn<Value>(
@@ -39,15 +37,22 @@ extension Handlers {
 
     /// Simulates a transaction; one that runs no contract waits for no other.
     func trial(of signed: SignedTransaction) async -> SimulationAnswer {
-        guard signed.transaction.actions.contains(where: \.mayRunContracts) else {
+        func simulate() async -> (SimulationAnswer, gas: UInt64) {
             let answer = await node.simulate(signed)
-            WorkMeter.charge(Int(answer.simulation?.receipt.gasUsed ?? 0), .gas)
-            return answer
+            // A violation leaves no receipt, however much work preceded it.
+            let isBroken = answer.failure?.code == BrokenInvariant.refusal.code
+            return (
+                answer,
+                answer.simulation?.receipt.gasUsed
+                    ?? (isBroken ? min(signed.transaction.gasLimit, 1 << 30) : 0)
+            )
         }
-        return await inTurn {
-            let answer = await node.simulate(signed)
-            return (answer, answer.simulation?.receipt.gasUsed ?? 0)
-        }.0
+        if signed.transaction.actions.contains(where: \.mayRunContracts) {
+            return await inTurn(simulate).0
+        }
+        let (answer, gas) = await simulate()
+        WorkMeter.charge(Int(gas), .gas)
+        return answer
     }
 }
 

@@ -21,6 +21,8 @@ final class Gate: Sendable {
     private let proxies: TrustedProxies
     private let origins: CrossOrigins
     let throttle: Throttle
+    /// Charges nothing, because browsers do not retry a refused script, but still takes turns.
+    private let files: Throttle
     private let counts = Mutex(RequestCounts())
 
     init(
@@ -30,7 +32,7 @@ final class Gate: Sendable {
         self.origins = origins
         self.hosts = hosts
         self.proxies = proxies
-        throttle = Throttle(limits)
+        (throttle, files) = (Throttle(limits), Throttle(limits))
     }
 
     func pass(
@@ -43,9 +45,11 @@ final class Gate: Sendable {
         var response: Response
         do {
             try admit(request)
-            // The app's files are precompressed, and a browser does not retry a refused script.
+            let isAPI = request.head.path?.hasPrefix("/v1/") == true
+            let file =
+                isAPI ? nil : await files.paced(for: context.client) { PageRoutes.answer(request) }
             response =
-                if let file = PageRoutes.answer(request) { file } else {
+                if let file { file } else {
                     try await route(request, context, to: router)
                 }
         } catch let problem as Problem {
@@ -75,6 +79,7 @@ final class Gate: Sendable {
         -> Response
     {
         try await throttle.request(of: context.client) { bill in
+            WorkMeter.charge((request.head.path?.utf8.count ?? 0) / 64, .item)
             if let preflight = origins.preflight(request) { return preflight }
             var context = context
             context.bill = bill

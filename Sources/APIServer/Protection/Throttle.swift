@@ -64,7 +64,9 @@ final class Throttle: Sendable {
         await beginTurn(bill)
         defer { endTurn(bill) }
         let value = await WorkMeter.$current.withValue(bill.meter) { await body() }
-        await pause(until: bill.meter.nanoseconds + Self.streamReserve, bill)
+        // Within the turn, so that the client's other requests cannot spend the allowance meanwhile.
+        let pause = delay(before: bill.meter.nanoseconds + Self.streamReserve, of: client)
+        if pause > 0 { try? await Task.sleep(for: .milliseconds(pause)) }
         return value
     }
 
@@ -95,12 +97,6 @@ final class Throttle: Sendable {
         turns.end(for: bill.client.client)
     }
 
-    /// Keeps the turn, so that the client's other requests cannot spend the allowance meanwhile.
-    private func pause(until work: Int, _ bill: Bill) async {
-        let milliseconds = delay(before: work, of: bill.client)
-        if milliseconds > 0 { try? await Task.sleep(for: .milliseconds(milliseconds)) }
-    }
-
     private func delay(before work: Int, of client: IPAddress) -> Int {
         limiter.withLock { $0.delay(before: work, of: client, at: now) }
     }
@@ -111,23 +107,32 @@ final class Throttle: Sendable {
         return seconds * 1_000 + attoseconds / 1_000_000_000_000_000
     }
 
-    fileprivate func waiting<Value>(_ bill: Bill, _ body: () async throws -> Value) async throws
+    fileprivate func waiting<Value>(_ bill: Bill, mayRefuse: Bool, _ body: () async throws -> Value)
+        async throws
         -> Value
     {
         endTurn(bill)
         let result: Result<Value, any Error>
         do { result = .success(try await body()) } catch { result = .failure(error) }
         await beginTurn(bill)
-        await pause(until: 0, bill)
-        return try result.get()
+        try Task.checkCancellation()
+        let (value, debt) = (try result.get(), delay(before: 0, of: bill.client))
+        // Requests that were admitted together would otherwise queue for as long as all of them take.
+        guard !mayRefuse || debt < 100 else { throw Problem.rateLimited(milliseconds: debt) }
+        if debt > 0 { try await Task.sleep(for: .milliseconds(debt)) }
+        return value
     }
 }
 
 extension APIContext {
     /// Gives up the client's turn while the request waits for its body, a block or a peer.
-    func waiting<Value>(_ body: () async throws -> Value) async throws -> Value {
+    ///
+    /// - Parameter mayRefuse: false once the request has had an effect.
+    func waiting<Value>(mayRefuse: Bool = true, _ body: () async throws -> Value) async throws
+        -> Value
+    {
         guard let bill else { return try await body() }
-        return try await bill.throttle.waiting(bill, body)
+        return try await bill.throttle.waiting(bill, mayRefuse: mayRefuse, body)
     }
 }
 

@@ -44,6 +44,7 @@ public struct TrustedProxies: Hashable, Sendable {
     ///   - remote: whose connection it is.
     ///   - forwarded: the values of `X-Forwarded-For`, in the order of their lines.
     func client(of remote: IPAddress, forwarded: [String], own: IPAddress?) -> IPAddress {
+        guard trust(remote, own: own) else { return remote }
         var client = remote
         let names = forwarded.flatMap { $0.split(separator: ",") }
         for name in names.reversed() where trust(client, own: own) {

@@ -101,9 +101,7 @@ extension Handlers {
         let codes = Set(actions.compactMap { $0.run?.code } + sentences.presentCode.values)
         for code in codes.sorted().prefix(Handlers.descriptionsMax) {
             guard let image = new[code] ?? Queries.image(code, over: state) else { continue }
-            (sentences.interfaces[code], _) = await inTurn {
-                (Queries.interface(of: image), Handlers.interfaceGas)
-            }
+            (sentences.interfaces[code], _) = await inTurn { Queries.describe(image) }
         }
         return sentences
     }

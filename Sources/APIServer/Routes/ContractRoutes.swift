@@ -37,7 +37,7 @@ extension Handlers {
             guard let image = Queries.image(code, over: await node.state()) else {
                 throw Problem(.codeNotFound, "The chain has no code \(code).")
             }
-            return await inTurn { (CodeJSON(image: image), Self.interfaceGas) }.0
+            return await inTurn { (CodeJSON(image: image), Queries.descriptionGasMax) }.0
         }
     }
 
@@ -113,8 +113,8 @@ extension Handlers {
     private func interface(
         of view: ContractView, over state: some StateReader
     ) async -> ContractInterface? {
-        let image = Queries.image(view.record.code, over: state)
-        return await inTurn { (image.flatMap(Queries.interface), Self.interfaceGas) }.0
+        guard let image = Queries.image(view.record.code, over: state) else { return nil }
+        return await inTurn { Queries.describe(image) }.0
     }
 
     private func json(

@@ -35,7 +35,6 @@ struct PageRoutes {
 
     /// Nil unless the request asks for a file of the page.
     static func answer(_ request: Request) -> Response? {
-        guard request.head.path?.hasPrefix("/v1/") != true else { return nil }
         let path = "/" + PathPattern.parts(of: request.uri.path).joined(separator: "/")
         guard [.get, .head].contains(request.method), let file = files[path] else { return nil }
         let acceptsGzip = Gzip.isAccepted(by: request.headers[values: .acceptEncoding])

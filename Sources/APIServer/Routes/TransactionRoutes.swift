@@ -100,7 +100,7 @@ extension Handlers {
         defer { feed.stopWaiting(for: transaction.id, waiter.id) }
         try await admit(transaction)
         if await node.transactionPlace(transaction.id) == nil {
-            try await context.waiting {
+            try await context.waiting(mayRefuse: false) {
                 await firstSignal(of: waiter.signal, within: .milliseconds(Int64(timeout)))
             }
         }

@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import Metering
 import StateTree
 
 // A transaction is reported as not executed only if the node's data rules execution out, because a
@@ -82,7 +83,7 @@ extension Handlers {
     }
 
     /// An entry of the history costs its whole block, which may have thousands of transactions.
-    private static let transactionsSearchedMax = 16_384
+    private static let searchWorkMax = 1_000 * Work.request.nanoseconds
 
     /// Searches the sender's history by content: the hash depends on who signed.
     ///
@@ -98,15 +99,13 @@ extension Handlers {
                 account: wanted.sender, activity: nil, before: Cursor(endOf: wanted.validUntil),
                 limit: Self.searchedMax))
         var (rival, block, items) = (Digest?.none, FinalizedBlock?.none, [BlockItem]())
-        var transactionCount = 0
         for place in history.places where place.height >= first {
             if block?.height != place.height {
-                guard transactionCount < Self.transactionsSearchedMax else {
+                guard WorkMeter.current?.nanoseconds ?? 0 < Self.searchWorkMax else {
                     return (nil, rival, false)
                 }
                 block = await finalizedBlock(place.height)
                 items = block?.items ?? []
-                transactionCount += block?.receipts.count ?? 0
             }
             guard let entry = block?.entry(at: place, among: items) else {
                 return (nil, rival, false)

@@ -41,6 +41,7 @@ struct ArchiveInventory: CanonicalCodable, Equatable, Sendable {
     }
 
     var bytes: UInt64 { holdings.reduce(0) { $0 + $1.bytes } }
+    var servesFetchedBallots: Bool { hasFetchedBallots && !missing.contains(.ballots) }
     var unsettled: [ArchivePart] { Self.parts.filter { !self[$0].isSettled } }
 
     /// Of the lists. The record and the document shelf answer for the other parts.

@@ -62,9 +62,7 @@ public struct GovernanceArchive<Disk: Tables> {
         else { return nil }
         if let inventory = inventory(of: id) {
             record.status.missing = inventory.missing
-            if inventory.hasFetchedBallots, !inventory.missing.contains(.ballots) {
-                record.status.unverified.append(.ballots)
-            }
+            if inventory.servesFetchedBallots { record.status.unverified.append(.ballots) }
         }
         return record
     }
@@ -92,8 +90,9 @@ public struct GovernanceArchive<Disk: Tables> {
     }
 
     private func ballotPrefix(of id: ProposalID) -> [UInt8] {
-        (inventory(of: id)?.hasFetchedBallots == true ? ArchiveKey.fetchedBallot : .ballot).prefix(
-            id)
+        (inventory(of: id)?.servesFetchedBallots == true ? ArchiveKey.fetchedBallot : .ballot)
+            .prefix(
+                id)
     }
 
     /// The documents of all archived proposals, and whether each is within the budget.

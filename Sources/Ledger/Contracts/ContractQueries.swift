@@ -89,9 +89,14 @@ extension Queries {
     ///
     /// The image runs over an empty state, so that its description follows from its bytes alone.
     public static func interface(of image: [UInt8]) -> ContractInterface? {
+        describe(image).interface
+    }
+
+    /// The same, with the gas that it took.
+    public static func describe(_ image: [UInt8]) -> (interface: ContractInterface?, gas: UInt64) {
         var state = State(over: MemoryState())
         let contract = Address(module: ContractRecord.moduleID)
-        guard image.count <= Image.bytesMax else { return nil }
+        guard image.count <= Image.bytesMax else { return (nil, 0) }
         state.write(.contracts(.code(.zero)), bytes: image)
         state.write(
             .contracts(.contract(contract)),
@@ -102,9 +107,13 @@ extension Queries {
         var calls = Calls(CallOrigin(sender: contract, block: block, parameters: .standard))
         state.beginBudget(descriptionGasMax, limit: descriptionGasMax)
         let call = Call(contract: contract, input: [0], payments: [])
-        return (try? calls.run(call, in: &state)).flatMap { ContractInterface(description: $0) }
+        let description = try? calls.run(call, in: &state)
+        return (
+            description.flatMap { ContractInterface(description: $0) },
+            min(state.spentGas, descriptionGasMax)
+        )
     }
 
     /// About 75 instructions for each byte of the longest description.
-    private static let descriptionGasMax: UInt64 = 5_000_000
+    public static let descriptionGasMax: UInt64 = 5_000_000
 }
