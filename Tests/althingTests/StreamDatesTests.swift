@@ -1,9 +1,30 @@
+import API
+import Chain
+import Cryptography
 import Terminal
 import Testing
 
 @testable import althing
 
 @Suite struct StreamDatesTests {
+    @Test(arguments: [
+        StreamSchedule.linear(
+            amount: Amount(5), start: Timestamp(0), cliff: Timestamp(1), end: Timestamp(9)),
+        .tranches([StreamTranche(time: Timestamp(3), amount: Amount(5))]),
+    ])
+    func `the API builds a printed stream again`(schedule: StreamSchedule) throws {
+        let genesis = Genesis(
+            chainID: try #require(ChainID("test")), revision: .newest, time: Timestamp(1),
+            prefix: "alth", nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: .standard)
+        let (chain, account) = (ChainDescription(genesis), ModuleID.treasury.address)
+        let plan = StreamPlan(recipient: account, asset: .native, afterExecution: schedule)
+        let action = Action.submitProposal(
+            ProposalDraft(title: "t", body: "", decisions: [.stream(plan)], deposit: .zero))
+        let printed = JSON(sent: [ActionJSON(action, chain)]).addingStreamDates().compact
+        let intent = #"{"sender": "\#(account.text(prefix: "alth"))", "actions": \#(printed)}"#
+        #expect(try TransactionIntent(reading: Array(intent.utf8), chain).actions == [action])
+    }
+
     @Test(
         arguments: [
             (#""submittedAtMs": 1000"#, 1_120), (#""endsAtMs": 2000"#, 2_020),

@@ -190,6 +190,11 @@ extension AnyJSON {
         "payments": [], "arguments": "",
     ]
 
+    private static let estimates = [
+        (offset: "startAfterMs", names: ["start", "startMs", "cliff", "cliffMs", "end", "endMs"]),
+        (offset: "afterMs", names: ["time", "timeMs"]), (offset: "tranches", names: ["amount"]),
+    ]
+
     /// With what may be left out; a decoder passes over fields that a type does not have.
     fileprivate var completed: AnyJSON {
         switch self {
@@ -214,7 +219,10 @@ extension AnyJSON {
     fileprivate func difference(from other: AnyJSON) -> IntentProblem? {
         switch (self, other) {
         case (.object(let fields), .object(let others)):
-            for (name, value) in fields.sorted(by: { $0.key < $1.key }) {
+            // The CLI prints these beside the offsets of a relative schedule.
+            let estimates = Self.estimates.first { fields[$0.offset] != nil }?.names ?? []
+            for (name, value) in fields.sorted(by: { $0.key < $1.key })
+            where others[name] != nil || !estimates.contains(name) {
                 guard let other = others[name] else {
                     return IntentProblem(name, "unknown field")
                 }

@@ -12,7 +12,7 @@ extension JSON {
     func addingStreamDates(execution: UInt64 = UInt64(time(nil)) * 1_000) -> JSON {
         if let items { return .array(items.map { $0.addingStreamDates(execution: execution) }) }
         guard case .object(let members) = self else { return self }
-        let execution = executionTime ?? execution
+        let execution = executionTime ?? self["timeMs"]?.integer ?? execution
         switch self["kind"]?.text {
         case "relativeLinear":
             return setting(
