@@ -11,10 +11,18 @@ struct AddressBook {
     let streams: [Address]
     let invitations: [Address]
     let contracts: [Address]
+    /// Read once, because most draws need them.
+    let proposals: [Proposal]
+    let assets: [AssetView]
     private var kinds: [[Address]] = []
 
     init(_ chain: AuditedChain) {
         let state = chain.state
+        let last = GovernanceQueries.lastProposal(over: state)
+        proposals = (0..<UInt64(40)).compactMap {
+            State(over: state).read(.proposal(last.lowered(by: $0)), as: Proposal.self)
+        }
+        assets = Queries.assets(limit: 12, over: state)
         streams = Queries.streams(limit: 20, at: chain.head.timestamp, over: state).map(
             \.id.account)
         invitations = Community.accounts.flatMap {

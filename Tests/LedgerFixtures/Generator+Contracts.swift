@@ -64,7 +64,7 @@ extension Generator {
     func callContract() -> ContractAction {
         .call(
             contract().address, code: dice.oneIn(8) ? code() : nil,
-            method: dice.usually(Self.methods.keys.sorted()) ?? text(), terms())
+            method: dice.varying(Self.methods.keys.sorted()) ?? text(), terms())
     }
 
     func migrate(_ contract: Address) -> ContractAction {

@@ -21,8 +21,15 @@ struct Generator {
         var actions = [first]
         if dice.oneIn(12) { actions.append(action(dice.pick(ActionKind.allCases)).action) }
         if dice.oneIn(12) { actions = actions.map { corrupted($0) ?? $0 } }
-        let lane = dice.oneIn(8) ? UInt16(truncatingIfNeeded: dice.number(1, 2)) : 0
+        let usesSession =
+            addressBook != nil && State(over: state).contains(.session(sender, sessionKey))
+            && dice.oneIn(2)
+        let lane =
+            usesSession ? 1 : dice.oneIn(8) ? UInt16(truncatingIfNeeded: dice.number(1, 2)) : 0
         var transaction = chain.transaction(actions, from: sender, lane: lane)
+        if addressBook != nil {
+            transaction.validUntil = chain.head.height.advanced(by: dice.pick([1, 2, 5, 20]))
+        }
         switch dice.below(40) {
         case 0: transaction.gasLimit = dice.number()
         case 1: transaction.gasLimit = UInt64(dice.below(200_000))
@@ -74,9 +81,10 @@ struct Generator {
     }
 
     func amount() -> Amount {
-        guard addressBook == nil || !dice.oneIn(6) else {
-            return dice.oneIn(2)
-                ? Amount(dice.next() >> dice.below(64)) : edge(of: account(), asset())
+        if addressBook != nil, dice.oneIn(6) {
+            // Mostly other assets, because accounts without the native one can do nothing more.
+            let edge = edge(of: account(), asset { _ in true }.id)
+            return edge > .zero ? edge : Amount(dice.next() >> dice.below(64))
         }
         return Amount(dice.number(4_001, 1_000_001, 50_000_000, 1_234_567_891, 20_000_000_000))
     }
@@ -99,7 +107,8 @@ struct Generator {
     func asset() -> AssetID { dice.oneIn(4) ? asset { _ in true }.id : .native }
 
     func asset(where fits: (AssetView) -> Bool) -> (id: AssetID, minter: Address) {
-        let view = dice.usually(Queries.assets(limit: 20, over: state).filter(fits))
+        let view = dice.usually(
+            (addressBook?.assets ?? Queries.assets(limit: 20, over: state)).filter(fits))
         return (view?.id ?? AssetID(dice.number()), view?.token?.minter ?? account())
     }
 
@@ -110,7 +119,9 @@ struct Generator {
     func proposal(
         where fits: (Proposal) -> Bool
     ) -> (id: ProposalID, proposer: Address, hash: Digest) {
-        let recent = GovernanceQueries.proposals(limit: 20, over: state).map(\.proposal)
+        let recent =
+            addressBook?.proposals
+            ?? GovernanceQueries.proposals(limit: 20, over: state).map(\.proposal)
         guard let found = dice.usually(recent.filter(fits)) ?? dice.usually(recent) else {
             return (ProposalID(dice.number()), account(), .zero)
         }

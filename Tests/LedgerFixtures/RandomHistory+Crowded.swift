@@ -6,6 +6,18 @@ import StateTree
 
 // The `ledger` fuzz target's histories: full blocks on top of a chain that uses every feature.
 extension RandomHistory {
+    /// For a while, most actions are of a few kinds and repeat a few choices of sender and object,
+    /// with other numbers. Many bugs show only when a record changes for the second time.
+    private struct Theme {
+        let kinds: [ActionKind]
+        let seeds: [UInt64]
+
+        init(_ generator: Generator) {
+            kinds = generator.relatedKinds()
+            seeds = (0..<4).map { _ in generator.dice.next() }
+        }
+    }
+
     /// A chain on which nearly every action has succeeded, and every decision was proposed.
     static func prepared(_ revision: Revision, kind: ChainKind) throws(AuditFailure)
         -> RandomHistory
@@ -43,27 +55,39 @@ extension RandomHistory {
     /// - Parameter focus: selects the accounts and features that most transactions involve.
     mutating func runCrowded(_ program: [UInt8], focus: UInt64) throws(AuditFailure) {
         let setup = Generator(chain: chain, dice: Dice(seed: focus))
-        let favorites = setup.relatedKinds() + setup.relatedKinds()
-        let regulars = (0..<4).map { _ in setup.account() }
+        var theme = Theme(setup)
         for start in stride(from: 0, to: program.count, by: Self.stepBytes) {
             let dice = Dice(
                 seed: program[start...].prefix(Self.stepBytes).reduce(0) { $0 << 8 | UInt64($1) })
             try perform(Self.steps[Int(program[start]) % Self.steps.count], dice)
-            let transactions = try crowd(dice, favorites, regulars)
+            if dice.oneIn(12) { theme = Theme(setup) }
+            let transactions = try crowd(dice, theme)
             try append(transactions, ticks: dice.pick([1, 1, 1, 2, 10]))
-            try chain.auditVotes()
+            try chain.auditRecords()
         }
+        // Whatever is queued now falls due.
+        for _ in 0..<min(24, program.count / Self.stepBytes) { try append(ticks: 40) }
+        try chain.auditRecords()
     }
 
-    private mutating func crowd(_ dice: Dice, _ favorites: [ActionKind], _ regulars: [Address])
+    private mutating func crowd(_ dice: Dice, _ theme: Theme)
         throws(AuditFailure) -> [SignedTransaction]
     {
         let book = AddressBook(chain)
-        let everyone = Community.accounts + Community.newcomers + book.multisigs.prefix(4)
+        let everyone =
+            Community.accounts + Community.newcomers
+            + (book.multisigs + Community.members).prefix(3)
         let generator = Generator(
-            chain: chain, dice: dice, actors: dice.oneIn(2) ? regulars : everyone, addressBook: book
+            chain: chain, dice: dice, actors: everyone, addressBook: book
         )
-        var all = dice.oneIn(4) ? ballots(dice) : []
+        var all = dice.oneIn(2) ? ballots(dice) : []
+        // Streams come only from proposals, and many actions need one.
+        let draft = generator.draft(
+            dice.pick(dice.oneIn(2) ? DecisionKind.allCases : [.stream, .budget, .grant, .vesting]))
+        if let signed = generator.transaction(.submitProposal(draft), from: generator.account()) {
+            all.append(signed)
+        }
+        all += topUps(everyone)
         for _ in 0..<4 {
             let grown = try simulateSome(generator)
             if dice.oneIn(2) { all.append(chain.signed(grown)) }
@@ -73,13 +97,32 @@ extension RandomHistory {
                 chain.signed(
                     chain.transaction(generator.randomContract(), from: generator.account())))
         }
-        for _ in 0..<40 {
-            let move = generator.action(dice.pick(dice.oneIn(2) ? favorites : ActionKind.allCases))
+        for index in 0..<64 {
+            let similar = Generator(
+                chain: chain, dice: Dice(seed: dice.pick(theme.seeds), noise: dice),
+                actors: everyone, addressBook: book)
+            let move =
+                index % 3 == 0
+                ? generator.action(dice.pick(ActionKind.allCases))
+                : similar.action(dice.pick(theme.kinds))
             if let signed = generator.transaction(move.action, from: move.sender) {
                 all.append(signed)
             }
         }
-        return sequenced(all)
+        return sequenced(
+            all.filter { !$0.transaction.actions.contains(where: \.isDisabling) || dice.oneIn(30) })
+    }
+
+    /// The richest account funds the poor, so that emptied accounts return to the game.
+    private func topUps(_ accounts: [Address]) -> [SignedTransaction] {
+        let balances = accounts.map { ($0, Queries.balance(of: $0, over: chain.state).value) }
+        guard let (richest, most) = balances.max(by: { $0.1 < $1.1 }),
+            chain.head.height.value % 8 < 2
+        else { return [] }
+        let transfers = balances.filter { $0.1 < most / 100 }.prefix(8).map {
+            Action.transfer(to: $0.0, asset: .native, amount: Amount(most / 16))
+        }
+        return [chain.signed(chain.transaction(transfers, from: richest))]
     }
 
     private mutating func simulateSome(_ generator: Generator) throws(AuditFailure) -> Transaction {
@@ -98,7 +141,8 @@ extension RandomHistory {
         }
     }
 
-    /// Renumbers each lane, because all were drawn for the same state. Fixture signatures stay valid.
+    /// Renumbers each lane, because all were drawn for the same state. Fixture signatures stay
+    /// valid.
     private func sequenced(_ all: [SignedTransaction]) -> [SignedTransaction] {
         let rules = Rules(over: chain.state)
         var counts: [Address: [UInt16: UInt64]] = [:]
@@ -115,5 +159,13 @@ extension RandomHistory {
                 decoding: SignedTransaction(transaction: transaction, signatures: signed.signatures)
                     .encoded())
         }
+    }
+}
+
+extension Action {
+    /// Whether its success would make many later actions fail at their first check.
+    fileprivate var isDisabling: Bool {
+        let decisions = proposalDraft?.decisions.map(DecisionKind.init) ?? []
+        return ActionKind(self) == .leave || decisions.contains(.pause)
     }
 }

@@ -14,11 +14,12 @@ extension FuzzTarget {
         }
     }
 
-    /// The first step's bytes select the chain and the focus; the rest is a `RandomHistory` program.
+    /// The first step's bytes select the chain and the focus; the rest is a `RandomHistory`
+    /// program.
     static let ledger = FuzzTarget(
         name: "ledger",
         summary: "signed and unsigned transactions on prepared chains, audited after each block",
-        bytesMax: 100 * RandomHistory.stepBytes,
+        bytesMax: 64 * RandomHistory.stepBytes,
         seeds: {
             preparedChains.indices.map {
                 [UInt8($0), 0, 0, 0] + RandomHistory.program(seed: UInt64($0), steps: 3)
