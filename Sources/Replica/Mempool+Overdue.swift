@@ -12,8 +12,8 @@ extension Mempool {
         lastBusyHeight = max(lastBusyHeight, header.height)
     }
 
-    /// Moves to the front a bulky candidate that the last two blocks, both half empty, have skipped.
-    /// A fuller block resets the count, so that this is no way around the fee market.
+    /// Moves to the front a bulky candidate that the last two blocks, both half empty, have
+    /// skipped. A fuller block resets the count, so that this is no way around the fee market.
     ///
     /// - Returns: whether there is one.
     public func promoteOverdue(in candidates: inout [Verified<SignedTransaction>]) -> Bool {

@@ -64,7 +64,8 @@ final class Throttle: Sendable {
         await beginTurn(bill)
         defer { endTurn(bill) }
         let value = await WorkMeter.$current.withValue(bill.meter) { await body() }
-        // Within the turn, so that the client's other requests cannot spend the allowance meanwhile.
+        // Within the turn, so that the client's other requests cannot spend the allowance
+        // meanwhile.
         let pause = delay(before: bill.meter.nanoseconds + Self.streamReserve, of: client)
         if pause > 0 { try? await Task.sleep(for: .milliseconds(pause)) }
         return value
@@ -117,7 +118,8 @@ final class Throttle: Sendable {
         await beginTurn(bill)
         try Task.checkCancellation()
         let (value, debt) = (try result.get(), delay(before: 0, of: bill.client))
-        // Requests that were admitted together would otherwise queue for as long as all of them take.
+        // Requests that were admitted together would otherwise queue for as long as all of them
+        // take.
         guard !mayRefuse || debt < 100 else { throw Problem.rateLimited(milliseconds: debt) }
         if debt > 0 { try await Task.sleep(for: .milliseconds(debt)) }
         return value

@@ -101,7 +101,7 @@ import Testing
     @Test func `admission returns an error`() throws {
         let net = try Mainnet(age: 0)
         try net.send(Self.unbond)
-        try net.wait(days: 23)
+        try net.wait(days: net.chain.parameters.unbonding / Milliseconds.day + 10)
         let holdings = StakeQueries.holdings(
             of: Mainnet.alice, limit: 1, at: net.chain.point, over: net.chain.state)
         try Self.inflateShares(net, in: try #require(holdings.first).holding)
