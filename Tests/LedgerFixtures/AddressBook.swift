@@ -34,14 +34,15 @@ struct AddressBook {
         let numbered = (1...UInt64(16)).flatMap {
             [StreamID($0).account, InvitationID($0).account]
         }
-        kinds = [
-            Community.accounts, Community.newcomers + [Address(words: Digest.zero.words)],
-            multisigs,
-            ModuleAccounts.all, [ModuleAccounts.deposits], streams, invitations, contracts,
-            numbered,
-        ].filter { !$0.isEmpty }
+        kinds =
+            [
+                Community.accounts, Community.newcomers + [Address(words: Digest.zero.words)],
+                multisigs,
+                Community.dormant, streams, invitations, contracts,
+                numbered,
+            ].filter { !$0.isEmpty } + (ModuleAccounts.all + [ModuleAccounts.deposits]).map { [$0] }
     }
 
-    /// Every kind is equally likely.
+    /// Every kind is equally likely, and each module account is a kind of its own.
     func any(_ dice: Dice) -> Address { dice.pick(dice.pick(kinds)) }
 }

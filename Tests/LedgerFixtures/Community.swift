@@ -16,8 +16,10 @@ enum Community {
     static let operators = Array(accounts[..<6])
     static let members = Array(accounts[6...])
     /// The keys of accounts that the genesis does not mention.
-    static let newcomerKeys = (12..<15).map { signingKey($0).publicKey }
+    static let newcomerKeys = (12..<16).map { signingKey($0).publicKey }
     static let newcomers = newcomerKeys.map { Address($0) }
+    /// On a prepared chain they have matured stake, which any transaction of theirs would settle.
+    static let dormant = Array(newcomers[2...])
     static let signature = Signature([UInt8](repeating: 7, count: 64))
 
     private static let founders = validators(selfBond: Amount(100_000 * token))

@@ -21,7 +21,9 @@ extension Generator {
         own.actors = [anyone()]
         var transaction = chain.transaction([], from: own.actors[0], lane: dice.oneIn(8) ? 1 : 0)
         if dice.oneIn(2) { transaction.feePayer = anyone() }
-        if dice.oneIn(8) {
+        // At the minimum price, the unused fee is less than a minimum balance.
+        if dice.oneIn(2) { (transaction.gasLimit, transaction.maxFee) = (2_000_000, Amount(2_000)) }
+        if dice.oneIn(transaction.feePayer == nil ? 8 : 3) {
             transaction.maxFee = edge(of: transaction.feePayer ?? transaction.sender)
         }
         let kinds = relatedKinds()
@@ -30,7 +32,9 @@ extension Generator {
             if case .transfer(_, let asset, let amount) = action {
                 action = .transfer(
                     to: recipient(), asset: asset,
-                    amount: dice.oneIn(2) ? amount : edge(of: transaction.sender, asset))
+                    amount: dice.oneIn(2)
+                        ? amount
+                        : edge(of: transaction.sender, asset, fee: transaction.maxFee.value))
             }
             // Nothing else reaches a node's ledger.
             guard (try? Action(decoding: action.encoded())) != nil else { continue }

@@ -74,10 +74,12 @@ struct Generator {
     }
 
     /// An account's whole balance, or nearly: with and without the fee or a minimum balance.
-    func edge(of account: Address, _ asset: AssetID = .native) -> Amount {
+    func edge(of account: Address, _ asset: AssetID = .native, fee: UInt64 = Community.token)
+        -> Amount
+    {
         let balance = Queries.balance(of: account, asset: asset, over: state)
         return balance.lowered(
-            by: dice.pick([0, 0, Community.token]) + dice.pick([0, 0, 0, 1, 4_000]))
+            by: dice.pick([0, fee]) + dice.pick([0, 0, 0, 1, 4_000]))
     }
 
     func amount() -> Amount {

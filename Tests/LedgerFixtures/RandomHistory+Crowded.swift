@@ -22,7 +22,7 @@ extension RandomHistory {
     static func prepared(_ revision: Revision, kind: ChainKind) throws(AuditFailure)
         -> RandomHistory
     {
-        var history = RandomHistory(revision, kind: kind)
+        var history = RandomHistory(revision, kind: kind, exitPeriod: 2)
         try history.prepare()
         return history
     }
@@ -35,6 +35,19 @@ extension RandomHistory {
         }
         let decisions = DecisionKind.allCases.filter {
             ![.pause, .setParameter, .upgrade].contains($0)
+        }
+        for (account, validator) in zip(Community.dormant, Community.operators) {
+            let stake = Amount(1_000 * Community.token)
+            let gift = Action.transfer(to: account, asset: .native, amount: Amount(2 * stake.value))
+            let exit: [Action] = [
+                .staking(.delegate(validator: validator, amount: stake)),
+                .staking(.undelegate(from: .pool(validator), amount: .all)),
+            ]
+            try append(
+                [
+                    chain.transaction([gift], from: validator),
+                    chain.transaction(exit, from: account),
+                ].map { chain.signed($0) })
         }
         for _ in 0..<32 { try append(ticks: 4) }
         for kind in actions { try perform(.act(kind), dice) }
@@ -75,7 +88,7 @@ extension RandomHistory {
     {
         let book = AddressBook(chain)
         let everyone =
-            Community.accounts + Community.newcomers
+            Community.accounts + Community.newcomers[..<2]
             + (book.multisigs + Community.members).prefix(3)
         let generator = Generator(
             chain: chain, dice: dice, actors: everyone, addressBook: book
@@ -88,7 +101,7 @@ extension RandomHistory {
             all.append(signed)
         }
         all += topUps(everyone)
-        for _ in 0..<4 {
+        for _ in 0..<8 {
             let grown = try simulateSome(generator)
             if dice.oneIn(2) { all.append(chain.signed(grown)) }
         }
@@ -109,6 +122,7 @@ extension RandomHistory {
                 all.append(signed)
             }
         }
+        all.removeAll { Community.dormant.contains($0.transaction.sender) && !dice.oneIn(30) }
         return sequenced(
             all.filter { !$0.transaction.actions.contains(where: \.isDisabling) || dice.oneIn(30) })
     }

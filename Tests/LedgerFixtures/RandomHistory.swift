@@ -28,8 +28,10 @@ struct RandomHistory {
     private(set) var failedActions: Set<ActionKind> = []
     private(set) var executedDecisions: Set<DecisionKind> = []
 
-    init(_ revision: Revision, kind: ChainKind) {
+    /// - Parameter exitPeriod: in epochs. With mainnet's 24, no stake matures in a short history.
+    init(_ revision: Revision, kind: ChainKind, exitPeriod: UInt64? = nil) {
         var parameters = Parameters(kind: kind)
+        if let exitPeriod { try? parameters.set(.general(.exitPeriod), to: .integer(exitPeriod)) }
         try? parameters.set(.general(.epochLength), to: .integer(16))
         if kind != .development {
             // Without the cap on chain time, so that votes of days can end.

@@ -21,7 +21,7 @@ struct StoredHistory: Sendable {
 
     /// - Parameter scale: the history has about 200 blocks for each.
     init(scale: Int) throws {
-        var history = RandomHistory(.newest, kind: .main)
+        var history = RandomHistory(.newest, kind: .main, exitPeriod: 2)
         history.chain.log = []
         try history.append([
             history.chain.signed(
