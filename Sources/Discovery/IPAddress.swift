@@ -5,19 +5,24 @@ import Codec
 /// An IPv4 address is the IPv6 address that stands for it (`::ffff:1.2.3.4`): a listener for both
 /// kinds names its clients so.
 public struct IPAddress: Hashable, Sendable {
-    public let bits: UInt128
+    // Not one `UInt128`: Swift 6.3 corrupts the stack of an optimised async call on x86-64 if that
+    // call passes a 128-bit integer on the stack.
+    private let high: UInt64
+    private let low: UInt64
+
+    public var bits: UInt128 { UInt128(high) << 64 | UInt128(low) }
 
     /// `::`, which nobody has.
     public static let unknown = IPAddress(bits: 0)
 
     public init(bits: UInt128) {
-        self.bits = bits
+        (high, low) = (UInt64(bits >> 64), UInt64(truncatingIfNeeded: bits))
     }
 
     /// From the 4 bytes of an IPv4 address or the 16 of an IPv6 address.
     public init(_ bytes: [UInt8]) {
         precondition(bytes.count == 4 || bytes.count == 16, "an address of \(bytes.count) bytes")
-        bits = bytes.reduce(bytes.count == 4 ? 0xFFFF : 0) { $0 << 8 | UInt128($1) }
+        self.init(bits: bytes.reduce(bytes.count == 4 ? 0xFFFF : 0) { $0 << 8 | UInt128($1) })
     }
 
     /// In the order of the network: 4 of an IPv4 address, else 16.

@@ -23,7 +23,6 @@ actor ContractTurns {
 }
 
 extension Handlers {
-
     /// Runs what may call contracts in its turn, and charges its gas.
     func inTurn<Value>(
         _ body: () async -> (Value, gas: UInt64)

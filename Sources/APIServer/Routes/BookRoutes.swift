@@ -22,7 +22,6 @@ public struct BookAccess: Sendable {
 }
 
 extension Handlers {
-
     func addBookRoutes(to table: inout RouteTable) {
         table.answer(Routes.statement) { try await statement($0.query, $1) }
         table.answer(Routes.balanceSheet) { request, _ in try await balanceSheet(request.query) }
