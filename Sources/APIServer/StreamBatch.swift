@@ -51,7 +51,8 @@ struct StreamBatch: Equatable, Sendable {
 extension Handlers {
     func messages(of batch: StreamBatch, in block: FinalizedBlock) -> ByteBuffer {
         // Personal filters and replays would only evict what many streams need.
-        guard !batch.topics.filter.namesAddress, feed.recent(block.height) != nil else {
+        let isLive = feed.head.map { $0 <= block.height.advanced(by: 8) } ?? false
+        guard !batch.topics.filter.namesAddress, isLive else {
             return batch.render(block)
         }
         return streamMessages.insert(MadeOnce { batch.render(block) }, for: batch).value

@@ -18,7 +18,7 @@ public enum Work: Sendable {
     case transferredByte
     case encodedJSONByte, parsedJSONByte
 
-    /// Approximate CPU time on a 2 GHz core. `Tests/Requests/benchmark` checks the proportions.
+    /// Nominal CPU time. `Tests/Requests/benchmark` checks the proportions.
     public var nanoseconds: Int {
         switch self {
         case .request: 250_000
@@ -28,9 +28,9 @@ public enum Work: Sendable {
         case .storedByte: 20
         case .scannedItem: 400
         case .roundTrip: 50_000
-        case .item: 8_000
+        case .item: 16_000
         case .gas: 2
-        case .signature: 80_000
+        case .signature: 100_000
         case .transferredByte: 20
         case .encodedJSONByte: 50
         case .parsedJSONByte: 3_000

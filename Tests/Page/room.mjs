@@ -35,7 +35,7 @@ import * as wire from '../../Sources/PageFiles/www/js/client/wire.js';
 const MEMBERS = 100;
 const DEADLINE_SECONDS = 60;
 /** The defaults of api.burst and api.rate. */
-const UNITS_MAX = 10_000 + 750 * DEADLINE_SECONDS;
+const UNITS_MAX = 15_000 + 500 * DEADLINE_SECONDS;
 /** A documentation address (RFC 5737). It only appears in a header. */
 const ROOM_ADDRESS = '192.0.2.1';
 const TRANSFERS_PER_TRANSACTION = 10;

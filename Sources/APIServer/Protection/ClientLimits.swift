@@ -2,12 +2,12 @@ import Discovery
 
 /// What one client address may use (<doc:HTTPInterface#Rate-limits>).
 ///
-/// The defaults admit a hundred members behind one address, and give it a fifth of a core.
+/// The defaults admit a hundred members behind one address, and give it a quarter of a core.
 public struct ClientLimits: Equatable, Sendable {
     /// Work units per second.
-    public var rate = 750
+    public var rate = 500
     /// Work units after an idle period.
-    public var burst = 10_000
+    public var burst = 15_000
     public var streams = 256
     /// Bounds open requests too, because a proxy's connections belong to no client.
     public var connections = 1_024

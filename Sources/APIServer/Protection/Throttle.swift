@@ -18,7 +18,7 @@ final class Throttle: Sendable {
     }
 
     /// What streams leave in the bucket, so that a client can still query during its replay.
-    private static let streamReserve = 32 * Work.request.nanoseconds
+    private static let streamReserve = 16 * Work.request.nanoseconds
 
     let limits: ClientLimits
     private let start = ContinuousClock.now

@@ -37,7 +37,7 @@ final class StateRecorder: StateReader, Sendable {
     /// What was read, in the order of the keys, each with its proof.
     func records() -> [StateRecord] {
         // Each proof hashes a path of the tree.
-        WorkMeter.charge(4 * keys.withLock { $0.count }, .item)
+        WorkMeter.charge(2 * keys.withLock { $0.count }, .item)
         return keys.withLock { $0 }.sorted { BytesKey.precedes($0.bytes, $1.bytes) }.map { key in
             StateRecord(
                 key: key.bytes, value: base.value(for: key.bytes),
