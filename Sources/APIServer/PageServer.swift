@@ -85,7 +85,8 @@ public struct PageServer: Sendable {
         do {
             try CrossOrigins().checkWrite(request)
         } catch {
-            return Problem(error.kind, error.detail, hint: "Use the node's own URL.").response()
+            let hint = "Call a node directly whose api.corsOrigins lists your origin."
+            return Problem(error.kind, error.detail, hint: hint).response()
         }
         var response = try await forward(request)
         response.headers[.contentSecurityPolicy] = "sandbox; default-src 'none'"

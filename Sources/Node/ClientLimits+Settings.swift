@@ -16,7 +16,7 @@ extension ClientLimits {
     mutating func set(_ key: String, to text: String) -> String? {
         if let path = Self.number(key) {
             guard let number = Int(text), (1...Self.numberMax).contains(number) else {
-                return "\(key): expected a number from 1 to \(Self.numberMax), not \(text)"
+                return "\(key): expected an integer from 1 to \(Self.numberMax), not `\(text)`"
             }
             self[keyPath: path] = number
             return nil

@@ -6,6 +6,17 @@ import Testing
 @testable import Node
 
 @Suite struct NodeConfigurationTests {
+    @Test func `API limits are validated, and survive the settings file`() throws {
+        var configuration = try NodeConfiguration.load(toml: "", environment: [:]).0
+        #expect(configuration.set("api.rate", to: "0") != nil)
+        #expect(configuration.set("api.exempt", to: "10.0.0.0/33") != nil)
+        #expect(configuration.set("api.rate", to: "20") == nil)
+        #expect(configuration.set("api.exempt", to: "10.0.0.8, 192.0.2.0/24") == nil)
+        let loaded = try NodeConfiguration.load(toml: configuration.toml, environment: [:]).0
+        #expect(loaded.value(of: "api.rate") == "20")
+        #expect(loaded.value(of: "api.exempt") == "10.0.0.8/32,192.0.2.0/24")
+    }
+
     @Test func `the file that a configuration writes is read back`() throws {
         let configuration = NodeConfiguration()
         let (copy, _) = try NodeConfiguration.load(toml: configuration.toml, environment: [:])

@@ -30,7 +30,7 @@ public struct CrossOrigins: Sendable {
         else { return }
         throw Problem(
             .foreignOrigin, "Requests from this web origin are not allowed.",
-            hint: "Add the origin to api.corsOrigins in the node's althing.toml.")
+            hint: "Add the origin to api.corsOrigins in althing.toml, and restart the node.")
     }
 
     /// Also true for clients other than browsers, which name no origin.
