@@ -192,9 +192,8 @@ extension Handlers {
                 messages.writeMessage(id: nil, event: "gap", gap)
             }
             // Only a write shows that the client of a paused replay has left.
-            if messages.readableBytes == 0,
-                silentBlocks == Handlers.silentBlocksMax || .now > spokenAt + .seconds(5)
-            {
+            let isOverdue = !gate.throttle.limits.exempts(client) && .now > spokenAt + .seconds(5)
+            if messages.readableBytes == 0, silentBlocks == Handlers.silentBlocksMax || isOverdue {
                 messages = .place(position.cursor)
             }
             guard messages.readableBytes > 0 else { continue }
