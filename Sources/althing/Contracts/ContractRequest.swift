@@ -82,7 +82,9 @@ struct ContractRequest {
         let store: [Action] =
             try await isStored(builder.client) ? [] : [.contract(.store(image: code.image))]
         let senders = try builder.senders.map { try builder.account(of: $0) }
-        let limit = try await depositMax(deposit, after: store, of: senders, builder)
+        let limit = try await depositMax(deposit, builder.chain) {
+            try await neededDeposit(after: store, of: senders, builder)
+        }
         let desk = CallDesk(builder)
         let results = try await builder.send(
             telling: store + [.contract(action(limit))],
@@ -107,7 +109,9 @@ struct ContractRequest {
                 "contract.unknown_code", "a proposal can only use code that is stored on chain",
                 hint: "upload the code with `contract store` first", exit: .notFound)
         }
-        let limit = try await depositMax(deposit, after: [], of: [ModuleAccounts.treasury], builder)
+        let limit = try await depositMax(deposit, builder.chain) {
+            try await proposer.storageDeposit(for: action(.zero))
+        }
         try await proposer.submit([.contract(action(limit))], title: title)
     }
 
@@ -125,11 +129,17 @@ struct ContractRequest {
     private static let spareBytes: UInt64 = 256
 
     private func depositMax(
-        _ options: DepositOptions, after first: [Action], of senders: [Address],
-        _ builder: TransactionBuilder
+        _ options: DepositOptions, _ chain: ChainInfo, needed: () async throws -> Amount
+    ) async throws -> Amount {
+        if let text = options.depositMax { return try chain.amount(text, "--deposit-max") }
+        let spare = multiplyDividingDown(chain.parameters.byteDeposit.value, Self.spareBytes, by: 1)
+        return try await needed().advanced(by: spare ?? 0)
+    }
+
+    private func neededDeposit(
+        after first: [Action], of senders: [Address], _ builder: TransactionBuilder
     ) async throws -> Amount {
         let chain = builder.chain
-        if let text = options.depositMax { return try chain.amount(text, "--deposit-max") }
         let actions = first + [.contract(action(Amount(.max)))]
         var most = Amount.zero
         for sender in senders {
@@ -137,17 +147,15 @@ struct ContractRequest {
             do {
                 events = try await builder.planner.plan({ _, _ in actions }, of: sender, named: "")
                     .simulation.events
-            } catch  where senders.count > 1 || sender == ModuleAccounts.treasury {
-                // A group goes on without a member, and no pause stops a proposal; the dry run
-                // that follows decides.
+            } catch  where senders.count > 1 {
+                // A group continues without that member; the dry run that follows decides.
             }
             for case .transferred(_, let payee, _, let amount) in events
             where payee.text == chain.text(ModuleAccounts.deposits) {
                 most = max(most, amount)
             }
         }
-        let spare = multiplyDividingDown(chain.parameters.byteDeposit.value, Self.spareBytes, by: 1)
-        return most.advanced(by: spare ?? 0)
+        return most
     }
 }
 

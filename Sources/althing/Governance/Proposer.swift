@@ -80,6 +80,27 @@ struct Proposer {
         }
     }
 
+    /// The storage deposit that the treasury needs for an action whose limit is zero. Nodes do not
+    /// simulate the treasury as a sender, but a proposal's dry run says what is missing.
+    func storageDeposit(for action: ContractAction) async throws -> Amount {
+        let decisions = [Decision.contract(action)]
+        let draft = ProposalDraft(
+            title: "Estimate", body: "", decisions: decisions,
+            deposit: try await requiredDeposit(for: decisions, []))
+        var planner = builder.planner
+        planner.expectedFailure = "contract.deposit"
+        for sender in try builder.senders.map({ try builder.account(of: $0) }) {
+            // The submission reports any other failure.
+            guard
+                let plan = try? await planner.plan(
+                    { _, _ in [.submitProposal(draft)] }, of: sender, named: "")
+            else { continue }
+            let facts: [String: FactJSON]? = plan.simulation.value.facts
+            return Amount(facts?["needed"].flatMap { UInt64($0.value) } ?? 0)
+        }
+        return .zero
+    }
+
     /// What is asked for and is so already, for people.
     ///
     /// - Throws: if nothing else is asked for: a vote about nothing costs everybody time.

@@ -40,6 +40,8 @@ struct TransactionPlan {
 
 /// Builds transactions and tries them on the node.
 struct TransactionPlanner {
+    /// A dry run that fails with this code still yields a plan, for a caller that reads its facts.
+    var expectedFailure: String?
     /// How far ahead a transaction stays valid: what a lost one can still do ends soon.
     ///
     /// Chosen by chance: two processes that send the same at once must not make the same bytes, or
@@ -150,7 +152,7 @@ struct TransactionPlanner {
             transaction.rightsVersion = rightsVersion
         }
         let simulation = try await client.simulate(transaction)
-        guard simulation.code == "ok" else {
+        guard simulation.code == "ok" || simulation.code == expectedFailure else {
             throw NameBook(chain, home: options.client.home).relabel(
                 CommandError(
                     simulation.code,
