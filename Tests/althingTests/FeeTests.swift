@@ -33,11 +33,10 @@ import Testing
     @Test(arguments: [
         #"{"maxFee":"80","gasLimit":"0"}"#, #"{"maxFee":"18446744073709551615","gasLimit":"1"}"#,
     ])
-    func `a node cannot trap a client with its offer`(_ offer: String) throws {
+    func `a node cannot raise the fee above the cap`(_ offer: String) throws {
         let mempool: MempoolJSON = try Sample.value("{\"offerToExceed\":\(offer)}")
-        #expect(throws: CommandError.self) {
-            try FeeOffer(named: nil, floor: floor, mempool: mempool).fee(forGas: 40_000, text)
-        }
+        let fee = try FeeOffer(named: nil, floor: floor, mempool: mempool).fee(forGas: 40_000, text)
+        #expect(fee == Amount(4_500))
     }
 
     @Test func `full blocks raise the offer unless a fee is named`() throws {
