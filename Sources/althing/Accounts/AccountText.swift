@@ -128,11 +128,4 @@ extension AccountJSON {
         change != nil || recovery?.authority != nil && recovery?.stopped == false
     }
 
-    /// Whether one of the keys is a signer or a session key of the account at this address.
-    func isSigned(by keys: [AccountKey], at address: Address) -> Bool {
-        keys.contains { key in
-            authority.signers?.contains(key) ?? key.isFirst(of: address)
-                || (sessions ?? []).contains { $0.accountKey == key }
-        }
-    }
 }

@@ -110,15 +110,8 @@ struct ContractCode {
     /// `init` or `migrate`, which take nothing where the author wrote none.
     func hook(_ name: String) -> ContractInterface.Method { interface?[name] ?? .init(name: name) }
 
-    /// The standard contract that has a digest.
-    static func standardName(of digest: Digest) -> String? {
-        StandardContract.allCases.first {
-            Digest(.code, $0.image) == digest || $0.earlierCodes.contains(digest.hex)
-        }?.rawValue
-    }
-
     var lines: [String] {
-        let standard = Self.standardName(of: digest).map { ", the standard contract \($0)" }
+        let standard = StandardContract.name(of: digest).map { ", the standard contract \($0)" }
         return ["code     \(digest)", "size     \(image.count) bytes\(standard ?? "")"]
             + (interface?.methods ?? []).map { "method   \(ContractText.signature(of: $0))" }
     }

@@ -81,7 +81,7 @@ extension ContractCommand {
             ) { contract in
                 [
                     printable(contract.address),
-                    ContractCode.standardName(of: contract.code) ?? contract.code.hex.prefix(12)
+                    StandardContract.name(of: contract.code) ?? contract.code.hex.prefix(12)
                         + "…",
                     names.short(contract.creator.text),
                     contract.keeper.map { names.short($0.text) } ?? "none",

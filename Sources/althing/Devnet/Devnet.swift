@@ -49,7 +49,7 @@ struct Devnet: Sendable {
 
     static let recordName = "devnet.json"
 
-    var conditionsFile: String { path + "/conditions.json" }
+    var conditionsFile: String { DevnetClock.file(in: path) }
 
     // MARK: Files
 
@@ -97,15 +97,6 @@ struct Devnet: Sendable {
     static func reason(_ error: any Error) -> String {
         let code = ((error as NSError).userInfo[NSUnderlyingErrorKey] as? NSError)?.code
         return code.map { String(cString: strerror(Int32(truncatingIfNeeded: $0))) } ?? "\(error)"
-    }
-
-    /// Makes the time that this command shows that of the devnet whose home it uses.
-    static func takeTime(ofHome home: String?) {
-        let file = Home.path(home) + "/conditions.json"
-        guard FileManager.default.fileExists(atPath: file),
-            let conditions: DevelopmentConditions = try? read(file)
-        else { return }
-        Timestamp.moveNow(byMilliseconds: conditions.clockOffsetMilliseconds)
     }
 
     // MARK: Processes

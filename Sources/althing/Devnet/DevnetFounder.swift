@@ -185,7 +185,7 @@ struct FreePorts {
 
     mutating func next(_ path: WritableKeyPath<FreePorts, Int>) throws -> Int {
         let start = self[keyPath: path]
-        guard let port = (start..<start + 1_000).first(where: PortAdvice.isFree) else {
+        guard let port = (start..<start + 1_000).first(where: LocalPort.isFree) else {
             throw CommandError(
                 "devnet.ports", "no port is free from \(start) to \(start + 999)",
                 hint: "choose another range with --ports")

@@ -30,7 +30,7 @@ struct DevnetNode: Sendable {
 
     /// - Throws: if another program has one of its ports.
     func checkPorts() throws {
-        for endpoint in [settings.listen, settings.api] where !PortAdvice.isFree(endpoint.port) {
+        for endpoint in [settings.listen, settings.api] where !LocalPort.isFree(endpoint.port) {
             throw CommandError(
                 "devnet.port", "port \(endpoint.port), which \(name) needs, is already in use",
                 hint: "stop the process that uses it, or create another devnet with --home",

@@ -24,12 +24,12 @@ extension DevnetCommand {
             // The keys of people are in another home than the faucet's.
             let address = chain.text(try chain.address(account, home: devnet.path))
             var words = [
-                address, amount, "--from", DevnetFounder.faucet, "--yes",
+                "--from", DevnetFounder.faucet, "--yes",
                 "--home", "\(devnet.path)/\(DevnetFounder.faucet)", "--node", devnet.nodes[0].api,
             ]
             if let format = options.output.output { words += ["--output", format.rawValue] }
             if options.output.quiet { words.append("--quiet") }
-            try await SendCommand.parse(words).run()
+            try await Transfer(to: address, amount: amount, options: .parse(words)).send()
         }
     }
 }

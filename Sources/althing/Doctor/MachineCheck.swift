@@ -120,13 +120,13 @@ struct MachineCheck {
         _ checkup: inout Checkup
     ) {
         func isFree(_ port: Int) -> Bool {
-            PortAdvice.isFree(port) && (!withDatagrams || PortAdvice.isFreeForDatagrams(port))
+            LocalPort.isFree(port) && (!withDatagrams || LocalPort.isFreeForDatagrams(port))
         }
         guard endpoint.port != 0, !isFree(endpoint.port) else {
             checkup.fine("ports", "\(endpoint.port) is free for \(key)")
             return
         }
-        let rest = PortAdvice.isFree(endpoint.port) ? " for UDP, which peer discovery needs" : ""
+        let rest = LocalPort.isFree(endpoint.port) ? " for UDP, which peer discovery needs" : ""
         checkup.wrong(
             "ports", "port \(endpoint.port) (\(key)) is already in use" + rest,
             cure: PortAdvice.command(moving: key, from: endpoint, home: home, isFree: isFree))

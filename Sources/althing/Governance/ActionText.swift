@@ -1,5 +1,6 @@
 import API
 import Chain
+import ContractKit
 import Cryptography
 import Terminal
 import Texts
@@ -37,7 +38,7 @@ struct ActionText {
             }
         let text = printable(told.joined(separator: " "))
             .replacing(/the code ([0-9a-f]{64})/) { match in
-                Digest(hex: String(match.1)).flatMap(ContractCode.standardName)
+                Digest(hex: String(match.1)).flatMap(StandardContract.name)
                     .map { "the standard code \($0)" } ?? String(match.0)
             }
         return text.prefix(1).lowercased() + text.dropFirst().dropLast()

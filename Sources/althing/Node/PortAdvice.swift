@@ -8,7 +8,7 @@ enum PortAdvice {
     /// The command that takes the next free port instead; nil for any other failure.
     static func hint(
         for error: any Error, _ configuration: NodeConfiguration, home: NodeHome,
-        isFree: (Int) -> Bool = PortAdvice.isFree
+        isFree: (Int) -> Bool = LocalPort.isFree
     ) -> String? {
         let text = "\(error)"
         guard text.contains("is in use") else { return nil }
@@ -31,7 +31,7 @@ enum PortAdvice {
     /// The command that gives a setting the next free port; nil if none is near.
     static func command(
         moving key: String, from taken: NodeConfiguration.Endpoint, home: NodeHome,
-        isFree: (Int) -> Bool = PortAdvice.isFree
+        isFree: (Int) -> Bool = LocalPort.isFree
     ) -> String? {
         guard let port = (taken.port + 1..<taken.port + 1_000).first(where: isFree) else {
             return nil
@@ -40,27 +40,4 @@ enum PortAdvice {
         return Shell.command(["node", "config", "set", key, other.description, "--home", home.path])
     }
 
-    /// Whether nobody listens there on this machine.
-    static func isFree(_ port: Int) -> Bool { isFree(port, for: SOCK_STREAM) }
-
-    static func isFreeForDatagrams(_ port: Int) -> Bool { isFree(port, for: SOCK_DGRAM) }
-
-    private static func isFree(_ port: Int, for kind: __socket_type) -> Bool {
-        guard let port = UInt16(exactly: port) else { return false }
-        let descriptor = socket(AF_INET, Int32(kind.rawValue), 0)
-        defer { close(descriptor) }
-        // As nodes do: what is left of ended connections takes no port from them. For datagrams
-        // the option would share the port.
-        var isReused: Int32 = kind == SOCK_STREAM ? 1 : 0
-        setsockopt(
-            descriptor, SOL_SOCKET, SO_REUSEADDR, &isReused, socklen_t(MemoryLayout<Int32>.size))
-        var address = sockaddr_in()
-        address.sin_family = sa_family_t(AF_INET)
-        address.sin_port = port.bigEndian
-        return withUnsafePointer(to: &address) { pointer in
-            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) {
-                bind(descriptor, $0, socklen_t(MemoryLayout<sockaddr_in>.size)) == 0
-            }
-        }
-    }
 }

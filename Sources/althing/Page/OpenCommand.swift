@@ -53,7 +53,7 @@ struct OpenCommand: AsyncParsableCommand {
         do {
             try await server.run()
         } catch let error as ServerError {
-            let free = (port..<65_536).dropFirst().first(where: PortAdvice.isFree) ?? 7071
+            let free = (port..<65_536).dropFirst().first(where: LocalPort.isFree) ?? 7071
             throw CommandError(
                 "page.port", error.description,
                 hint: "choose another port: "

@@ -135,20 +135,6 @@ struct QueryCommand: ParsableCommand {
     }
 }
 
-extension UpgradeJSON.Scheduled {
-    var window: String {
-        windowEndMs.map { "epochs from \(firstEpoch) until \(WhenText.time($0))" }
-            ?? "epochs \(firstEpoch) to \(lastEpoch)"
-    }
-
-    /// Of the power, that is ready.
-    var share: String { PercentText.print(readyPower.value, of: totalPower.value) }
-}
-
-extension UpgradeJSON.Seat {
-    var readiness: String { ready ? "ready" : "not ready" }
-}
-
 extension ChainInfo {
     /// What no decision may go beyond.
     func bounds(of id: ParameterID) -> (least: ParameterValue, most: ParameterValue) {

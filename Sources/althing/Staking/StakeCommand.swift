@@ -234,12 +234,3 @@ struct StakeCommand: ParsableCommand {
         }
     }
 }
-
-/// Which of several records is meant that are with the same validator.
-struct OriginOptions: ParsableArguments {
-    @Option(help: "For redelegated stake, the source validator.")
-    var movedFrom: String?
-
-    @Option(help: "The exit epoch, as `althing stake list` shows it.")
-    var exit: UInt64?
-}

@@ -1,4 +1,5 @@
 import API
+import ArgumentParser
 import Chain
 import KeyTool
 import Terminal
@@ -371,4 +372,13 @@ struct StakeReport {
             nil
         }
     }
+}
+
+/// Which of several records is meant that are with the same validator.
+struct OriginOptions: ParsableArguments {
+    @Option(help: "For redelegated stake, the source validator.")
+    var movedFrom: String?
+
+    @Option(help: "The exit epoch, as `althing stake list` shows it.")
+    var exit: UInt64?
 }

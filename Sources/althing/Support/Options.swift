@@ -40,7 +40,7 @@ final class ClientOptions: ParsableArguments {
     var quiet: Bool { output.quiet }
 
     func client() throws -> Client {
-        Devnet.takeTime(ofHome: home)
+        DevnetClock.adopt(home: home)
         let base = try address()
         return try Client(base: base, check: check(of: base)).warningOfLag
     }

@@ -7,13 +7,8 @@ import Foundation
 import Terminal
 
 /// `althing tx`: transactions that were sent, or made elsewhere.
-struct TransactionCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "tx", abstract: "Inspect, build, sign, submit and cancel transactions.",
-        subcommands: [
-            Show.self, Status.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self,
-            Cancel.self,
-        ])
+struct TransactionCommand: Decodable {
+    init() {}
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -73,61 +68,6 @@ struct TransactionCommand: ParsableCommand {
             let result = try await waiter.result(of: hash)
             TransactionView(chain: try await ChainInfo(client)).showResult(result, options)
             try TransactionView.checkSuccess(result.value)
-        }
-    }
-
-    struct Build: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "build",
-            abstract: "Build and sign another command's transaction for `tx submit`.",
-            discussion: """
-                Append any command that sends a transaction, with its flags. The output has one \
-                line per sender. You can submit it from any machine until it expires, a few \
-                thousand blocks later. Add --save to collect signatures from several people \
-                instead.
-
-                Examples:
-                  althing tx build send bob 12.5alt --from alice > signed.hex
-                  althing tx build stake delegate validator1 5alt --from alice \\
-                    --write-to signed.hex
-                  althing tx build send bob 5alt --from club --key alice --save payment.json
-                """)
-
-        @Argument(
-            parsing: .captureForPassthrough, help: "The command, like send bob 12.5alt.")
-        var words: [String] = []
-
-        func run() async throws {
-            guard let first = words.first, !["-h", "--help", "help"].contains(first) else {
-                throw CleanExit.helpRequest(Build.self)
-            }
-            var command = try Build.command(words)
-            try await command.run()
-        }
-
-        /// The command that these words are, told to write what it would send.
-        static func command(_ words: [String]) throws -> any AsyncParsableCommand {
-            let isNamed = words.contains { word in
-                ["--write-to", "--save"].contains { word == $0 || word.hasPrefix($0 + "=") }
-            }
-            let all = words + (isNamed ? [] : ["--write-to", "-"])
-            do {
-                if let command = try Althing.parseAsRoot(all) as? any AsyncParsableCommand {
-                    return command
-                }
-            } catch {
-                // It may be right without the flag, which only commands have that send something.
-                guard !isNamed, (try? Althing.parseAsRoot(words)) != nil else {
-                    if let suggestion = Suggestion.forUnknownWord(in: words, of: Althing.self) {
-                        throw suggestion
-                    }
-                    throw error
-                }
-            }
-            throw CommandError(
-                "tx.nothing_to_build", "`\(Shell.command(words))` does not create a transaction",
-                hint: "use a transaction command: `althing tx build send TO AMOUNT --from NAME`",
-                exit: .usage)
         }
     }
 
@@ -252,16 +192,5 @@ struct TransactionCommand: ParsableCommand {
                 hint: "a hash has 64 hexadecimal digits", exit: .usage)
         }
         return digest
-    }
-}
-
-extension Transaction {
-    /// The addresses of the group accounts that it creates.
-    var createdAccounts: [Address] {
-        actions.enumerated().compactMap { index, action in
-            guard case .account(.create) = action else { return nil }
-            return Address(
-                creator: sender, lane: lane, sequence: sequence, actionIndex: UInt16(index))
-        }
     }
 }

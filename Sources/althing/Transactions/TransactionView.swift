@@ -73,3 +73,14 @@ struct TransactionView {
                 + "Its fee was charged, and none of its actions took effect.")
     }
 }
+
+extension Transaction {
+    /// The addresses of the group accounts that it creates.
+    var createdAccounts: [Address] {
+        actions.enumerated().compactMap { index, action in
+            guard case .account(.create) = action else { return nil }
+            return Address(
+                creator: sender, lane: lane, sequence: sequence, actionIndex: UInt16(index))
+        }
+    }
+}

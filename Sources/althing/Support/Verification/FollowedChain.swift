@@ -83,7 +83,7 @@ struct FollowedChain {
         _ block: BlockProof, through node: Client
     ) async throws -> CheckedBlock {
         // A devnet may have been warped since this command started.
-        Devnet.takeTime(ofHome: home)
+        DevnetClock.adopt(home: home)
         return try await client.check(block, at: .now) {
             try await FollowedChain.proofs(from: $0, through: node)
         }

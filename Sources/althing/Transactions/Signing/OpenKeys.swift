@@ -1,3 +1,4 @@
+import API
 import Chain
 import Cryptography
 import KeyTool
@@ -50,5 +51,15 @@ extension Keystore {
     /// - Parameter name: stands first, where one key has several names.
     func readableEntries(preferring name: String? = nil) throws -> [KeyEntry] {
         try ((name.map { [$0] } ?? []) + names()).compactMap { try? entry($0) }
+    }
+}
+
+extension AccountJSON {
+    /// Whether one of the keys is a signer or a session key of the account at this address.
+    func isSigned(by keys: [AccountKey], at address: Address) -> Bool {
+        keys.contains { key in
+            authority.signers?.contains(key) ?? key.isFirst(of: address)
+                || (sessions ?? []).contains { $0.accountKey == key }
+        }
     }
 }
