@@ -99,6 +99,9 @@ let package = Package(
         // The shells: sockets, disk, HTTP.
         .target(name: "Metering"),
         .target(
+            name: "SettingsFormat",
+            dependencies: ["Chain", "Texts", .product(name: "TOMLKit", package: "TOMLKit")]),
+        .target(
             name: "Sockets",
             dependencies: ["Discovery", .product(name: "NIOCore", package: "swift-nio"), log]),
         .target(
@@ -132,8 +135,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
-                "Sockets", "LightClient", "Metering", lifecycle, log,
-                .product(name: "TOMLKit", package: "TOMLKit"),
+                "Sockets", "LightClient", "Metering", "SettingsFormat", lifecycle, log,
             ]),
         .target(
             name: "Simulator",
@@ -156,15 +158,26 @@ let package = Package(
                 argumentParser,
             ],
             path: "Tools/genesis"),
+        .target(
+            name: "CommandSupport",
+            dependencies: forCommands + [
+                "StateTree", "LightClient", "APIServer", "ContractKit", "SettingsFormat",
+            ]),
+        .target(
+            name: "ClientCommands",
+            dependencies: forCommands + ["CommandSupport", "APIServer", "ContractKit", "Machine"]),
+        .target(
+            name: "OperatorCommands",
+            dependencies: forCommands + [
+                "CommandSupport", "StateTree", "LightClient", "Host", "Storage", "Node",
+                "SettingsFormat", "Simulator", log, lifecycle,
+                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+            ]),
         .executableTarget(
             name: "althing",
             dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LightClient",
-                "API", "APIServer", "Node", "Host", "Storage", "Simulator", "Terminal", "KeyTool",
-                "GenesisTool", "Machine", "ContractKit", "AlthingClient", argumentParser, log,
-                lifecycle,
-                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-                .product(name: "TOMLKit", package: "TOMLKit"),
+                "Cryptography", "Terminal", "KeyTool", "GenesisTool", "CommandSupport",
+                "ClientCommands", "OperatorCommands", "Node", argumentParser,
             ]),
         .executableTarget(
             name: "simulate",
@@ -266,7 +279,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
-                "Sockets", "AlthingClient", "LightClient", log,
+                "Sockets", "AlthingClient", "LightClient", "SettingsFormat", log,
             ]),
         .testTarget(
             name: "SimulatorTests",
@@ -288,7 +301,8 @@ let package = Package(
             dependencies: [
                 "Cryptography", "Chain", "Texts", "API", "Node", "Terminal", "KeyTool",
                 "GenesisTool", "AlthingClient", "althing", "Codec", "StateTree", "Ledger", "Host",
-                "Consensus", "Simulator", argumentParser,
+                "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
+                argumentParser,
             ], exclude: ["Examples"]),
         .testTarget(
             name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
@@ -309,6 +323,14 @@ var argumentParser: Target.Dependency {
 var log: Target.Dependency { .product(name: "Logging", package: "swift-log") }
 var lifecycle: Target.Dependency {
     .product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
+}
+
+/// The dependencies of all three command targets.
+var forCommands: [Target.Dependency] {
+    [
+        "Codec", "Cryptography", "Chain", "Texts", "Ledger", "API", "AlthingClient", "Terminal",
+        "KeyTool", "GenesisTool", argumentParser,
+    ]
 }
 
 /// What the fuzz targets reach.

@@ -5,7 +5,7 @@ import Cryptography
 import Foundation
 import Glibc
 import Networking
-import TOMLKit
+import SettingsFormat
 import Texts
 
 /// What belongs to this process alone, and what all nodes need not share (that is in `Parameters`).
@@ -111,17 +111,6 @@ public struct NodeConfiguration: Equatable, Sendable {
     }
 
     public init() {}
-}
-
-/// Why a configuration is not one. Every problem names its key.
-public struct ConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {
-    public let problems: [String]
-
-    public init(problems: [String]) {
-        self.problems = problems
-    }
-
-    public var description: String { problems.joined(separator: "; ") }
 }
 
 extension NodeConfiguration {

@@ -1,5 +1,6 @@
 import APIServer
 import Chain
+import SettingsFormat
 import Texts
 
 /// The optional parts of a production setup, within `NodeConfiguration`. They are written to the

@@ -1,9 +1,12 @@
 import ArgumentParser
+import ClientCommands
+import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
 import KeyTool
 import Node
+import OperatorCommands
 import Terminal
 
 /// The one program: a node, a client of nodes, and the tools of operators.

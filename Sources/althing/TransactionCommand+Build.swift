@@ -1,9 +1,11 @@
 import ArgumentParser
+import ClientCommands
+import CommandSupport
 import Terminal
 
 // `tx build` runs any other command, so it and its parent's list belong beside the root command.
 extension TransactionCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
+    package static let configuration = CommandConfiguration(
         commandName: "tx", abstract: "Inspect, build, sign, submit and cancel transactions.",
         subcommands: [
             Show.self, Status.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self,

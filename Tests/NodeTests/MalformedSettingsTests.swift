@@ -1,3 +1,4 @@
+import SettingsFormat
 import Testing
 
 @testable import Node

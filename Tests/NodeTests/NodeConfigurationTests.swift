@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Networking
+import SettingsFormat
 import Testing
 
 @testable import Node

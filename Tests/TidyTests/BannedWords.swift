@@ -28,7 +28,9 @@ extension BannedWord {
             instead: "`precondition`; or name the target in `asserting` of Package.swift"),
         BannedWord(word: "unowned", instead: "a strong or weak reference"),
         BannedWord(word: "inlinable", instead: "nothing: the release build specialises"),
-        BannedWord(word: "package", suffix: " ", except: ["Package.swift"], instead: "`public`"),
+        BannedWord(
+            word: "package", suffix: " ", within: timeless + ["Sources/Storage"],
+            instead: "`public`, which allows specialisation"),
     ]
 
     private static let clockInstead = "time is an argument of pure code"

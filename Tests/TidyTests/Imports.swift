@@ -5,6 +5,10 @@ enum Imports {
         "CDispatch", "Darwin", "Dispatch", "Foundation", "Glibc", "Musl", "Synchronization",
     ]
     private static let pure: Set = ["Codec", "Cryptography", "Mutants"]
+    private static let commands = pure.union(system).union([
+        "API", "AlthingClient", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",
+        "KeyTool", "Ledger", "Terminal", "Texts",
+    ])
 
     /// By the target's folder.
     static let allowed: [String: Set<String>] = [
@@ -53,14 +57,23 @@ enum Imports {
         "Sources/Node": pure.union(system).union([
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",
             "Logging", "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree",
-            "Storage", "TOMLKit", "Texts", "Metering",
+            "Storage", "SettingsFormat", "Texts", "Metering",
         ]),
-        "Sources/althing": pure.union(system).union([
-            "API", "APIServer", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",
-            "Host", "KeyTool", "Ledger", "LightClient", "Logging", "Node", "ServiceLifecycle",
-            "Simulator", "StateTree", "Storage", "TOMLKit", "Terminal", "Texts", "UnixSignals",
-            "ContractKit", "Machine", "AlthingClient",
+        "Sources/SettingsFormat": ["Chain", "Foundation", "TOMLKit", "Texts"],
+        "Sources/CommandSupport": commands.union([
+            "APIServer", "ContractKit", "LightClient", "SettingsFormat", "StateTree",
         ]),
+        "Sources/ClientCommands": commands.union([
+            "APIServer", "CommandSupport", "ContractKit", "Machine",
+        ]),
+        "Sources/OperatorCommands": commands.union([
+            "CommandSupport", "Host", "LightClient", "Logging", "Node", "ServiceLifecycle",
+            "SettingsFormat", "Simulator", "StateTree", "Storage", "UnixSignals",
+        ]),
+        "Sources/althing": [
+            "ArgumentParser", "ClientCommands", "CommandSupport", "Cryptography", "Foundation",
+            "GenesisTool", "KeyTool", "Node", "OperatorCommands", "Terminal",
+        ],
         "Sources/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
         "Tools/keys": pure.union(system).union(["ArgumentParser", "Terminal"]),
         "Tools/genesis": pure.union(system).union([

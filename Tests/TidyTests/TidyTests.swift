@@ -29,6 +29,10 @@ import Testing
         ("Sources/Ledger/A.swift", "import struct Foundation.Date"),
         ("Sources/Codec/A.swift", "import Foundation"),
         ("Sources/API/A.swift", "import Node"),
+        ("Sources/CommandSupport/A.swift", "import Node"),
+        ("Sources/ClientCommands/Staking/A.swift", "import Storage"),
+        ("Sources/ClientCommands/A.swift", "import Simulator"),
+        ("Sources/OperatorCommands/A.swift", "import ClientCommands"),
         ("Tools/keys/A.swift", "public import Ledger"),
     ])
     func `a planted import is found`(_ path: String, _ line: String) {
@@ -137,7 +141,7 @@ import Testing
         }
         #expect(words.count >= 4)
         let nodes = files.filter {
-            $0.path.hasPrefix("Sources/Node/") || $0.path.hasPrefix("Sources/althing/")
+            $0.path.hasPrefix("Sources/Node/") || $0.path.hasPrefix("Sources/OperatorCommands/")
         }
         for word in words {
             let isSaid = nodes.contains { file in file.lines.contains { $0.contains(word) } }

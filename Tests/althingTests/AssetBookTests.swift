@@ -3,7 +3,8 @@ import Chain
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 /// The node's list of assets ends before the token late-1200.
 @Suite struct AssetBookTests {

@@ -2,7 +2,7 @@ import Chain
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
 
 @Suite struct BallotTextTests {
     @Test(arguments: [

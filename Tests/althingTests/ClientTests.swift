@@ -4,7 +4,7 @@ import Terminal
 import Testing
 
 @testable import AlthingClient
-@testable import althing
+@testable import CommandSupport
 
 @Suite struct ClientTests {
     @Test(

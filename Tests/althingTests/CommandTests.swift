@@ -5,6 +5,8 @@ import Cryptography
 import Terminal
 import Testing
 
+@testable import ClientCommands
+@testable import CommandSupport
 @testable import althing
 
 @Suite struct CommandTests {

@@ -2,7 +2,7 @@ import Chain
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
 
 @Suite struct DebateTextTests {
     private let text = RankingText(labels: ["a", "b", "Oak tree"])

@@ -1,7 +1,7 @@
 import Terminal
 import Testing
 
-@testable import althing
+@testable import OperatorCommands
 
 @Suite struct DevnetFaultTests {
     private func fault(_ line: String, of count: Int = 4) throws -> DevnetFault {

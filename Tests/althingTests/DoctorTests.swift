@@ -3,7 +3,7 @@ import GenesisTool
 import Node
 import Testing
 
-@testable import althing
+@testable import OperatorCommands
 
 @Suite struct DoctorTests {
     @Test(arguments: [true, false])

@@ -1,8 +1,6 @@
 import ArgumentParser
 import Foundation
 
-@testable import althing
-
 /// A command that the documentation shows as one to be run.
 struct DocumentedExample: Hashable {
     /// The command without its comment, on one line.
@@ -33,7 +31,7 @@ struct DocumentedExample: Hashable {
     /// Every page about the project.
     static func pages() throws -> [(place: String, text: String)] {
         var names = ["README.md"]
-        for folder in ["Genesis", "Sources", "Tests", "Tools"] {
+        for folder in [".github", "Genesis", "Sources", "Tests", "Tools"] {
             let files = FileManager.default.enumerator(
                 atPath: root.appendingPathComponent(folder).path)
             while let name = files?.nextObject() as? String {

@@ -6,7 +6,8 @@ import KeyTool
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 private func address(_ number: UInt8) -> Address {
     Address(SigningKey(seed: [UInt8](repeating: number, count: 32)).publicKey)

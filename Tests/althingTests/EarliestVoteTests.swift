@@ -3,7 +3,8 @@ import Chain
 import Testing
 import Texts
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 /// A vote that cannot begin yet is announced with its date before anybody pays for it.
 @Suite struct EarliestVoteTests {

@@ -1,7 +1,7 @@
 import Chain
 import Testing
 
-@testable import althing
+@testable import ClientCommands
 
 @Suite struct EpochForecastTests {
     @Test(

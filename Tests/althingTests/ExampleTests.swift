@@ -1,8 +1,6 @@
 import Foundation
 import Testing
 
-@testable import althing
-
 /// Every example of the documentation, and what the program prints to be pasted, runs with the real
 /// program on chains of its own. The files in `Examples` have the steps; `ExampleStep` says how.
 @Suite struct ExampleTests {

@@ -3,7 +3,7 @@ import Chain
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
 
 @Suite struct FeeTests {
     private let floor = Ratio(1, 1_000)

@@ -8,8 +8,8 @@ import Ledger
 import StateTree
 import Testing
 
+@testable import OperatorCommands
 @testable import Simulator
-@testable import althing
 
 /// The real program gets a state and a genesis that a forger has made for each other, in a home
 /// that has no other genesis to hold them against.

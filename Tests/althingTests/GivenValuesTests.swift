@@ -6,7 +6,8 @@ import KeyTool
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 @Suite struct GivenValuesTests {
     private func chain() throws -> ChainInfo { try TestChain.info() }

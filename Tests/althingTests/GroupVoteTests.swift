@@ -2,7 +2,7 @@ import API
 import Chain
 import Testing
 
-@testable import althing
+@testable import ClientCommands
 
 /// A fast vote may be decided before all of a group have voted.
 @Suite struct GroupVoteTests {

@@ -4,7 +4,8 @@ import Cryptography
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 @Suite struct MomentTextTests {
     private let now = Timestamp(1_700_000_000_000)

@@ -6,7 +6,7 @@ import KeyTool
 import Terminal
 import Testing
 
-@testable import althing
+@testable import OperatorCommands
 
 /// `althing init` makes a home or nothing.
 @Suite struct InitCommandTests {

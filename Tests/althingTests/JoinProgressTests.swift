@@ -2,7 +2,7 @@ import API
 import Chain
 import Testing
 
-@testable import althing
+@testable import OperatorCommands
 
 @Suite struct JoinProgressTests {
     @Test func `the time that is left counts the blocks that the chain makes meanwhile`() {

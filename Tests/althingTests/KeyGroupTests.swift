@@ -4,7 +4,7 @@ import KeyTool
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
 
 /// What `--from @validators` means, and what comes of it if some of them cannot.
 @Suite struct KeyGroupTests {

@@ -4,7 +4,7 @@ import Cryptography
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
 
 /// An error names what stands in the way.
 @Suite struct ObstacleTests {

@@ -2,7 +2,7 @@ import API
 import Chain
 import Testing
 
-@testable import althing
+@testable import ClientCommands
 
 @Suite struct OutageTextTests {
     private static func proposal(endsAt: String, history: String) throws -> ProposalJSON {

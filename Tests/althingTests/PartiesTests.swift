@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import Testing
 
-@testable import althing
+@testable import CommandSupport
 
 @Suite struct PartiesTests {
     @Test func `a node that names a threshold of 0 does not stop the program`() throws {

@@ -4,6 +4,7 @@ import Foundation
 import Node
 import Testing
 
+@testable import ClientCommands
 @testable import althing
 
 /// What the program tells people to do can be done: every command, flag, setting and variable that

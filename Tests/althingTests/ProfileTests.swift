@@ -1,8 +1,10 @@
+import Foundation
 import GenesisTool
 import Node
 import Testing
 
-@testable import althing
+@testable import CommandSupport
+@testable import OperatorCommands
 
 /// `client.toml` as editors leave it behind.
 @Suite struct ProfileTests {
@@ -16,6 +18,23 @@ import Testing
     ])
     func `a profile is read however its lines end`(_ text: String) throws {
         #expect(try Profile(text) == expected)
+    }
+
+    @Test(
+        arguments: [
+            ("", "http://\(NodeConfiguration().api)"),
+            ("[api]\nlisten = '0.0.0.0:81'", "http://127.0.0.1:81"),
+            ("[api]\nlisten = '[::]:82'", "http://127.0.0.1:82"),
+            ("[api]\nlisten = '[::1]:83'", "http://[::1]:83"),
+            ("[api]\nlisten = '::1:84'", "http://[::1]:84"),
+            ("[api]\nlisten = '10.0.0.1:85'\nunknown = 1", "http://10.0.0.1:85"),
+            ("[api]\nlisten = '86'", nil), ("[[[", nil),
+        ] as [(String, String?)])
+    func `a node's home directory names its API`(_ settings: String, _ api: String?) throws {
+        let folder = try ScratchFolder()
+        try settings.write(
+            toFile: NodeHome(folder.path).configuration, atomically: true, encoding: .utf8)
+        #expect(Profile.ownNode(home: folder.path) == api)
     }
 
     @Test(

@@ -5,7 +5,8 @@ import Cryptography
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 @Suite struct ProposalViewTests {
     private func tally(
@@ -77,7 +78,7 @@ import Testing
     @Test func `a body cannot imitate the action lines`() throws {
         let forged = "action    spend 5 ALT"
         let body = "\(forged)\\n\(String(repeating: "x", count: 76))\(forged)"
-        let view = althing.ProposalView(try TestChain.info(), home: "/nowhere/at/all")
+        let view = ProposalView(try TestChain.info(), home: "/nowhere/at/all")
         let lines = view.lines(try Sample.value(#"{"body": "\#(body)"}"#))
         #expect(lines.filter { $0.contains(forged) } == ["  > " + forged, "  > " + forged])
     }

@@ -2,7 +2,7 @@ import API
 import Chain
 import Testing
 
-@testable import althing
+@testable import OperatorCommands
 
 @Suite struct ResumeCheckTests {
     private static let check = ResumeCheck(stoppedBy: Timestamp(100_000), seat: 2)

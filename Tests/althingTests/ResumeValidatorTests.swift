@@ -7,7 +7,7 @@ import Terminal
 import Testing
 
 @testable import API
-@testable import althing
+@testable import OperatorCommands
 
 @Suite struct ResumeValidatorTests {
     private static let genesis = URL(fileURLWithPath: #filePath).deletingLastPathComponent()

@@ -1,7 +1,7 @@
 import Terminal
 
 @testable import API
-@testable import althing
+@testable import CommandSupport
 
 /// What a node would answer: the least value in every field, but for what a test says.
 enum Sample {

@@ -3,7 +3,8 @@ import Simulator
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
+@testable import OperatorCommands
 
 @Suite struct ScenarioTests {
     @Test func `a scenario is a text with one step on each line`() throws {

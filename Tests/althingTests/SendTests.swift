@@ -7,7 +7,8 @@ import KeyTool
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
+@testable import CommandSupport
 
 /// What `althing send` asks a node, and what it does where no answer comes.
 @Suite struct SendTests {

@@ -7,7 +7,8 @@ import KeyTool
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
+@testable import OperatorCommands
 
 /// Names of validators, and what people read about stake.
 @Suite struct StakeCommandTests {

@@ -4,7 +4,7 @@ import Cryptography
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
 
 @Suite struct StreamDatesTests {
     @Test(arguments: [

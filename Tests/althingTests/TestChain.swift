@@ -1,4 +1,4 @@
-@testable import althing
+@testable import CommandSupport
 
 /// What a node would say of its chain.
 enum TestChain {

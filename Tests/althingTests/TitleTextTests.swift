@@ -1,7 +1,7 @@
 import Terminal
 import Testing
 
-@testable import althing
+@testable import ClientCommands
 
 /// A title stays on the chain for ever, and voters read it first.
 @Suite struct TitleTextTests {

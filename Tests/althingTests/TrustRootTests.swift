@@ -10,8 +10,8 @@ import Host
 import Terminal
 import Testing
 
+@testable import OperatorCommands
 @testable import Simulator
-@testable import althing
 
 /// What `althing node join` asks of the person before it makes a home.
 @Suite struct TrustRootTests {

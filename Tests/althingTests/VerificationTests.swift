@@ -7,7 +7,7 @@ import Foundation
 import Terminal
 import Testing
 
-@testable import althing
+@testable import CommandSupport
 
 /// What the program takes for true of a node that is not one's own.
 @Suite struct VerificationTests {

@@ -1,0 +1,116 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import KeyTool
+import Terminal
+import Texts
+
+/// `althing account`: what the chain knows of accounts.
+package struct AccountCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "account",
+        abstract: "Inspect accounts; manage multisig, key rotation, guardians and session keys.",
+        subcommands: [
+            Show.self, List.self, History.self, Describe.self, SetAuthority.self, SetGuardians.self,
+            Create.self,
+            Recover.self,
+            Stop.self, Grant.self, Revoke.self,
+        ])
+
+    package init() {}
+
+    struct Show: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "show", abstract: "Show an account's balances, keys and guardians.",
+            discussion: "Example:\n  althing account show alice")
+
+        @Argument(help: "An address, or the name of a key or a contact.")
+        var account: String
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let address = chain.text(try chain.address(account, home: options.home))
+            let account = try await client.get(Routes.account, address)
+            var lines: [String] = []
+            if options.format == .table, !options.quiet {
+                let names = NameBook(chain, home: options.home)
+                let book = try await AssetBook(chain).adding(in: account.sessions ?? [], client)
+                let keys = try Keystore.open(home: options.home).readableEntries().map(\.accountKey)
+                let text = AccountText(chain: chain, names: names, book: book, ownKeys: keys)
+                lines += text.changes(of: account.value, called: names.short(address))
+                lines += await text.wards(of: address, client)
+                lines += [
+                    "address   \(address)", "sequence  \(account.sequence.value)",
+                    "bonded    \(chain.text(account.bonded))",
+                ]
+                lines += chain.texts(account.balances).map { "balance   \($0)" }
+                if chain.revision.hasCommunityFeatures {
+                    lines += try await client.get(Routes.profile, address).value.value.lines
+                }
+                lines += text.rights(of: account.value)
+            }
+            options.output.show(account, id: address) { lines }
+            guard !options.quiet else { return }
+            let keys = (try? Keystore.open(home: options.home).entry(self.account)).map { [$0] }
+            await KeyAccounts.note(
+                keys ?? [], except: [address], client, NameBook(chain, home: options.home))
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list",
+            abstract: "List your accounts, and find others that your keys sign for.",
+            discussion: "Example:\n  althing account list")
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let keystore = try Keystore.open(home: options.home)
+            var list: [Owned<AccountJSON>] = []
+            let keys = try keystore.readableEntries().map(\.accountKey)
+            let own = try keystore.names().map { ($0, try keystore.address(named: $0)) }
+            for (name, address) in try own + keystore.contacts.all().map({ ($0.name, $0.address) })
+            {
+                let account = try await client.get(Routes.account, chain.text(address))
+                if !account.value.isSigned(by: keys, at: address) {
+                    guard own.contains(where: { $0.0 == name }) else { continue }
+                    Console.note("warning: no local key can sign for \(name) any more")
+                }
+                if account.change != nil || account.recovery?.stopped == false {
+                    let show = NextCommand.text(["account", "show", name])
+                    Console.note("warning: \(name) may have a pending key change: `\(show)`")
+                }
+                list.append(Owned(field: "name", owner: name, answer: account))
+            }
+            options.output.show(
+                list: list, id: { printable($0.answer.address) },
+                header: ["name", "address", "balance"]
+            ) { account in
+                [
+                    account.owner, printable(account.answer.address),
+                    chain.texts(account.answer.balances).joined(separator: ", "),
+                ]
+            }
+            guard !options.quiet else { return }
+            await KeyAccounts.note(
+                try keystore.readableEntries(), except: list.map(\.answer.address.text), client,
+                NameBook(chain, home: options.home))
+        }
+    }
+}
+
+extension ChainInfo {
+    /// What an account has, each with its unit; 0 of the native asset if it has nothing.
+    func texts(_ balances: [BalanceJSON]) -> [String] {
+        guard !balances.isEmpty else { return [text(.zero)] }
+        return balances.map {
+            AmountText.print($0.amount, unit: $0.symbol, decimals: $0.decimals)
+        }
+    }
+}

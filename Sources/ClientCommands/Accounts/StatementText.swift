@@ -1,0 +1,139 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+import Texts
+
+/// A statement for a terminal or a spreadsheet. The web app writes the same CSV.
+struct StatementText {
+    private static let columns = [
+        "time", "height", "kind", "asset", "amount", "stake_change", "balance", "stake",
+        "counterparty",
+        "proposal", "memo", "transaction",
+    ]
+
+    static let header = columns.joined(separator: ",")
+
+    let book: AssetBook
+    let names: NameBook
+
+    func lines(_ statement: StatementJSON, hasEntries: Bool) -> [String] {
+        let (asset, symbol) = (statement.asset, book.symbol(of: statement.asset))
+        let missing = statement.missing.map { "missing  blocks \($0.fromHeight) to \($0.toHeight)" }
+        guard let opening = statement.opening, let closing = statement.closing else {
+            return missing
+        }
+        func line(_ name: String, _ position: StatementPositionJSON) -> [String] {
+            let stake =
+                position.stake.value == 0
+                ? "" : " and \(number(position.stake, asset)) \(symbol) staked"
+            let balance = "\(number(position.balance, asset)) \(symbol)"
+            let time = position.time.map { "at \(printable($0)), " } ?? ""
+            return ["\(name)  \(balance)\(stake), \(time)after block \(position.height)"]
+        }
+        let table =
+            hasEntries && !statement.items.isEmpty
+            ? table(statement).lines : ["entries  \(statement.items.count)"]
+        return missing + line("opening", opening) + table + line("closing", closing)
+    }
+
+    private func table(_ statement: StatementJSON) -> TextTable {
+        func change(_ amount: SignedAmountJSON) -> String {
+            amount.value == 0 ? "" : (amount.value > 0 ? "+" : "") + number(amount, statement.asset)
+        }
+        let rows = statement.items.map { entry in
+            [
+                String(TimeText.print(entry.timeMs).prefix(16)).replacing("T", with: " "),
+                printable(entry.kind),
+                change(entry.amount), change(entry.stakeChange),
+                number(entry.balance, statement.asset),
+                entry.counterparty.map { names.short($0.text) } ?? "",
+                entry.proposal?.description ?? "",
+                printable(entry.memo),
+            ]
+        }
+        return TextTable(
+            [
+                "time (UTC)", "kind", "amount", "stake", "balance", "counterparty", "proposal",
+                "memo",
+            ], rows: rows)
+    }
+
+    /// RFC 4180. Without the byte order mark, Excel would not read it as UTF-8.
+    func csv(_ statements: [StatementJSON]) -> String {
+        var rows = [Self.columns]
+        for statement in statements {
+            let asset = Self.word(book.symbol(of: statement.asset).lowercased())
+            rows += cells(of: statement).map { row in
+                Self.columns.map { $0 == "asset" ? asset : row[$0] ?? "" }
+            }
+        }
+        return "\u{FEFF}" + rows.map { $0.joined(separator: ",") + "\r\n" }.joined()
+    }
+
+    private func cells(of statement: StatementJSON) -> [[String: String]] {
+        let asset = statement.asset
+        func row(_ kind: String, _ position: StatementPositionJSON?) -> [[String: String]] {
+            guard let position else { return [] }
+            let (balance, stake) = (number(position.balance, asset), number(position.stake, asset))
+            return [
+                [
+                    "time": position.time.flatMap { TimeText.parse($0.text) }.map(TimeText.print)
+                        ?? "",
+                    "height": "\(position.height)", "kind": kind, "balance": balance,
+                    "stake": stake,
+                ]
+            ]
+        }
+        let missing = statement.missing.map {
+            [
+                "kind": "missing",
+                "memo": Self.cell("This node lacks blocks \($0.fromHeight) to \($0.toHeight)."),
+            ]
+        }
+        let entries = statement.items.map { entry -> [String: String] in
+            [
+                "time": TimeText.print(entry.timeMs), "height": "\(entry.height)",
+                "kind": Self.word(entry.kind),
+                "amount": number(entry.amount, asset),
+                "stake_change": number(entry.stakeChange, asset),
+                "balance": number(entry.balance, asset), "stake": number(entry.stake, asset),
+                "counterparty": Self.word(entry.counterparty?.text ?? ""),
+                "proposal": entry.proposal?.description ?? "",
+                "memo": Self.cell(entry.memo), "transaction": entry.tx?.hex ?? "",
+            ]
+        }
+        return missing + row("opening", statement.opening) + entries
+            + row("closing", statement.closing)
+    }
+
+    private func number(_ amount: SignedAmountJSON, _ asset: AssetID) -> String {
+        let magnitude = Amount(UInt64(clamping: amount.value.magnitude))
+        return (amount.value < 0 ? "-" : "")
+            + AmountText.number(magnitude, decimals: book[asset]?.decimals ?? 0)
+    }
+
+    /// A name from the node, which is not trusted either.
+    private static func word(_ text: String) -> String {
+        AssetBook.isSymbol(text) && text.first != "-" ? text : cell(text)
+    }
+
+    /// Quotes text so that it cannot become a formula, even in a spreadsheet that splits the line
+    /// at semicolons and therefore ignores the quotes.
+    static func cell(_ text: String) -> String {
+        guard !text.isEmpty else { return "" }
+        var (cell, mayStartCell) = ("\"", true)
+        for given in text.unicodeScalars {
+            let isUnsafe =
+                given.properties.generalCategory == .control || given.properties.isBidiControl
+                || Character(given).isNewline
+            let scalar = isUnsafe ? " " : given
+            if mayStartCell, "=+-@".unicodeScalars.contains(scalar) { cell += "'" }
+            cell += scalar == "\"" ? "\"\"" : String(scalar)
+            mayStartCell =
+                scalar == ";" || scalar == "," || mayStartCell && (scalar == " " || scalar == "\"")
+        }
+        return cell + "\""
+    }
+}

@@ -1,0 +1,51 @@
+import API
+import Chain
+import CommandSupport
+import Terminal
+
+/// Verified comments, interleaved with the reasons that voters gave.
+struct CommentThread: Encodable {
+    /// Of all comments on the chain, including those that are not in `items`.
+    let count: Number
+    let items: [CommentJSON]
+    let reasons: [BallotJSON]
+
+    func lines(of proposal: ProposalJSON, _ view: ProposalView) -> [String] {
+        let comments = items.map { ($0.height, lines(of: $0, on: proposal, view)) }
+        let votes = reasons.map { ballot in
+            let answer = RepresentationText.answer(ballot.weights, ballot.ranks, proposal.labels)
+            let heading =
+                "\(view.names.long(ballot.voter.text)) voted \(answer) with "
+                + view.chain.text(ballot.power)
+            return (ballot.height, [heading] + ProposalView.bodyLines(ballot.reason).dropFirst())
+        }
+        return (comments + votes).sorted { $0.0 < $1.0 }.flatMap(\.1)
+    }
+
+    func summary(isLimited: Bool) -> String {
+        guard count.value > 0 else { return "no comments" }
+        let part = "\(items.count) of \(count.value) comments"
+        let hidden = items.count { $0.text == nil }
+        guard hidden == 0 else { return part + ", \(hidden) of them hidden; try another --node" }
+        if items.count == count.value {
+            return part + ", complete and verified by the proposal's hash"
+        }
+        return part + (isLimited ? " shown; raise --limit" : " available; try another --node")
+    }
+
+    private func lines(of comment: CommentJSON, on proposal: ProposalJSON, _ view: ProposalView)
+        -> [String]
+    {
+        let facts = [
+            WhenText.time(comment.timeMs), "reported stake " + view.chain.text(comment.stake),
+            comment.author == proposal.proposer ? "proposer" : nil,
+            comment.replyTo.map { "reply to #\($0.value)" },
+            comment.contentHash == proposal.contentHash ? nil : "on an older revision",
+        ]
+        let text = comment.text.map { Array(ProposalView.bodyLines($0).dropFirst()) }
+        return [
+            "#\(comment.number.value)  \(view.names.long(comment.author.text))",
+            "  " + facts.compactMap(\.self).joined(separator: ", "),
+        ] + (text ?? ["  hidden by this node's operator", ""])
+    }
+}

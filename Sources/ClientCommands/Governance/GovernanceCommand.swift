@@ -1,0 +1,329 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import KeyTool
+import Terminal
+import Texts
+
+/// `althing gov`: what holders decide, and how it stands.
+package struct GovernanceCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "gov", abstract: "DAO governance: propose, vote and follow proposals.",
+        subcommands: [
+            ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
+            Simulate.self, Kinds.self,
+            QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
+            Delegates.self, Comment.self, Comments.self, Diff.self,
+            Petition.self, Execute.self, Attach.self, Fetch.self,
+        ])
+
+    package init() {}
+
+    struct AddDeposit: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "deposit", abstract: "Add to a proposal's deposit.",
+            discussion: """
+                Examples:
+                  althing gov deposit 1 50alt --from bob
+                  althing gov deposit 1 --from bob      # all that is missing
+                """)
+
+        @Argument(help: "The proposal's number.")
+        var id: UInt64
+
+        @Argument(help: "An amount like 50alt (default: the remaining deposit).")
+        var amount: String?
+
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let builder = try await TransactionBuilder(options)
+            let proposal = try await builder.client.get(Routes.proposal, id).value
+            let missing = proposal.deposit.missing
+            let amount = try amount.map { try builder.chain.amount($0, "the amount") } ?? missing
+            let text = builder.chain.text(amount)
+            let opening = try await EarliestVote(
+                builder.client, builder.chain, escrows: EarliestVote.escrows(of: proposal)
+            ).opening(of: proposal)
+            let next =
+                opening.map { "\(WhenText.print(opening: $0.time)): \($0.reason)" }
+                ?? (proposal.status == .draft ? "after the discussion" : "if a voting slot is free")
+            try await builder.send(
+                [.addDeposit(proposal: ProposalID(id), amount: amount)],
+                summary: "add \(text) to the deposit of proposal \(id)",
+                effects: [
+                    "at risk      a fifth if the vote ends without a quorum, all if it is vetoed"
+                ]
+                    + (amount == missing ? ["next         its vote opens \(next)"] : []))
+        }
+    }
+
+    struct Vote: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "vote",
+            abstract: "Vote on a proposal, or change your vote.",
+            discussion: """
+                Examples:
+                  althing gov vote 1 yes --from alice
+                  althing gov vote 1 yes=60%,no=40% --from bob --reason "good, but late"
+                  althing gov vote 1 yes --from @validators
+                  althing gov vote 2 --rank oak,raven,none --from bob
+                  althing gov vote 2 --rank raven,none,rest --from carol
+                """)
+
+        @Argument(help: "The proposal's number.")
+        var id: UInt64
+
+        @Argument(help: "yes, no, abstain, veto, or a weighted vote like yes=60%,no=40%.")
+        var choice: String?
+
+        @Option(
+            help: """
+                For a ranked proposal: all options and `none`, best first, like b,a=c,none. You \
+                reject the options after `none`; `rest` stands for all that you do not name, and \
+                #2 for the second option.
+                """)
+        var rank: String?
+
+        @Option(help: "A public reason, at most 280 characters.")
+        var reason = ""
+
+        @Flag(help: "Vote yes even if the node is missing some of the proposal's documents.")
+        var unread = false
+
+        @OptionGroup var options: WriteOptions
+
+        func validate() throws {
+            guard (choice == nil) != (rank == nil) else {
+                throw ValidationError(
+                    "pass either a <choice> such as yes or no, or --rank; "
+                        + "quote a ranking that has spaces")
+            }
+            // As the ledger counts them: a flag is two.
+            let length = reason.unicodeScalars.count
+            guard length <= 280, reason.utf8.count <= BallotCast.reasonBytesMax else {
+                throw ValidationError(
+                    "--reason is limited to 280 characters, but has \(length)")
+            }
+        }
+
+        func run() async throws {
+            let weights = try choice.map(BallotText.parse)
+            let builder = try await TransactionBuilder(options)
+            let proposal = try await builder.client.get(Routes.proposal, id).value
+            let ballot = try weights.map { try plain($0, on: proposal) } ?? ranked(on: proposal)
+            if ballot.supports, !unread, !options.dryRun, proposal.status == .voting {
+                try await DocumentList(proposal, builder.client).confirmYes()
+            }
+            let actions = try await ProposalView(builder.chain, home: options.client.home)
+                .knowing(proposal, builder.client).actionLines(proposal)
+            try await builder.send(
+                [ballot.action],
+                summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",
+                effects: try await actions + ballot.lines + effects(builder),
+                excuse: { results in try await excuse(results, builder.client) })
+        }
+
+        private typealias Prepared = (action: Action, supports: Bool, text: String, lines: [String])
+
+        private func plain(_ weights: BallotWeights, on proposal: ProposalJSON) throws -> Prepared {
+            guard proposal.options == nil || max(weights.abstain, weights.veto) == 10_000 else {
+                throw CommandError(
+                    "gov.ranking_required",
+                    "proposal \(id) is a ranked vote between "
+                        + printable(proposal.labels.joined(separator: ", ")),
+                    hint: "order the options with --rank; `--rank none,rest` rejects them all",
+                    exit: .refused)
+            }
+            let cast = BallotCast(
+                proposal: ProposalID(id), contentHash: proposal.contentHash, weights: weights,
+                reason: reason)
+            return (.castBallot(cast), weights.yes > 0, choice ?? "", [])
+        }
+
+        private func ranked(on proposal: ProposalJSON) throws -> Prepared {
+            guard proposal.options != nil else {
+                throw CommandError(
+                    "gov.not_ranked", "proposal \(id) has no options to rank",
+                    hint: "vote yes, no, abstain or veto", exit: .refused)
+            }
+            let text = RankingText(labels: proposal.labels)
+            let ranking = try text.parse(rank ?? "")
+            let cast = RankingCast(
+                proposal: ProposalID(id), contentHash: proposal.contentHash, ranking: ranking,
+                reason: reason)
+            return (
+                .community(.castRanking(cast)), ranking.summary.yes > 0,
+                printable(ranking.text(labels: proposal.labels)), text.lines(ranking)
+            )
+        }
+
+        /// A vote that ends as soon as it passes may be decided before all of a group have voted.
+        private func excuse(
+            _ results: [TransactionJSON], _ client: Client
+        ) async throws -> (TransactionJSON) -> String? {
+            guard GroupVote.mayBeDecided(results) else { return { _ in nil } }
+            let proposal = try await client.get(Routes.proposal, id).value
+            var times: Set<Timestamp> = []
+            for height in GroupVote.heights(results) {
+                times.insert(try await client.get(Routes.block, height).timeMs)
+            }
+            let isDecided = GroupVote.isDecided(proposal, byBlocksAt: times)
+            return { GroupVote.excuse($0, isDecided: isDecided) }
+        }
+
+        /// With what each sender votes, and whose ballots it leaves.
+        private func effects(_ builder: TransactionBuilder) async throws -> [String] {
+            let chain = builder.chain
+            let names = builder.names
+            var lines: [String] = []
+            for sender in builder.senders {
+                let weight = try await builder.client.get(
+                    Routes.weight, id, try builder.address(of: sender))
+                lines.append("\(sender)  votes with \(chain.text(weight.power))")
+                for part in weight.lent where weight.ballot == nil && part.power > .zero {
+                    lines.append(
+                        "\(sender)  overrides \(chain.text(part.power)) delegated to "
+                            + names.short(part.representative.text))
+                }
+            }
+            return lines
+        }
+    }
+
+    struct Cancel: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "cancel", abstract: "Withdraw your proposal.",
+            discussion: "Example:\n  althing gov cancel 1 --from alice")
+
+        @Argument(help: "The proposal's number.")
+        var id: UInt64
+
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let builder = try await TransactionBuilder(options)
+            try await builder.send(
+                [.cancelProposal(ProposalID(id))], summary: "cancel proposal \(id)",
+                details: { Self.losses(in: $0.events, builder.chain) })
+        }
+
+        /// The ledger takes the proposer's own deposit first.
+        private static func losses(in events: [EventJSON], _ chain: ChainInfo) -> [String] {
+            var lines: [String] = []
+            for case .depositForfeited(_, let amount) in events {
+                let owner = lines.isEmpty ? "your deposit" : "others' deposits"
+                lines.append("  lost         \(chain.text(amount)) of \(owner), to the treasury")
+            }
+            for case .depositDestroyed(_, let amount) in events {
+                lines.append("  burned       \(chain.text(amount)) of others' deposits")
+            }
+            return lines
+        }
+    }
+
+    struct Claim: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "claim", abstract: "Reclaim your deposit after a proposal has ended.",
+            discussion: "Example:\n  althing gov claim 1 --from alice")
+
+        @Argument(help: "The proposal's number.")
+        var id: UInt64
+
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let builder = try await TransactionBuilder(options)
+            try await builder.send(
+                [.claimDeposit(ProposalID(id))], summary: "claim the deposit of proposal \(id)",
+                details: { simulation in
+                    simulation.events.compactMap { event in
+                        guard case .depositClaimed(_, _, let amount) = event else { return nil }
+                        return "  refund       \(builder.chain.text(amount))"
+                    }
+                })
+        }
+    }
+}
+
+/// The ballots of a command that votes with several accounts, as the chain answers.
+enum GroupVote {
+    private static let tooLate = "gov.not_voting"
+
+    /// Whether some came too late and others did not.
+    static func mayBeDecided(_ results: [TransactionJSON]) -> Bool {
+        results.contains { $0.code == tooLate } && !heights(results).isEmpty
+    }
+
+    /// Where those are that count.
+    static func heights(_ results: [TransactionJSON]) -> [Height] {
+        Set(results.filter { $0.status == "ok" }.compactMap(\.height)).sorted()
+    }
+
+    /// Whether the vote ended with one of these blocks since it passed there: its end is then the
+    /// very time of the block.
+    static func isDecided(_ proposal: ProposalJSON, byBlocksAt times: Set<Timestamp>) -> Bool {
+        proposal.rules.endsEarly == true && proposal.endsAtMs.map { times.contains($0) } ?? false
+    }
+
+    static func excuse(_ result: TransactionJSON, isDecided: Bool) -> String? {
+        guard isDecided, result.code == tooLate else { return nil }
+        return "\(printable(result.sender))  ballot not counted: the vote was already decided. "
+            + "The fee was charged"
+    }
+}
+
+/// What a ballot says as people write it.
+enum BallotText {
+    private static let options = ["yes", "no", "abstain", "veto"]
+
+    static func parse(_ text: String) throws -> BallotWeights {
+        var points: [String: UInt16] = [:]
+        let parts = text.split(separator: ",", omittingEmptySubsequences: false)
+        // A comma parts the answers, so that it cannot stand within a number.
+        guard !parts.contains(where: { $0.first?.isNumber == true }) else {
+            throw invalid(
+                "`\(printable(text))` contains a decimal comma",
+                hint: "use a decimal point, as in yes=60.5%,no=39.5%")
+        }
+        for part in parts {
+            let pair = part.split(separator: "=", omittingEmptySubsequences: false)
+                .map(String.init)
+            guard pair.count <= 2, let option = pair.first, options.contains(option) else {
+                throw invalid(
+                    "`\(part)` is not a vote option: use yes, no, abstain or veto",
+                    hint: didYouMean(pair.first ?? "", in: options)
+                        ?? "for a ranked proposal, use --rank")
+            }
+            guard points[option] == nil else { throw invalid("`\(option)` appears twice") }
+            points[option] = pair.count == 1 ? 10_000 : try basisPoints(pair[1])
+        }
+        let weights = BallotWeights(
+            yes: points["yes"] ?? 0, no: points["no"] ?? 0, abstain: points["abstain"] ?? 0,
+            veto: points["veto"] ?? 0)
+        guard weights.isComplete else {
+            throw invalid("the weights in `\(text)` do not sum to 100 %")
+        }
+        return weights
+    }
+
+    private static func basisPoints(_ text: String) throws -> UInt16 {
+        guard let ratio = try? RatioText.parse(text) else {
+            throw invalid(
+                "`\(text)` is not a valid vote weight",
+                hint: UInt(text).map { "write \($0)%" } ?? "use a weight such as 60% or 3/5")
+        }
+        let (points, rest) = (UInt64(ratio.numerator) * 10_000)
+            .quotientAndRemainder(dividingBy: UInt64(ratio.denominator))
+        guard rest == 0, points <= 10_000 else {
+            throw invalid("`\(text)` must be a multiple of 0.01%, up to 100%")
+        }
+        return UInt16(points)
+    }
+
+    private static func invalid(_ message: String, hint: String? = nil) -> CommandError {
+        CommandError("vote.invalid", message, hint: hint, exit: .usage)
+    }
+}

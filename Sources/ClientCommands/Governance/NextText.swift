@@ -1,0 +1,190 @@
+import API
+import Chain
+import CommandSupport
+import Terminal
+import Texts
+
+/// What comes next for a proposal, what it still lacks, and what somebody can do about it.
+struct NextText {
+    let view: ProposalView
+    /// The keys here that have a weight in the vote; nil if nobody asked.
+    var voters: [String]?
+    var earliest = EarliestVote.none
+
+    private static let depositorsShown = 4
+
+    /// - Parameter depositors: of an ended proposal, whose deposits are still there.
+    func lines(_ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil) -> [String] {
+        switch proposal.status.value {
+        case .draft: draft(proposal)
+        case .deposit: deposit(proposal)
+        case .voting: voting(proposal)
+        case .queued: queued(proposal)
+        case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil:
+            refund(proposal, depositors)
+        }
+    }
+
+    func schedule(ofDraft proposal: ProposalJSON) -> [String] {
+        guard let discussion = proposal.discussion else { return [] }
+        let missing = proposal.deposit.missing
+        let left = ProposalRevision.countMax > proposal.revisions?.count.value ?? 0
+        return [
+            "the discussion ends at \(WhenText.print(at: discussion.untilMs))"
+                + (missing > .zero ? "; the vote needs \(view.chain.text(missing)) more" : ""),
+            left
+                ? "the deadline for revisions (--revises \(proposal.id)) is "
+                    + WhenText.print(at: discussion.revisableUntilMs) : "no revisions are left",
+        ]
+    }
+
+    private func draft(_ proposal: ProposalJSON) -> [String] {
+        let opening = earliest.opening(of: proposal).map {
+            ["the vote opens \(WhenText.print(opening: $0.time)): \($0.reason)"]
+        }
+        return schedule(ofDraft: proposal) + (opening ?? [])
+            + ["to comment: " + command(["gov", "comment", "\(proposal.id)", "TEXT"], proposal)]
+    }
+
+    private func deposit(_ proposal: ProposalJSON) -> [String] {
+        let missing = proposal.deposit.missing
+        let opening = earliest.opening(of: proposal).map {
+            "the vote opens \(WhenText.print(opening: $0.time)): \($0.reason)"
+        }
+        func command(_ amount: String) -> String {
+            self.command(["gov", "deposit", "\(proposal.id)", amount], proposal)
+        }
+        guard missing > .zero else {
+            return [
+                opening
+                    ?? "the vote opens when its track has a free slot; a larger deposit moves it "
+                    + "up the queue: " + command("10" + view.chain.symbol)
+            ]
+        }
+        let amount = view.chain.text(missing)
+        return [
+            "\(amount) more \(opening == nil ? "open the vote" : "are needed for the vote"): "
+                + command(amount.replacing(" ", with: "").lowercased()),
+            "otherwise the proposal expires at \(WhenText.print(at: proposal.depositUntilMs))",
+        ] + (opening.map { [$0] } ?? [])
+    }
+
+    private func voting(_ proposal: ProposalJSON) -> [String] {
+        guard let total = proposal.totalPower else { return [] }
+        if let call = proposal.tally.secondCall, call.decisive {
+            let delay = proposal.rules.delay.value
+            return [
+                "currently passing the reduced test; it would execute "
+                    + "\(DurationText.print(delay.advanced(clampingBy: delay))) after the vote",
+                howToVote(proposal),
+            ] + moved(proposal)
+        }
+        guard !proposal.tally.passing else {
+            let delay = DurationText.print(proposal.rules.delay.value)
+            return [
+                "currently passing; it would execute \(delay) after voting ends"
+            ] + (proposal.options == nil ? [] : [howToVote(proposal)]) + moved(proposal)
+        }
+        let count = VoteCount(proposal.tally, total: total)
+        let open = count.bars.filter { !$0.isMet }.map(\.name).joined(separator: ", ")
+        let votes = proposal.options == nil ? "Yes votes" : "votes for its best option"
+        let cure = count.missingYes.map { "it needs \(view.chain.text($0)) more in \(votes)" }
+        return [
+            "currently failing (\(open)); "
+                + (cure ?? "more \(votes) alone can no longer pass it")
+        ]
+            + (proposal.rules.endsEarly == true
+                ? ["voting ends as soon as it passes"] : [])
+            + (proposal.tally.secondCall?.met == true
+                ? ["otherwise it gets a second call: one more period, with a reduced test"] : [])
+            + [howToVote(proposal)] + moved(proposal)
+    }
+
+    private func howToVote(_ proposal: ProposalJSON) -> String {
+        if proposal.options != nil, voters != [] {
+            let order = RankingText(labels: proposal.labels).example
+            return "to vote, put the options in your order: "
+                + NextCommand.text(
+                    ["gov", "vote", "\(proposal.id)", "--rank=" + order], from: hands)
+        }
+        return voters == []
+            ? "none of your keys had voting power at this proposal's snapshot"
+            : "to vote (yes, no, abstain or veto): "
+                + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
+    }
+
+    /// Who can vote or sign a petition here.
+    private var hands: [String] {
+        if let voters, !voters.isEmpty { return voters }
+        return [view.names.signer ?? "NAME"]
+    }
+
+    /// A command that anybody may send; the proposer is likely to want it.
+    private func command(_ words: [String], _ proposal: ProposalJSON) -> String {
+        let proposer = view.names.signer(of: proposal.proposer.text)
+        return NextCommand.text(words, from: [proposer ?? view.names.signer ?? "NAME"])
+    }
+
+    /// Says so if the end is not the one that the vote opened with: then it is nearer to the hard
+    /// end than five times the confirmation. A standstill of the chain moves both.
+    private func moved(_ proposal: ProposalJSON) -> [String] {
+        guard let end = proposal.endsAtMs, let hardEnd = proposal.hardEndsAtMs,
+            !proposal.petitions.reopened, hardEnd >= end,
+            (hardEnd.value - end.value) / 5 < proposal.rules.confirm.value
+        else { return [] }
+        return [
+            "voting was extended because the outcome changed late; it ends no later than "
+                + WhenText.print(at: hardEnd)
+        ]
+    }
+
+    private func queued(_ proposal: ProposalJSON) -> [String] {
+        guard let failure = proposal.failure else {
+            let (offer, kind) =
+                proposal.petitions.reopen.open
+                ? ("have the vote reopened, or `cancel` it", "reopen") : ("cancel it", "cancel")
+            return [
+                "it executes at \(WhenText.print(at: proposal.etaMs))",
+                "until then holders can \(offer): "
+                    + NextCommand.text(
+                        ["gov", "petition", kind, "\(proposal.id)"], from: hands),
+            ]
+        }
+        return [
+            "execution is retried at the start of the next three epochs, and on request: "
+                + command(["gov", "execute", "\(proposal.id)"], proposal),
+            "it fails permanently at \(WhenText.print(at: failure.untilMs))",
+        ]
+    }
+
+    /// What of the deposit comes back to whom.
+    private func refund(_ proposal: ProposalJSON, _ depositors: [DepositorJSON]?) -> [String] {
+        let refund = proposal.deposit.refund
+        if refund == "none" { return ["the deposit is forfeited"] }
+        guard let depositors, !depositors.isEmpty else { return [] }
+        let cause =
+            proposal.totalPower == nil && proposal.status == .cancelled
+            ? "the draft was withdrawn" : "the quorum was not met"
+        let isWhole = refund == "all"
+        let parts = depositors.prefix(NextText.depositorsShown).map { depositor in
+            let amount = isWhole ? depositor.amount : NextText.fourFifths(of: depositor.amount)
+            return view.chain.text(amount) + " to " + view.names.short(depositor.account.text)
+        }
+        let others = depositors.count - parts.count
+        let own = depositors.compactMap { view.names.signer(of: $0.account.text) }
+        return [
+            (isWhole
+                ? "the deposit is refundable: "
+                : "80 % of the deposit is refundable, because \(cause): ")
+                + parts.joined(separator: ", ") + (others > 0 ? " and \(others) others" : "")
+                + ", by: "
+                + NextCommand.text(
+                    ["gov", "claim", "\(proposal.id)"], from: own.isEmpty ? ["NAME"] : own)
+        ]
+    }
+
+    /// As the ledger pays it: the fifth that is lost is rounded up.
+    private static func fourFifths(of amount: Amount) -> Amount {
+        amount.lowered(by: amount.value / 5 + (amount.value % 5 > 0 ? 1 : 0))
+    }
+}

@@ -1,0 +1,72 @@
+import API
+import Chain
+import CommandSupport
+import Terminal
+
+/// Whose votes an account has, and who has its own, as people read it.
+struct RepresentationText {
+    let chain: ChainInfo
+    let names: NameBook
+
+    /// What an account lends and was lent.
+    func lines(_ answer: RepresentationJSON) -> [String] {
+        answer.topics.flatMap { topic in
+            let title = printable(topic.topic)
+            var lines = [
+                title.padding(to: 11, gap: 1)
+                    + "own \(chain.text(topic.own)), received \(chain.text(topic.received))"
+            ]
+            lines += topic.representatives.map {
+                "           \(names.short($0.account.text)) has "
+                    + "\(PercentText.print(basisPoints: $0.weight)): \(chain.text($0.power))"
+            }
+            if topic.refusedPlaces > 0 {
+                lines.append(
+                    "           \(topic.refusedPlaces) more delegated positions exceed the limit; "
+                        + "their owners keep those votes")
+            }
+            return lines
+        }
+    }
+
+    /// One's own weight in a vote, and how it was used; no lines if there never was any.
+    func lines(_ weight: WeightJSON, as name: String, labels: [String] = []) -> [String] {
+        guard weight.power > .zero || weight.ballot != nil else { return [] }
+        var first = name.padding(to: 10, gap: 2) + chain.text(weight.power)
+        first += ": own \(chain.text(weight.own))"
+        if weight.received > .zero { first += ", received \(chain.text(weight.received))" }
+        if weight.received > .zero, weight.takenBack > .zero {
+            first += " of which delegators overrode \(chain.text(weight.takenBack))"
+        }
+        let isForgotten = weight.isForgotten == true
+        if isForgotten {
+            first =
+                name.padding(to: 10, gap: 2) + "the stake snapshot for this vote has been pruned"
+        }
+        if let ballot = weight.ballot {
+            let answer = RepresentationText.answer(ballot.weights, ballot.ranks, labels)
+            return [first, "          voted \(answer) with \(chain.text(ballot.power))"]
+        }
+        return [first, "          has not voted"]
+            + (isForgotten ? [] : weight.lent).map { part in
+                "          \(names.short(part.representative.text)) has "
+                    + "\(chain.text(part.power)) of it, and "
+                    + (part.votes.map { "voted \(Self.answer($0, part.ranks, labels)) with it" }
+                        ?? "has not voted with it")
+            }
+    }
+
+    /// `yes`, `yes 60 %, no 40 %`, or a ranking.
+    static func answer(_ weights: WeightsJSON, _ ranks: [UInt8]? = nil, _ labels: [String] = [])
+        -> String
+    {
+        if let ranks { return printable(Ranking(ranks).text(labels: labels)) }
+        let parts = [
+            ("yes", weights.yes), ("no", weights.no), ("abstain", weights.abstain),
+            ("veto", weights.veto),
+        ].filter { $0.1 > 0 }
+        if parts.count == 1, let only = parts.first { return only.0 }
+        return parts.map { "\($0.0) \(PercentText.print(basisPoints: $0.1))" }
+            .joined(separator: ", ")
+    }
+}

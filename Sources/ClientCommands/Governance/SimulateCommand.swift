@@ -1,0 +1,231 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import KeyTool
+import Terminal
+
+extension GovernanceCommand {
+    /// Two commands in one, by what its first word is: a proposal's number, or a kind and what
+    /// `gov propose` takes.
+    struct Simulate: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "simulate",
+            abstract: "Dry-run a proposal against the current state; nothing is sent.",
+            discussion: """
+                For an existing proposal, shows its effects or why it would fail. For a new \
+                proposal, also shows its track and deposit.
+
+                Examples:
+                  althing gov simulate 1
+                  althing gov simulate spend bob 5alt carol 3alt
+                  althing gov simulate param gov.spendSmallDelay=2h --from alice
+                  althing gov simulate --file proposal.json
+                """)
+
+        @Argument(
+            parsing: .captureForPassthrough,
+            help: "The number of a proposal, or the arguments of `gov propose`.")
+        var words: [String] = []
+
+        func run() async throws {
+            guard let first = words.first, !["-h", "--help", "help"].contains(first) else {
+                throw CleanExit.helpRequest(Simulate.self)
+            }
+            if UInt64(first) != nil {
+                try await Present.parse(words).run()
+                return
+            }
+            var command = try ProposeCommand.parseAsRoot(
+                Simulate.draft(words, sender: defaultSender))
+            guard var command = command as? any AsyncParsableCommand else {
+                try command.run()
+                return
+            }
+            try await command.run()
+        }
+
+        /// What `gov propose` would be given: a file has no kind of its own, and a proposal needs
+        /// somebody whose deposit it would be.
+        static func draft(
+            _ words: [String], sender: () throws -> String
+        ) rethrows -> [String] {
+            let kind = words.first?.hasPrefix("--") == true ? ["custom"] : []
+            let from = words.contains { $0 == "--from" || $0.hasPrefix("--from=") }
+            return kind + words.filter { $0 != "--dry-run" } + ["--dry-run"]
+                + (from ? [] : ["--from", try sender()])
+        }
+
+        private func defaultSender() throws -> String {
+            let home = words.firstIndex(of: "--home").flatMap { index in
+                words.indices.contains(index + 1) ? words[index + 1] : nil
+            }
+            let names = try Keystore.open(home: home).names()
+            guard let name = try Profile.read(home: home).from ?? names.first else {
+                throw CommandError(
+                    "keys.none", "no key is available to act as the proposer",
+                    hint: "pass --from, or create a key: "
+                        + NextCommand.text(["keys", "new", "NAME"], isOfHome: true),
+                    exit: .notFound)
+            }
+            return name
+        }
+
+        /// `gov simulate ID`.
+        struct Present: AsyncParsableCommand {
+            static let configuration = CommandConfiguration(
+                commandName: "simulate",
+                abstract: "Show what a proposal would do if it were executed now.",
+                discussion: "Example:\n  althing gov simulate 1")
+
+            @Argument(help: "The proposal's number.")
+            var id: UInt64
+
+            @OptionGroup var options: ClientOptions
+
+            func run() async throws {
+                let (client, chain) = try await options.connect()
+                var proposal = try await client.get(Routes.proposal, id).value
+                guard proposal.options == nil else {
+                    return try await showOptions(client, chain)
+                }
+                let run = try await client.get(Routes.dryRun, id, query: [("now", "1")])
+                proposal.dryRun = run.value
+                let view = try await ProposalView(chain, home: options.home)
+                    .knowing(proposal, client)
+                options.output.show(run, id: run.ok ? "ok" : "failing") {
+                    let when =
+                        proposal.status == .executed
+                        ? "was executed in block \(run.height)"
+                        : "in block \(run.height), if it passed today"
+                    return ["proposal  \(id)  \(printable(proposal.title)): \(when)"]
+                        + view.actionLines(proposal)
+                        + view.dryRunLines(of: proposal, isPresent: true)
+                        + (proposal.actions.isEmpty
+                            ? ["nothing   a text proposal has no effects"] : [])
+                }
+                try check(run.value, view)
+            }
+
+            private func showOptions(_ client: Client, _ chain: ChainInfo) async throws {
+                let answer = try await ProposalView.present(id, client)
+                let (proposal, runs) = (answer.value, answer.optionDryRuns ?? [])
+                let view = try await ProposalView(chain, home: options.home).knowing(
+                    proposal, client)
+                // Once the vote has closed, only the winner's failure matters.
+                let winner = proposal.status == .voting ? nil : proposal.winner
+                let open = winner.flatMap { proposal.alone(Int($0)).dryRun }.map { [$0] } ?? runs
+                options.output.show(
+                    JSON.object(["optionDryRuns": answer.json["optionDryRuns"]]),
+                    id: open.allSatisfy(\.ok) ? "ok" : "failing"
+                ) { ["proposal  \(id)  \(printable(proposal.title))"] + view.actionLines(proposal) }
+                for run in open { try check(run, view) }
+            }
+
+            private func check(_ run: DryRunJSON, _ view: ProposalView) throws {
+                let failures = [
+                    (run.error, "the proposal would stay queued for retries, and eventually fail"),
+                    (run.falseGuard, "it would expire"),
+                ]
+                for case (let reason?, let hint) in failures {
+                    throw CommandError(
+                        printable(reason.code), view.names.relabel(printable(reason.message)),
+                        hint: hint)
+                }
+            }
+        }
+    }
+
+    struct Kinds: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "kinds",
+            abstract: "List the proposal types with their fields, topics and tracks.",
+            discussion: """
+                Files for `gov propose custom --file` use these types and fields.
+
+                Examples:
+                  althing gov kinds
+                  althing gov kinds stream
+                """)
+
+        @Argument(help: "A single proposal type (default: all).")
+        var kind: String?
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let client = try options.client()
+            let kinds = try await client.get(Routes.kinds).each(\.items)
+            guard let kind else {
+                options.output.show(
+                    list: kinds, id: { printable($0.kind) },
+                    header: ["kind", "topic", "track", "fields", "what"]
+                ) { item in
+                    [
+                        printable(item.kind), printable(item.group),
+                        item.track.map { printable($0) } ?? "depends on the action",
+                        Kinds.fields(of: item.value).filter { !$0.name.hasPrefix(" ") }.map(\.name)
+                            .joined(separator: " "),
+                        printable(item.summary),
+                    ]
+                }
+                return
+            }
+            guard let found = kinds.first(where: { [$0.kind, $0.action].contains(kind) }) else {
+                let names = kinds.map(\.kind)
+                throw CommandError(
+                    "proposal.kind", "unknown kind `\(kind)`",
+                    hint: didYouMean(kind, in: names) ?? names.joined(separator: ", "),
+                    exit: .usage)
+            }
+            options.output.show(found, id: kind) {
+                [
+                    "kind    \(printable(found.kind))  "
+                        + "{\"type\": \"\(printable(found.action))\", …}",
+                    "does    \(printable(found.summary))",
+                    "topic   \(printable(found.group))",
+                    "track   \(found.track.map { printable($0) } ?? printable(found.trackRule))",
+                ] + Kinds.fields(of: found.value).map { "field   \($0.name)  \($0.text)" }
+            }
+        }
+
+        /// The fields as a file has them; those of a list's items are indented.
+        static func fields(of kind: KindJSON) -> [(name: String, text: String)] {
+            kind.action == "stream" ? DraftReader.streamFields : lines(kind.fields, indent: "")
+        }
+
+        /// In a file the unit of an amount names the asset.
+        private static func lines(
+            _ fields: [FieldJSON], indent: String
+        ) -> [(name: String, text: String)] {
+            fields.filter { $0.type != .asset }.flatMap { field in
+                let choices = field.choices?.map(printable).joined(separator: " | ")
+                let text =
+                    field.type.rawValue + (field.type == .amount ? " with unit" : "")
+                    + (field.required ? "" : ", optional")
+                    + ": \(printable(field.description))" + (choices.map { " (\($0))" } ?? "")
+                return [(indent + printable(field.name), text)]
+                    + lines(field.fields ?? [], indent: indent + "  ")
+            }
+        }
+    }
+}
+
+extension ProposalView {
+    /// A proposal with what it would do now in place of what it would have done when the chain last
+    /// tried it.
+    static func present(_ id: UInt64, _ client: Client) async throws -> Answered<ProposalJSON> {
+        let proposal = try await client.get(Routes.proposal, id)
+        guard case .object(let members) = proposal.json, !proposal.isOver else { return proposal }
+        let queries = proposal.options?.indices.map { [("option", String($0))] } ?? [[]]
+        var runs: [JSON] = []
+        for query in queries {
+            guard let run = try? await client.get(Routes.dryRun, id, query: [("now", "1")] + query)
+            else { return proposal }
+            runs.append(run.json)
+        }
+        let (name, now) =
+            proposal.options == nil ? ("dryRun", runs[0]) : ("optionDryRuns", .array(runs))
+        return try Answered(.object(members.map { $0.name == name ? .init(name, now) : $0 }))
+    }
+}

@@ -1,0 +1,112 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import KeyTool
+import Ledger
+import Terminal
+
+extension InviteCommand {
+    struct Accept: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "accept", abstract: "Accept an invitation, and optionally stake it.",
+            discussion: """
+                The link is read from a prompt, standard input or --link-file, which keeps it out \
+                of the process list. The invitation pays the fee.
+
+                Example:
+                  althing invite accept --link-file link.txt --validator validator1 --from erin
+                """)
+
+        @Option(help: "Create a key with this name, instead of using the account in --from.")
+        var name: String?
+
+        @Option(help: "Stake all but a reserve for fees with this validator.")
+        var validator: String?
+
+        @Option(help: "Let this account vote for you whenever you do not.")
+        var representative: String?
+
+        @Option(help: "A file with the link.")
+        var linkFile: String?
+
+        @OptionGroup var options: WriteOptions
+
+        func validate() throws {
+            guard options.file == nil, options.feePayer == nil else {
+                throw ValidationError("an invitation cannot use --save, --write-to or --fee-payer")
+            }
+            guard name == nil || options.sender == nil && !options.dryRun else {
+                throw ValidationError("--name cannot be used with --from or --dry-run")
+            }
+        }
+
+        func run() async throws {
+            let link = try readLink()
+            options.sender = name ?? options.sender
+            guard (try? options.from()) != nil else {
+                throw ValidationError("pass --name to create an account, or --from to use yours")
+            }
+            let desk = try await StakeDesk(options, isForOne: true)
+            let (builder, chain) = (desk.builder, desk.chain)
+            guard chain.genesisHash == link.genesisHash else {
+                throw CommandError(
+                    "tx.wrong_chain", "the invitation is for a different chain",
+                    hint: "pass --node \(printable(link.page))", exit: .refused)
+            }
+            let invitation = try await builder.client.get(Routes.invitation, link.funder, link.key)
+                .value
+            var actions: [Action] = [.community(.acceptInvitation(invitation.id))]
+            var effects = ["stake        none; you need stake to vote (--validator)"]
+            if let target = try validator.map({ try desk.book.find($0).value }) {
+                let stake = Self.stake(of: invitation.amount, chain.parameters)
+                actions.append(
+                    .staking(
+                        .delegate(validator: try chain.address(target.operator), amount: stake)))
+                effects =
+                    ["stake        \(chain.text(stake)) with \(desk.book.title(target))"]
+                    + desk.effects(ofStakeTo: target)
+            }
+            if let account = try representative.map(builder.address(named:)) {
+                let list = [Representative(account: account, weight: 10_000)]
+                actions += TopicGroup.allCases.map {
+                    .representation(RepresentationAction(group: $0, representatives: list))
+                }
+                effects.append("represented  by \(builder.names.long(chain.text(account)))")
+            }
+            // A key from an earlier attempt is used again.
+            if let name, try !builder.keystore.names().contains(name) {
+                let key = OpenKeys.Key(
+                    try builder.keystore.generate(name, password: options.password))
+                builder.openKeys[.ed25519(key.secret.publicKey)] = key
+            }
+            builder.openKeys[.ed25519(link.key)] = OpenKeys.Key(SigningKey(seed: link.secret))
+            builder.planner.invitation = invitation
+            try await desk.send(
+                actions,
+                summary:
+                    "accept invitation \(invitation.id): \(chain.text(invitation.amount)) from "
+                    + builder.names.long(invitation.funder.text), effects: effects)
+        }
+
+        /// Keeps back the fees for several hundred votes, as far as the minimum delegation allows.
+        private static func stake(of amount: Amount, _ parameters: Parameters) -> Amount {
+            let reserve = Fees.minimumFee(gasLimit: 100_000_000, floor: parameters.priceFloor)
+            return max(parameters.minDelegation, amount.lowered(by: reserve?.value ?? .max))
+        }
+
+        private func readLink() throws -> InvitationLink {
+            let text =
+                linkFile == nil && Console.isInputTerminal
+                ? String(decoding: try Console.readSecret("Invitation link: "), as: UTF8.self)
+                : try GivenText.read(fileOrInput: linkFile ?? "-")
+            guard let link = InvitationLink(text) else {
+                throw CommandError(
+                    "invitation.link", "expected exactly one complete invitation link",
+                    hint: "copy all of it; it ends with secret= and 64 characters", exit: .usage)
+            }
+            return link
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// `althing invite`: links that give a new member an account with stake.
+package struct InviteCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "invite", abstract: "Invite members who have no account or tokens yet.",
+        subcommands: [Create.self, List.self, Cancel.self, Accept.self])
+
+    package init() {}
+
+    /// The links in a file from `invite create`, each with the first cell of its row.
+    static func links(in file: String) throws -> [(name: String, link: InvitationLink)] {
+        let text = try GivenText.read(file: file, atMost: GivenText.largeBytesMax)
+        // A mail-merge tool may have added columns or changed the separator.
+        let separator = text.unicodeScalars.first(where: ",;\t".unicodeScalars.contains) ?? ","
+        let rows = (try? DelimitedText.records(in: text, separator: separator)) ?? []
+        return rows.compactMap { row in
+            let name = row.cells.count > 2 ? row.cells.first { InvitationLink($0) == nil } : nil
+            return row.cells.compactMap { InvitationLink($0) }.first.map {
+                (name ?? "line \(row.line)", $0)
+            }
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        private struct Item: Encodable, JSONConvertible {
+            let id: InvitationID
+            let status: String
+            let key: PublicKey
+            let amount: Amount
+            var expiresMs: Timestamp?
+            var member: AddressJSON?
+            var name: String?
+
+            var json: JSON { JSON(sent: self) }
+        }
+
+        static let configuration = CommandConfiguration(
+            commandName: "list", abstract: "List your invitations, and who accepted them.",
+            discussion: "Example:\n  althing invite list --from alice")
+
+        @Option(help: "The account that funded them (default: from the profile).")
+        var from: String?
+
+        @Option(help: "A file from `invite create`, to show whom each invitation was for.")
+        var links: String?
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            guard let from = try from ?? Profile.read(home: options.home).from else {
+                throw ValidationError("pass the funding account to --from")
+            }
+            let saved = try links.map(InviteCommand.links) ?? []
+            if let links, saved.isEmpty { Console.note("warning: \(links) contains no links") }
+            let guests = Dictionary(saved.map { ($0.link.key, $0.name) }) { $1 }
+            let (client, chain) = try await options.connect()
+            let funder = chain.text(try chain.address(from, home: options.home))
+            let open = try await client.list(Routes.invitations, funder, limit: 100_000).map {
+                Item(
+                    id: $0.id, status: "open", key: $0.key, amount: $0.amount,
+                    expiresMs: $0.expiresMs)
+            }
+            var items = (open + (try await ended(of: funder, client))).sorted { $0.id < $1.id }
+            for index in items.indices { items[index].name = guests[items[index].key] }
+            let names = NameBook(chain, home: options.home)
+            options.output.show(
+                list: items, id: { "\($0.id)" }, header: ["id", "for", "amount", "status"]
+            ) { item in
+                let detail =
+                    item.member.map { " by \(names.short($0.text))" }
+                    ?? item.expiresMs.map { " until \(WhenText.time($0))" } ?? ""
+                return [
+                    "\(item.id)", printable(item.name ?? "-"), chain.text(item.amount),
+                    item.status + detail,
+                ]
+            }
+        }
+
+        /// Ended invitations leave no state, so they come from the funder's history.
+        private func ended(of funder: String, _ client: Client) async throws -> [Item] {
+            let first = try await client.get(Routes.history, funder, query: [("limit", "1")])
+                .completeFrom
+            if first > Height(1) {
+                Console.note("invitations that ended before block \(first) need an archive node")
+            }
+            let history = try await client.list(
+                Routes.history, funder, query: [("kind", "transfers")], limit: 100_000)
+            return history.flatMap(\.value.events).compactMap { event in
+                if case .invitationAccepted(let id, let owner, let key, let by, let sum) = event,
+                    owner.text == funder
+                {
+                    return Item(id: id, status: "accepted", key: key, amount: sum, member: by)
+                }
+                guard case .invitationReturned(let id, _, let key, let sum) = event else {
+                    return nil
+                }
+                return Item(id: id, status: "refunded", key: key, amount: sum)
+            }
+        }
+    }
+
+    struct Cancel: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "cancel", abstract: "Cancel invitations and take back their tokens.",
+            discussion: "Example:\n  althing invite cancel 1 --from alice")
+
+        @Argument(help: "Up to 64 numbers from `invite list`.")
+        var ids: [UInt64]
+
+        @OptionGroup var options: WriteOptions
+
+        func validate() throws {
+            guard ids.count <= Limits.transactionActionsMax else {
+                throw ValidationError("at most \(Limits.transactionActionsMax) invitations")
+            }
+        }
+
+        func run() async throws {
+            try await TransactionBuilder(options).send(
+                ids.map { .community(.cancelInvitation(InvitationID($0))) },
+                summary: "cancel invitation " + ids.map { "\($0)" }.joined(separator: ", "))
+        }
+    }
+}

@@ -1,0 +1,59 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Foundation
+import KeyTool
+import Terminal
+
+/// What has been delivered to one webhook from one chain.
+struct NotifyProgress {
+    struct State: Codable {
+        var cursor: Cursor
+        /// The IDs of the reminders for votes that are still open.
+        var reminded: [String] = []
+    }
+
+    let path: String
+    private(set) var state: State
+
+    /// Holds a lock until the process ends: two notifiers would skip each other's accounts.
+    ///
+    /// - Parameter start: the height after which a new webhook begins.
+    init(for webhook: Webhook, _ chain: ChainInfo, home: String?, start: Height) throws {
+        let directory = Home.path(home) + "/notify"
+        try? FileManager.default.createDirectory(
+            atPath: directory, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
+        let scope = Digest(
+            .message, chain.genesisHash.bytes + Array(webhook.url.absoluteString.utf8))
+        path = "\(directory)/\(scope.hex.prefix(32)).json"
+        state = State(cursor: Cursor(endOf: start))
+        let lock = open(path + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        if flock(lock, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+            throw CommandError(
+                "notify.running", "another process is already posting to this webhook",
+                hint: "stop it, and pass every --watch to one process", exit: .refused)
+        }
+        guard FileManager.default.fileExists(atPath: path) else {
+            try update { _ in }
+            return
+        }
+        let bytes = try GivenText.bytes(file: path, atMost: GivenText.largeBytesMax)
+        guard let saved = try? JSONDecoder().decode(State.self, from: Data(bytes)) else {
+            throw CommandError(
+                "notify.progress", "\(path) is corrupt",
+                hint: "delete it, and pass --since with the height to resume from", exit: .storage)
+        }
+        state = saved
+    }
+
+    mutating func update(_ change: (inout State) -> Void) throws {
+        change(&state)
+        do {
+            try PrivateFile.replace(path, bytes: json(state))
+        } catch {
+            throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
+        }
+    }
+}

@@ -1,0 +1,200 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Terminal
+import Texts
+
+/// `althing query`: values of the whole chain.
+package struct QueryCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "query", abstract: "Show the supply, the treasury and parameters.",
+        subcommands: [Supply.self, Treasury.self, Parameters.self, Upgrade.self])
+
+    package init() {}
+
+    struct Supply: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "supply", abstract: "Show the supply of every asset.",
+            discussion: "Example:\n  althing query supply")
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let list = try await options.client().list(Routes.supply, limit: 100)
+            options.output.show(
+                list: list, id: { "\($0.supply)" }, header: ["asset", "symbol", "supply"]
+            ) { asset in
+                [
+                    "\(asset.asset)", printable(asset.symbol),
+                    AmountText.print(asset.supply, unit: asset.symbol, decimals: asset.decimals),
+                ]
+            }
+        }
+    }
+
+    struct Treasury: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "treasury", abstract: "Show the treasury's balances.",
+            discussion: "Example:\n  althing query treasury")
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let treasury = try await client.get(Routes.treasury)
+            let address = printable(treasury.address)
+            options.output.show(treasury, id: address) {
+                ["address  \(address)"] + chain.texts(treasury.balances).map { "balance  \($0)" }
+            }
+        }
+    }
+
+    struct Parameters: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "params",
+            abstract: "Show the governance-controlled parameters and their bounds.",
+            discussion: "Example:\n  althing query params gov.spendSmallDelay")
+
+        @Argument(help: "A single parameter (default: all).")
+        var name: String?
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let client = try options.client()
+            if let name {
+                let parameter = try await client.get(Routes.parameter, name)
+                let chain = try await ChainInfo(client)
+                options.output.show(parameter, id: printable(parameter.text)) {
+                    // A parameter of a newer node has no id here.
+                    let id = ParameterID(name: name)
+                    let least = id.map { chain.text(chain.bounds(of: $0).least, of: $0) }
+                    let most = id.map { chain.text(chain.bounds(of: $0).most, of: $0) }
+                    let other = id.flatMap { chain.otherValue(of: $0) }
+                    return [
+                        "name   \(printable(parameter.name))",
+                        "value  \(printable(parameter.text))",
+                        "unit   \(printable(parameter.unit))",
+                        "min    \(least ?? JSON(sent: parameter.min).shown)",
+                        "max    \(most ?? JSON(sent: parameter.max).shown)",
+                        "track  \(printable(parameter.track))",
+                        "to propose a change, for example: "
+                            + NextCommand.text(
+                                ["gov", "propose", "param", "\(name)=\(other ?? "VALUE")"],
+                                from: [NameBook(chain, home: options.home).signer ?? "NAME"]),
+                    ]
+                }
+                return
+            }
+            let list = try await client.list(Routes.parameters, limit: 10_000)
+            options.output.show(
+                list: list, id: { printable($0.name) },
+                header: ["name", "value", "unit", "track"]
+            ) { parameter in
+                [
+                    printable(parameter.name), printable(parameter.text),
+                    printable(parameter.unit), printable(parameter.track),
+                ]
+            }
+        }
+    }
+
+    struct Upgrade: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "upgrade",
+            abstract: "Show the protocol version and the validators' readiness for an upgrade.",
+            discussion: "Example:\n  althing query upgrade")
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let upgrade = try await options.client().get(Routes.upgrade)
+            options.output.show(upgrade, id: "\(upgrade.version)") {
+                let now =
+                    // The number counts upgrades, and a chain may have skipped a version.
+                    "version    \(Revision(version: upgrade.version)?.name ?? "\(upgrade.number)")"
+                    + "  \(upgrade.version), since epoch \(upgrade.since)"
+                guard let scheduled = upgrade.scheduled else { return [now, "scheduled  nothing"] }
+                return [
+                    now,
+                    "scheduled  \(printable(scheduled.name))  \(scheduled.version), by proposal "
+                        + "\(scheduled.proposal)",
+                    "window     \(scheduled.window), now "
+                        + "\(upgrade.epoch), postponed \(scheduled.postponements) of "
+                        + "\(scheduled.postponementsMax) times",
+                    "ready      \(scheduled.share) of the voting power; 80 % is required",
+                    "this node  "
+                        + (scheduled.known
+                            ? "supports the version"
+                            : "does not support the version and will stop voting"),
+                ]
+                    + scheduled.seats.map { seat in
+                        "seat \(seat.seat)     \(seat.moniker.map { printable($0) } ?? "-")  "
+                            + seat.readiness
+                    }
+            }
+        }
+    }
+}
+
+extension ChainInfo {
+    /// What no decision may go beyond.
+    func bounds(of id: ParameterID) -> (least: ParameterValue, most: ParameterValue) {
+        parameters.bounds(of: id, revision, decimals: decimals)
+            .values(isDevelopment: parameters.rulesKind == .development)
+    }
+
+    /// The parameters that these decisions set to what they are already.
+    func unchanged(by decisions: [Decision]) -> [ParameterID] {
+        decisions.compactMap { decision in
+            guard case .setParameter(let change) = decision,
+                let id = ParameterID(name: change.name),
+                change.value.isSame(as: parameters[id])
+            else { return nil }
+            return id
+        }
+    }
+
+    /// A value that a decision could give a parameter and that is not its present one, as people
+    /// write it.
+    func otherValue(of id: ParameterID) -> String? {
+        let (least, most) = bounds(of: id)
+        let now = parameters[id]
+        let candidates: [ParameterValue]
+        switch now {
+        case .integer(let number):
+            candidates = [.integer(number.advanced(clampingBy: number)), least, most]
+        case .ratio(let numerator, let denominator):
+            let more = ParameterValue.ratio(
+                numerator: numerator < .max ? numerator + 1 : numerator, denominator: denominator)
+            candidates = [more, least, most]
+        }
+        let other = candidates.first { value in
+            var changed = parameters
+            return !value.isSame(as: now) && (try? changed.set(id, to: value)) != nil
+                && changed.validate(supply: nil, revision, decimals: decimals).isEmpty
+        }
+        return other.map { text($0, of: id).replacing(" ", with: "").lowercased() }
+    }
+}
+
+extension ParameterValue {
+    /// Whether both mean the same: a half is two quarters.
+    func isSame(as other: ParameterValue) -> Bool {
+        guard case .ratio(let n, let d) = self, case .ratio(let m, let e) = other else {
+            return self == other
+        }
+        return UInt64(n) * UInt64(e) == UInt64(m) * UInt64(d)
+    }
+
+    /// Whether it is less; a whole number and a ratio have no order.
+    func isBelow(_ other: ParameterValue) -> Bool {
+        switch (self, other) {
+        case (.integer(let number), .integer(let other)): number < other
+        case (.ratio(let n, let d), .ratio(let m, let e)):
+            UInt64(n) * UInt64(e) < UInt64(m) * UInt64(d)
+        case (.integer, .ratio), (.ratio, .integer): false
+        }
+    }
+}

@@ -1,0 +1,99 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import KeyTool
+import Terminal
+
+extension StakeCommand {
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list",
+            abstract: "Show delegations, unbonding stake and claimable rewards.",
+            discussion: """
+                Examples:
+                  althing stake list alice
+                  althing stake list          # of all keys in the keystore
+                """)
+
+        @Argument(help: "An address, or the name of a key.")
+        var account: String?
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let book = try await ValidatorBook(client, chain, home: options.home)
+            var rows: [Owned<HoldingJSON>] = []
+            for (name, address) in try accounts(chain) {
+                let sums = try await client.get(Routes.accountStake, address)
+                let items = try await client.list(Routes.accountStake, address, limit: 10_000)
+                rows += items.map { Owned(field: "account", owner: address, answer: $0) }
+                guard options.format == .table, !options.quiet, account != nil || !items.isEmpty
+                else { continue }
+                Console.note(
+                    "\(name): bonded \(chain.text(sums.bonded)), unbonding "
+                        + "\(chain.text(sums.unbonding)), rewards "
+                        + "\(chain.text(sums.claimable)), votes "
+                        + "\(chain.text(sums.votingPower)) (as of height \(sums.snapshot))")
+            }
+            let names = try self.names(chain)
+            options.output.show(
+                list: rows, id: { printable($0.answer.validator) },
+                header: ["account", "validator", "type", "value", "claimable", "until"]
+            ) { row in
+                let holding = row.answer.value
+                return [
+                    names[row.owner] ?? row.owner, book.name(holding.validator),
+                    StakeRow.what(holding, book), chain.text(holding.value),
+                    StakeRow.claimable(holding, chain), StakeRow.until(holding),
+                ]
+            }
+        }
+
+        private func accounts(_ chain: ChainInfo) throws -> [(name: String, address: String)] {
+            if let account {
+                return [(account, chain.text(try chain.address(account, home: options.home)))]
+            }
+            return try names(chain).map { (name: $1, address: $0) }.sorted { $0.name < $1.name }
+        }
+
+        private func names(_ chain: ChainInfo) throws -> [String: String] {
+            let keystore = try Keystore.open(home: options.home)
+            var names: [String: String] = [:]
+            for name in try keystore.names() {
+                names[chain.text(try keystore.address(named: name))] = name
+            }
+            return names
+        }
+    }
+}
+
+/// A line of `stake list`.
+private enum StakeRow {
+    static func what(_ holding: HoldingJSON, _ book: ValidatorBook) -> String {
+        if holding.void { return "lost" }
+        let source = holding.origin?.wrappedValue?.validator
+        let rest =
+            (source.map { " from \(book.name($0))" } ?? "")
+            + ", exit epoch \(holding.exitEpoch ?? .zero)"
+        return switch holding.type {
+        case "pool": holding.mode.map { printable($0) } ?? "-"
+        case "bucket": "unbonding" + rest
+        case "lot": "moved" + rest
+        default: printable(holding.type)
+        }
+    }
+
+    static func claimable(_ holding: HoldingJSON, _ chain: ChainInfo) -> String {
+        guard holding.mode?.value == .paying, let claimable = holding.claimable else { return "" }
+        return chain.text(claimable)
+    }
+
+    static func until(_ holding: HoldingJSON) -> String {
+        guard let free = holding.free?.wrappedValue else { return "" }
+        let isBucket = holding.type == "bucket"
+        if free.isFree { return isBucket ? "unbonded: claim it" : "free" }
+        return (isBucket ? "paid " : "slashable until ") + WhenText.print(free)
+    }
+}

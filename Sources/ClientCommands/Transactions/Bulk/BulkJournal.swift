@@ -1,0 +1,101 @@
+import API
+import Chain
+import Codec
+import CommandSupport
+import Cryptography
+import Foundation
+import KeyTool
+import Terminal
+
+/// Every batch that an account has signed in this home under one memo.
+struct BulkJournal {
+    struct Batch: Codable {
+        enum Stage: String, Codable {
+            case signed, paid
+            /// Paid, as was the rest of its list.
+            case finished
+        }
+
+        var stage = Stage.signed
+        /// All have the same actions, and at most one can execute. Each is recorded before it
+        /// leaves this process.
+        var attempts: [Transaction] = []
+
+        init() {}
+
+        init(from decoder: any Decoder) throws {
+            let stored = try Stored(from: decoder)
+            stage = stored.stage
+            attempts = try stored.attempts.map { try Transaction(decoding: $0.bytes) }
+        }
+
+        func encode(to encoder: any Encoder) throws {
+            try Stored(stage: stage, attempts: attempts.map { HexJSON($0.encoded()) }).encode(
+                to: encoder)
+        }
+
+        var actions: [Action] { attempts.first?.actions ?? [] }
+    }
+
+    private struct Stored: Codable {
+        let stage: Batch.Stage
+        let attempts: [HexJSON]
+    }
+
+    /// Damage that still parses would make a paid row look unpaid.
+    private struct File: Codable {
+        let batches: [Batch]
+        let checksum: Digest
+
+        init(_ batches: [Batch]) {
+            var writer = ByteWriter()
+            for batch in batches {
+                writer.writeString(batch.stage.rawValue)
+                writer.writeList(batch.attempts)
+            }
+            (self.batches, checksum) = (batches, Digest(.message, writer.bytes))
+        }
+    }
+
+    let path: String
+    var batches: [Batch] = []
+
+    init(memo: String, of sender: String, _ chain: ChainInfo, home: String?) {
+        let directory = Home.path(home) + "/payments"
+        try? FileManager.default.createDirectory(
+            atPath: directory, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
+        let scope = Digest(.message, chain.genesisHash.bytes + Array(memo.utf8))
+        path = "\(directory)/\(sender)-\(scope.hex.prefix(32)).json"
+    }
+
+    mutating func load() throws {
+        guard FileManager.default.fileExists(atPath: path) else { return }
+        let bytes = try GivenText.bytes(file: path, atMost: GivenText.largeBytesMax)
+        guard let stored = try? JSONDecoder().decode(File.self, from: Data(bytes)),
+            stored.checksum == File(stored.batches).checksum
+        else {
+            throw CommandError(
+                "bulk.journal", "\(path) is corrupt",
+                hint: "check the account's history, remove the paid rows from the list, and "
+                    + "delete this file", exit: .storage)
+        }
+        batches = stored.batches
+    }
+
+    /// Changes the batch with these actions, adding it if necessary, and syncs the journal to disk.
+    mutating func update(_ actions: [Action], _ change: (inout Batch) -> Void) throws {
+        let index = batches.firstIndex { $0.actions == actions } ?? batches.count
+        if index == batches.count { batches.append(Batch()) }
+        change(&batches[index])
+        try save()
+    }
+
+    func save() throws {
+        do {
+            try PrivateFile.replace(path, bytes: json(File(batches)))
+        } catch {
+            throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
+        }
+    }
+}

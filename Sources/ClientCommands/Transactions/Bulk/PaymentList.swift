@@ -1,0 +1,84 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// The `--csv` flag of commands that pay a list of accounts.
+struct PaymentListOptions: ParsableArguments {
+    @Option(help: "Pay every row of this CSV file, with the columns address and amount.")
+    var csv: String?
+
+    @OptionGroup var list: ListOptions
+}
+
+/// A list whose accounts and assets have been resolved on a chain.
+struct PaymentList {
+    let entries: [AccountList.Entry]
+    let book: AssetBook
+    private let builder: TransactionBuilder
+
+    /// - Parameter only: the one asset that the source can pay.
+    init(file: String, _ options: ListOptions, only: AssetID? = nil, _ builder: TransactionBuilder)
+        async throws
+    {
+        let list = try AccountList(file: file, options)
+        let native = builder.chain.symbol
+        let symbols = Set(list.rows.compactMap { try? list.symbol(of: $0, native: native) })
+        let book = try await builder.assets(in: symbols.map { "1" + $0 })
+            .adding([only ?? .native], builder.client)
+        entries = try list.entries(of: list.rows, account: builder.address(named:)) { row in
+            let symbol = try list.symbol(of: row, native: native)
+            let entry =
+                try symbol.map { $0 == native ? book[.native] : try book.entry($0, "the amount") }
+                ?? book[only ?? .native]
+            guard let entry, entry.id == only ?? entry.id else {
+                throw ListProblem("only \(book.symbol(of: only ?? .native)) can be paid")
+            }
+            return (entry.id, Asset(symbol: entry.symbol, decimals: entry.decimals))
+        }
+        (self.book, self.builder) = (book, builder)
+        for note in list.notes { Console.note(note) }
+    }
+
+    var labels: [String] {
+        let names = builder.names
+        return entries.map { "line \($0.row.line): \(names.long(builder.chain.text($0.account)))" }
+    }
+
+    func send(
+        _ action: (Address, AssetBalance) -> Action,
+        available: @escaping (AssetID) async throws -> Amount
+    ) async throws {
+        let rows = zip(entries, labels).map {
+            BulkSender.Row(action: action($0.account, $0.funds), funds: $0.funds, label: $1)
+        }
+        try await BulkSender(builder: builder, book: book, rows: rows, available: available).send()
+    }
+}
+
+extension TransactionBuilder {
+    /// What the only sender holds of an asset.
+    func balance(of asset: AssetID) async throws -> Amount {
+        let sender = try address(of: onlySender(orElse: "bulk.one_account"))
+        return try await client.list(Routes.balances, sender, limit: 10_000)
+            .first { $0.asset == asset }?.amount ?? .zero
+    }
+}
+
+extension AssetBook {
+    /// Every row, then the count and the total.
+    func listing(_ rows: [(label: String, funds: AssetBalance)]) -> [String] {
+        let totals = rows.map(\.funds).totals.map { text($0.amount, of: $0.asset) }
+        let cells = rows.map { ["  " + $0, text($1.amount, of: $1.asset)] }
+        let count = rows.count == 1 ? "1 row" : "\(rows.count) rows"
+        return TextTable(rows: cells).lines + [
+            "\(count), total \(totals.joined(separator: " and "))"
+        ]
+    }
+}
+
+extension [AssetBalance] {
+    var totals: [AssetBalance] { reduce(into: []) { $0.add($1) } }
+}

@@ -1,0 +1,193 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Foundation
+import GenesisTool
+import KeyTool
+import Terminal
+import Texts
+
+/// The flags of commands that read a file of several signers, with a node or without.
+struct ReadingOptions: ParsableArguments {
+    @Flag(help: "Do not contact a node. This is also the fallback if the node is unreachable.")
+    var offline = false
+
+    @Option(
+        help: "The genesis file that defines the token unit offline (default: from the home).")
+    var genesis: String?
+
+    @OptionGroup var client: ClientOptions
+}
+
+/// What a signer reads of a file. All of it comes from the bytes that are signed, from this home or
+/// from the node: the file has no words of its own.
+struct SignerView {
+    let chain: ChainInfo
+    let names: NameBook
+    private let home: String?
+    /// Nil without a node.
+    private let client: Client?
+    let parties: Parties?
+
+    init(of shared: SharedTransaction, _ options: ReadingOptions) async throws {
+        home = options.client.home
+        var connection: (client: Client, chain: ChainInfo)?
+        do {
+            if !options.offline { connection = try await options.client.connect() }
+        } catch let error as CommandError where error.code == "node.unreachable" {
+            Console.note(error.message)
+        }
+        client = connection?.client
+        chain = try connection?.chain ?? Self.chain(of: shared, options)
+        names = NameBook(chain, home: home)
+        if let client { parties = try await shared.parties(client, chain) } else { parties = nil }
+    }
+
+    /// Units come from a genesis with the file's hash alone: a wrong one could hide three zeros.
+    private static func chain(
+        of shared: SharedTransaction, _ options: ReadingOptions
+    ) throws -> ChainInfo {
+        let file = options.genesis ?? Home.path(options.client.home) + "/genesis.json"
+        let read = {
+            try Genesis(parsing: try GivenText.read(file: file, atMost: GivenText.largeBytesMax))
+        }
+        if let genesis = options.genesis == nil ? try? read() : try read() {
+            if genesis.hash == shared.genesisHash {
+                return try ChainInfo(ChainJSON(ChainDescription(genesis), genesis.parameters))
+            }
+            guard options.genesis == nil else {
+                throw CommandError(
+                    "tx.wrong_chain", "the file is for genesis hash \(shared.genesisHash)",
+                    hint: "\(file) is a different genesis", exit: .refused)
+            }
+        }
+        Console.note("amounts are in base units; pass --genesis FILE to show tokens")
+        let unknown = ChainDescription(
+            chainID: shared.transaction.chainID, genesisHash: shared.genesisHash,
+            kind: ChainKind.main.name,
+            addressPrefix: ChainPrefix.of(home: Home.path(options.client.home)),
+            symbol: "base units", decimals: 0, genesisTime: Timestamp(0), validatorCount: 0)
+        return try ChainInfo(ChainJSON(unknown, Parameters(kind: .main, decimals: 0)))
+    }
+
+    /// Writes what the transaction does and who has signed, for the person.
+    ///
+    /// - Throws: also if the file can never be submitted.
+    func show(_ shared: SharedTransaction) async throws {
+        let transaction = shared.transaction
+        let actions = transaction.actions.map { ActionJSON($0, chain.description) }
+        let interfaces = await client?.interfaces(for: actions) ?? [:]
+        var book = AssetBook(chain)
+        if let client { book = try await book.adding(in: actions, interfaces, client) }
+        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
+        for (action, json) in zip(transaction.actions, actions) {
+            if case .account(let change) = action {
+                RightsText(chain: chain, names: names, book: book).lines(change).forEach(
+                    Console.note)
+            } else {
+                Console.note(text.sentence(json))
+                ProposalView.bodyLines(action.proposalDraft?.body ?? "").forEach(Console.note)
+            }
+        }
+        await subjects(of: actions).forEach(Console.note)
+        let trial = try await client?.simulate(transaction)
+        var lookAlikes = LookAlikes(chain, home: home, client)
+        var warnings = await lookAlikes.warnings(about: transaction)
+        if let client, let trial {
+            try await TransactionBuilder.movements(trial.events, book, names, client)
+                .forEach(Console.note)
+            TransactionBuilder.effects(of: trial.events).forEach(Console.note)
+            if let error = await client.orderError(for: transaction) {
+                warnings.append(error.message)
+            }
+            warnings += (trial.warnings ?? []).map(printable)
+        }
+        try await facts(of: shared).forEach(Console.note)
+        let outcome = trial.map { names.relabel(printable($0.error ?? $0.code)) }
+        Console.note("  dry run      \(outcome ?? "skipped (offline)")")
+        for warning in warnings { Console.note("warning: " + warning) }
+        try await client?.checkIsUsable(transaction, dryRun: trial?.code)
+    }
+
+    /// What the node calls the proposals and validators that the bytes name by number and address.
+    private func subjects(of actions: [ActionJSON]) async -> [String] {
+        let json = JSON(sent: actions)
+        var lines: [String] = []
+        for id in Set(json.values(named: "proposal").compactMap(\.integer)).sorted() {
+            guard let found = try? await client?.get(Routes.proposal, id) else { continue }
+            lines.append("  proposal \(id)".padding(to: 14) + " “\(printable(found.value.title))”")
+        }
+        for address in Set(json.values(named: "validator").compactMap(\.text)).sorted() {
+            guard let found = try? await client?.get(Routes.validator, address),
+                let moniker = found.json["moniker"]?.text
+            else { continue }
+            lines.append(
+                "  validator    \(printable(address)) has the moniker \(printable(moniker))")
+        }
+        return lines
+    }
+
+    /// Without a node nobody can say that the chain's tokens are worth nothing.
+    func confirm() throws {
+        guard client != nil || chain.kind != .main || Console.isInputTerminal else {
+            throw CommandError(
+                "confirm.required",
+                "this may be a mainnet transaction, and no terminal is available to confirm it",
+                hint: "add --yes to sign it", exit: .refused)
+        }
+        try chain.confirm("Sign it?")
+    }
+
+    private func facts(of shared: SharedTransaction) async throws -> [String] {
+        let transaction = shared.transaction
+        var end = "height \(transaction.validUntil)"
+        if let time = transaction.expiresAt {
+            end = "\(WhenText.time(time)), or \(end) if that comes first"
+        } else if let status = try await client?.get(Routes.status),
+            status.height < transaction.validUntil
+        {
+            let (span, overflow) = transaction.validUntil.lowered(by: status.height.value).value
+                .multipliedReportingOverflow(by: chain.parameters.blockInterval)
+            let isFar = overflow || span > 3_650 * Milliseconds.day
+            end +=
+                isFar
+                ? ", effectively no expiry" : ", \(WhenText.time(.now.advanced(by: span))) or later"
+        }
+        let memo = printable(String(decoding: transaction.memo, as: UTF8.self))
+        let isCancellation = transaction.actions == [.cancellation(by: transaction.sender)]
+        let rows: [(String, String?)] = [
+            ("from", names.long(chain.text(transaction.sender))),
+            ("chain", "\(transaction.chainID.text), genesis \(shared.genesisHash.hex.prefix(16))…"),
+            ("lane", "\(transaction.lane), sequence \(transaction.sequence)"),
+            ("cancels", isCancellation ? "any other file with this lane and sequence" : nil),
+            (
+                "fee payer",
+                transaction.acceptedInvitation.map { "invitation \($0)" }
+                    ?? transaction.otherPayer.map { names.long(chain.text($0)) }
+            ),
+            ("maximum fee", chain.text(transaction.maxFee)), ("valid until", end),
+            ("rights", transaction.rightsVersion.map { "version \($0); a key change voids it" }),
+            ("memo", memo.isEmpty ? nil : memo),
+        ]
+        return rows.compactMap { name, value in value.map { "  " + name.padding(to: 13) + $0 } }
+            + shared.keys.map { "  signed by    \(names.long($0))" }
+    }
+
+    /// Prints who is missing, and what to do next.
+    func report(_ shared: SharedTransaction, in file: String, _ output: OutputOptions) {
+        let missing = parties?.missing(beside: shared.keys, for: shared.transaction, names)
+        let isComplete = missing?.isEmpty
+        let json = JSON.object([
+            "complete": isComplete.map { .bool($0) } ?? .null,
+            "signed": .array(shared.keys.map { .string($0.text) }),
+        ])
+        output.show(json, id: file) {
+            guard let missing else { return ["connect to a node to see who else must sign"] }
+            return missing.isEmpty ? ["enough keys have signed"] : missing.map { "missing \($0)" }
+        }
+        guard isComplete == true else { return }
+        output.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
+    }
+}

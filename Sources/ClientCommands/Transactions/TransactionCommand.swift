@@ -1,0 +1,203 @@
+import API
+import ArgumentParser
+import Chain
+import Codec
+import CommandSupport
+import Cryptography
+import Foundation
+import Terminal
+
+/// `althing tx`: transactions that were sent, or made elsewhere.
+package struct TransactionCommand: Decodable {
+    package init() {}
+
+    package struct Show: AsyncParsableCommand {
+        package static let configuration = CommandConfiguration(
+            commandName: "show",
+            abstract: "Show a transaction and its result, or review a saved file.",
+            discussion: "Example:\n  althing tx show 5f0c…")
+
+        @Argument(help: "A transaction hash, or a file from --save.")
+        var hash: String
+
+        @OptionGroup var reading: ReadingOptions
+
+        package init() {}
+
+        package func run() async throws {
+            let options = reading.client
+            if TransactionCommand.isFile(hash) {
+                let shared = try SharedTransaction(file: hash)
+                let view = try await SignerView(of: shared, reading)
+                try await view.show(shared)
+                for one in shared.invalid { Console.note("warning: \(one) is not valid") }
+                return view.report(shared, in: hash, options.output)
+            }
+            let hash = try TransactionCommand.digest(hash)
+            let client = try options.client()
+            let transaction = try await client.get(Routes.transaction, hash)
+            let chain = try await ChainInfo(client)
+            let interfaces = await client.interfaces(for: transaction.actions)
+            let view = TransactionView(
+                chain: chain, names: NameBook(chain, home: options.home),
+                book: try await AssetBook(chain).adding(
+                    in: transaction.actions, interfaces, client
+                ).adding(in: transaction.events, client),
+                interfaces: interfaces)
+            options.output.show(transaction, id: hash.hex) { view.lines(transaction.value) }
+        }
+    }
+
+    package struct Wait: AsyncParsableCommand {
+        package static let configuration = CommandConfiguration(
+            commandName: "wait",
+            abstract: "Wait until a transaction is final; the exit code is its result.",
+            discussion: "Example:\n  althing tx wait 5f0c… --timeout 30s")
+
+        @Argument(help: "The transaction's hash.")
+        var hash: String
+
+        @Option(help: "How long to wait, like 30s.")
+        var timeout = "60s"
+
+        @OptionGroup var options: ClientOptions
+
+        package init() {}
+
+        package func run() async throws {
+            let hash = try TransactionCommand.digest(hash)
+            let client = try options.client()
+            let milliseconds = try DurationHint.parse(
+                timeout, "--timeout", code: "timeout.invalid")
+            let waiter = TransactionWaiter(client: client, timeoutMilliseconds: milliseconds)
+            let result = try await waiter.result(of: hash)
+            TransactionView(chain: try await ChainInfo(client)).showResult(result, options)
+            try TransactionView.checkSuccess(result.value)
+        }
+    }
+
+    package struct Submit: AsyncParsableCommand {
+        package static let configuration = CommandConfiguration(
+            commandName: "submit",
+            abstract: "Submit signed transactions from a file; does not wait.",
+            discussion: """
+                Examples:
+                  althing tx submit signed.hex
+                  althing tx wait $(althing tx submit signed.hex -q)
+                """)
+
+        @Argument(
+            help: """
+                A file with one binary transaction, or one hexadecimal transaction per line; - is \
+                standard input.
+                """)
+        var file: String
+
+        @Flag(help: "Submit a --save file even if its dry run fails, which uses up its signatures.")
+        var force = false
+
+        @OptionGroup var options: ClientOptions
+
+        package init() {}
+
+        package func run() async throws {
+            let all = try await read().map { bytes in
+                do {
+                    return try SignedTransaction(decoding: bytes)
+                } catch {
+                    throw CommandError(
+                        "tx.malformed", "\(file) is not a signed transaction: \(error)",
+                        hint: "create one: althing tx build send TO AMOUNT --from NAME > FILE",
+                        exit: .usage)
+                }
+            }
+            let client = try options.client()
+            for signed in all {
+                let json = JSON.object(["hash": .string(signed.id.hex)])
+                let show = {
+                    options.output.show(json, id: signed.id.hex) { ["hash  \(signed.id)"] }
+                }
+                // A script waits for the hash that -q prints, so it gets none of a refused one.
+                if !options.quiet { show() }
+                let earlier = try? await client.trusting.get(Routes.transaction, signed.id).value
+                if let earlier, earlier.status == "failed" {
+                    Console.note("this transaction has already failed; a retry needs a new file")
+                    try TransactionView.checkSuccess(earlier)
+                } else if earlier?.height != nil {
+                    options.output.note([
+                        "this transaction has already succeeded; it is not repeated"
+                    ])
+                }
+                do {
+                    try await client.send(signed)
+                } catch let error as CommandError {
+                    try await client.checkIsUsable(signed.transaction, dryRun: error.code)
+                    throw error
+                }
+                if options.quiet { show() }
+                for address in signed.transaction.createdAccounts {
+                    let text = try await ChainInfo(client).text(address)
+                    options.output.note([
+                        "once the transaction is final, the new account is \(text)"
+                    ])
+                }
+            }
+        }
+
+        private func read() async throws -> [[UInt8]] {
+            let bytes = try GivenText.bytes(fileOrInput: file, atMost: GivenText.smallBytesMax)
+            guard let shared = try SharedTransaction(file: file, bytes) else {
+                return Submit.transactions(in: bytes)
+            }
+            try shared.checkIsWhole(file)
+            let (client, chain) = try await options.connect()
+            let parties = try await shared.parties(client, chain)
+            let trial = try await client.simulate(shared.transaction)
+            guard let signed = shared.signed(parties) else {
+                try await client.checkIsUsable(shared.transaction, dryRun: trial.code)
+                let names = NameBook(chain, home: options.home)
+                let missing = parties.missing(beside: shared.keys, for: shared.transaction, names)
+                throw CommandError(
+                    "tx.signatures_missing",
+                    "more signatures are needed " + missing.joined(separator: "; "),
+                    hint: "each signer adds a signature with `tx sign`", exit: .refused)
+            }
+            // The very same bytes may be sent again: a script asks so what became of them.
+            if trial.code != "ok",
+                (try? await client.trusting.get(Routes.transaction, signed.id)) == nil
+            {
+                try await client.checkIsUsable(shared.transaction, dryRun: trial.code)
+                if let error = failure(of: trial.value) { throw error }
+            }
+            if !force, let error = await client.orderError(for: shared.transaction) { throw error }
+            return [signed.encoded()]
+        }
+
+        private func failure(of trial: SimulationJSON) -> CommandError? {
+            guard trial.code != "ok", !force else { return nil }
+            return CommandError(
+                printable(trial.code), printable(trial.error ?? "the transaction would fail"),
+                hint: (trial.hint.map { printable($0) + " " } ?? "")
+                    + "Nothing was sent, so you can submit the same file later.")
+        }
+
+        /// The bytes of each transaction.
+        static func transactions(in bytes: [UInt8]) -> [[UInt8]] {
+            // The digits may have been saved as text of any kind; the bytes themselves are none.
+            let lines = (try? GivenText.decode(bytes))?.trimmingInvisible
+                .split(whereSeparator: \.isWhitespace)
+                .map { [UInt8](hex: $0.lowercased()) }
+            guard let lines, !lines.isEmpty, !lines.contains(nil) else { return [bytes] }
+            return lines.compactMap(\.self)
+        }
+    }
+
+    static func digest(_ text: String) throws -> Digest {
+        guard let digest = Digest(hex: text.trimmingInvisible.lowercased()) else {
+            throw CommandError(
+                "hash.invalid", "`\(text)` is not a hash",
+                hint: "a hash has 64 hexadecimal digits", exit: .usage)
+        }
+        return digest
+    }
+}

@@ -1,0 +1,208 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Terminal
+
+/// `althing stream`: what the treasury pays over time.
+package struct StreamCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "stream", abstract: "Use budgets, grants, vesting and payment streams.",
+        subcommands: [List.self, Show.self, Claim.self, Pay.self, Approve.self, Close.self])
+
+    package init() {}
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list", abstract: "List the streams that still hold funds.",
+            discussion: "Example:\n  althing stream list --recipient bob")
+
+        @Option(help: "Filter by recipient, manager or reviewer.")
+        var recipient: String?
+
+        @Option(help: "The maximum number of results.")
+        var limit = 50
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let query = try recipient.map {
+                [("recipient", chain.text(try chain.address($0, home: options.home)))]
+            }
+            let list = try await client.list(Routes.streams, query: query ?? [], limit: limit)
+            let book = try await AssetBook(chain).adding(list.map(\.value.asset), client)
+            let names = NameBook(chain, home: options.home)
+            options.output.show(
+                list: list, id: { "\($0.id)" },
+                header: ["id", "type", "recipient", "total", "paid", "available", "until"]
+            ) { stream in
+                [
+                    "\(stream.id)", stream.kind, names.short(stream.recipient.text),
+                    book.text(stream.total, of: stream.asset),
+                    book.text(stream.claimed, of: stream.asset),
+                    book.text(stream.managed?.available ?? stream.claimable, of: stream.asset),
+                    stream.managed.map { WhenText.print(at: $0.expiresMs) } ?? stream.end,
+                ]
+            }
+        }
+    }
+
+    struct Show: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "show", abstract: "Show one stream.",
+            discussion: "Example:\n  althing stream show 1")
+
+        @Argument(help: "The stream's number.")
+        var id: UInt64
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let stream = try await client.get(Routes.paymentStream, id)
+            let book = try await AssetBook(chain).adding([stream.asset], client)
+            let names = NameBook(chain, home: options.home)
+            options.output.show(stream, id: String(id)) {
+                StreamText(stream: stream.value, book: book, names: names).lines
+            }
+        }
+    }
+
+    struct Claim: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "claim", abstract: "Claim the vested part of your stream.",
+            discussion: "Example:\n  althing stream claim 1 --from bob")
+
+        @Argument(help: "The stream's number.")
+        var id: UInt64
+
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let builder = try await TransactionBuilder(options)
+            let stream = try await builder.client.get(Routes.paymentStream, id)
+            let book = try await AssetBook(builder.chain).adding([stream.asset], builder.client)
+            try await builder.send(
+                [.claimStream(StreamID(id))], summary: "claim the vested amount of stream \(id)",
+                effects: [
+                    "claimable now: \(book.text(stream.claimable, of: stream.asset)) of the "
+                        + "remaining \(book.text(stream.unclaimed, of: stream.asset)), fully "
+                        + "vested at "
+                        + stream.end
+                ])
+        }
+    }
+}
+
+extension StreamJSON {
+    var unclaimed: Amount { total.lowered(by: claimed.value) }
+
+    /// From when on all of it is due.
+    fileprivate var end: String {
+        switch schedule {
+        case .linear(_, _, _, _, _, _, let end): WhenText.print(at: end)
+        case .tranches(_, let tranches): WhenText.print(at: tranches.last?.timeMs)
+        case .relativeLinear, .relativeTranches, .unknown: "?"
+        }
+    }
+}
+
+/// `althing asset`: what besides the native asset there is.
+package struct AssetCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "asset", abstract: "Show assets; proposals create and mint them.",
+        subcommands: [Create.self, Mint.self, List.self, Show.self])
+
+    package init() {}
+
+    struct Create: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "create",
+            abstract: "Propose a new asset with an initial supply.",
+            discussion: """
+                The same as `gov propose create-asset`.
+
+                Example:
+                  althing asset create gold --mintable --supply bob=5 --from alice
+                """)
+
+        @OptionGroup var proposal: ProposeCommand.CreateAsset
+
+        func run() async throws { try await proposal.run() }
+    }
+
+    struct Mint: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "mint",
+            abstract: "Propose minting more of an asset.",
+            discussion: """
+                The same as `gov propose mint`.
+
+                Example:
+                  althing asset mint 500gold --to bob --from alice
+                """)
+
+        @OptionGroup var proposal: ProposeCommand.Mint
+
+        func run() async throws { try await proposal.run() }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list", abstract: "List all assets.",
+            discussion: "Example:\n  althing asset list")
+
+        @Option(help: "The maximum number of results.")
+        var limit = 50
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let (client, chain) = try await options.connect()
+            let names = NameBook(chain, home: options.home)
+            let list = try await client.list(Routes.assets, limit: limit)
+            options.output.show(
+                list: list, id: { "\($0.asset)" },
+                header: ["asset", "symbol", "supply", "minted by", "name"]
+            ) { asset in
+                [
+                    "\(asset.asset)", printable(asset.symbol), asset.supplyText,
+                    asset.minter.map { names.short($0.text) } ?? printable(asset.mintAuthority),
+                    asset.name.map(printable) ?? "-",
+                ]
+            }
+        }
+    }
+
+    struct Show: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "show", abstract: "Show one asset.",
+            discussion: "Example:\n  althing asset show gold")
+
+        @Argument(help: "The asset's symbol or number.")
+        var asset: String
+
+        @OptionGroup var options: ClientOptions
+
+        func run() async throws {
+            let client = try options.client()
+            guard AssetBook.isSymbol(asset) else {
+                throw CommandError(
+                    "asset.unknown", "`\(asset)` is neither a symbol nor a number", exit: .usage)
+            }
+            let found = try await client.get(Routes.asset, asset.lowercased())
+            options.output.show(found, id: "\(found.asset)") {
+                [
+                    "asset      \(found.asset)  \(printable(found.symbol))",
+                    "name       \(found.name.map(printable) ?? "-")",
+                    "decimals   \(found.decimals)",
+                    "supply     \(found.supplyText)",
+                    "minted by  \(printable(found.minter?.text ?? found.mintAuthority))",
+                    found.creator.map { "creator    \(printable($0))" }
+                        ?? "proposal   \(found.proposal?.description ?? "-")",
+                ]
+            }
+        }
+    }
+}

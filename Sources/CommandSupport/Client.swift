@@ -1,0 +1,311 @@
+import API
+import APIServer
+import AlthingClient
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import FoundationNetworking
+import Synchronization
+import Terminal
+
+/// Speaks to a node's API: one request, one JSON value or one error that the exit code tells.
+package final class Client: Sendable {
+    private static let hasWarnedOfLag = Atomic(false)
+
+    private let connection: NodeConnection
+    /// Finds out what answers about the state should be; nil where the node's word is enough.
+    private let check: AnswerCheck?
+
+    /// - Parameters:
+    ///   - patience: for how many seconds a node may be silent.
+    ///   - check: nil to take the node's word.
+    /// - Throws: `node.address` if the text is no address of an API.
+    package convenience init(base: String, patience: Int = 30, check: AnswerCheck? = nil) throws {
+        guard let connection = NodeConnection(base, patience: patience) else {
+            throw CommandError(
+                "node.address", "`\(base.withoutPassword)` is not the address of a node's API",
+                hint: "use a URL such as http://127.0.0.1:7070", exit: .usage)
+        }
+        self.init(connection, check: check)
+    }
+
+    private init(_ connection: NodeConnection, check: AnswerCheck?) {
+        self.connection = connection
+        self.check = check
+    }
+
+    /// `http://127.0.0.1:7070`, without a slash at the end.
+    package var base: String { connection.base }
+
+    /// The address without its password.
+    package var displayedBase: String { base.withoutPassword }
+
+    var isChecked: Bool { check != nil }
+
+    /// The same node, whose word is taken: for what only it can know, such as transactions that
+    /// wait.
+    package var trusting: Client { Client(connection, check: nil) }
+
+    /// The same client, which warns once if the node says that it is behind.
+    var warningOfLag: Client {
+        var connection = connection
+        connection.onLag = { lag in
+            guard !Self.hasWarnedOfLag.exchange(true, ordering: .relaxed) else { return }
+            Console.note(
+                "warning: this node is \(lag) blocks behind, so its data may be out of date")
+        }
+        return Client(connection, check: check)
+    }
+
+    /// Asks for what stands at a path.
+    ///
+    /// - Parameter names: what stands for each parameter of the path, in order.
+    package func get<Answer>(
+        _ route: Route<Answer>, _ names: any CustomStringConvertible...,
+        query: [(String, String)] = []
+    ) async throws -> Answered<Answer> {
+        try Answered(try await answer(route, names, query))
+    }
+
+    /// What stands at a path that has no JSON.
+    package func bytes(
+        _ route: Route<String>, _ names: any CustomStringConvertible...,
+        query: [(String, String)] = []
+    ) async throws -> [UInt8] {
+        let request = try request(route, names, query)
+        return Array(try await reached { try await success(request) })
+    }
+
+    /// The items of all pages of a list, at most `limit`.
+    package func list<List: Listing>(
+        _ route: Route<List>, _ names: any CustomStringConvertible...,
+        query: [(String, String)] = [], from cursor: String? = nil, limit: Int
+    ) async throws -> [Answered<List.Item>] {
+        var items: [Answered<List.Item>] = []
+        var next = cursor
+        repeat {
+            let part =
+                [("limit", String(min(100, limit - items.count)))]
+                + (next.map { [("cursor", $0)] } ?? [])
+            let page = try Answered<List>(try await answer(route, names, query + part))
+            items += page.each(\.items)
+            next = page.items.isEmpty ? nil : page.next
+        } while next != nil && items.count < limit
+        return items
+    }
+
+    /// What a transaction would do now; nobody needs to have signed it.
+    package func simulate(_ transaction: Transaction) async throws -> Answered<SimulationJSON> {
+        let unsigned = SignedTransaction(transaction: transaction, signatures: [])
+        return try Answered(try await call(request(Routes.simulate, carrying: unsigned)))
+    }
+
+    /// What became of a transaction or of any copy with other signatures.
+    package func status(of signed: SignedTransaction) async throws -> Answered<
+        TransactionStatusJSON
+    > {
+        try Answered(try await call(request(Routes.statusOfCopies, carrying: signed)))
+    }
+
+    /// Runs a method of a contract on the node, which keeps nothing.
+    package func query(
+        _ contract: String, _ query: ContractQueryJSON
+    ) async throws -> Answered<QueryResultJSON> {
+        var request = try request(Routes.contractQuery, [contract])
+        request.post(API.json(query), as: "application/json")
+        await check?.noteUnproven(request.url?.path ?? "")
+        return try Answered(try await call(request))
+    }
+
+    /// Gives the node a chunk of a document that its state names.
+    package func put(_ chunk: DocumentChunk, at index: Int, of document: Document) async throws {
+        var request = try request(Routes.documentChunk, [document.root, document.length, index])
+        request.post(chunk.encoded(), as: "application/octet-stream")
+        request.httpMethod = "PUT"
+        _ = try await call(request)
+    }
+
+    /// Sends a transaction and does not wait for what becomes of it.
+    package func send(_ transaction: SignedTransaction) async throws {
+        do {
+            _ = try await call(request(Routes.submit, carrying: transaction))
+        } catch let error as CommandError
+            where error.code.hasPrefix("http.5")
+            || ["node.unreachable", "node.answer"].contains(error.code)
+        {
+            throw CommandError(
+                error.code, error.message,
+                hint: "the transaction may have arrived; before you create a new one, run: "
+                    + NextCommand.text(["tx", "status", transaction.id.hex]), exit: error.exit)
+        }
+    }
+
+    /// Sends a transaction and waits until it is final.
+    ///
+    /// - Parameter milliseconds: for how long the node may take; it may be silent for longer.
+    /// - Returns: the transaction with its receipt; nil if the node has it, or may have it, and
+    ///   said no more.
+    package func submit(
+        _ transaction: SignedTransaction, waitingFor milliseconds: UInt64
+    ) async throws -> Answered<TransactionJSON>? {
+        let wait = [("wait", "final"), ("timeout", String(max(1, milliseconds)))]
+        do {
+            return try Answered(
+                try await exchange(request(Routes.submit, [], wait, carrying: transaction)))
+        } catch let error as CommandError where error.code == "tx.too_many_waiting" {
+            try await send(transaction)
+            return nil
+        } catch let error as CommandError
+            where error.exit == .timedOut || error.code == "node.answer"
+            || error.code.hasPrefix("http.5")
+        {
+            // The time was over, or a proxy lost the node.
+            return nil
+        } catch  where !(error is CommandError) {
+            let code = (error as? URLError)?.code
+            guard code != .cannotConnectToHost, code != .cannotFindHost else {
+                throw unreachable(error)
+            }
+            return nil
+        }
+    }
+
+    private func request<Answer>(
+        _ route: Route<Answer>, _ names: [any CustomStringConvertible] = [],
+        _ query: [(String, String)] = [], carrying transaction: SignedTransaction? = nil
+    ) throws -> URLRequest {
+        guard var request = try? connection.request(route, names, query) else {
+            throw CommandError(
+                "node.address", "`\(base.withoutPassword)` is not an address", exit: .usage)
+        }
+        if let transaction { request.post(transaction.encoded(), as: "application/octet-stream") }
+        return request
+    }
+
+    private func call(_ request: URLRequest) async throws -> JSON {
+        try await reached { try await exchange(request) }
+    }
+
+    /// The answer to a question, checked if that is wanted.
+    private func answer<Answer>(
+        _ route: Route<Answer>, _ names: [any CustomStringConvertible], _ query: [(String, String)]
+    ) async throws -> JSON {
+        let plain = try request(route, names, query)
+        guard let check else { return try await call(plain) }
+        guard route.description.isOfState else {
+            await check.noteUnproven(plain.url?.path ?? "")
+            return try await call(plain)
+        }
+        let proving = try request(route, names, query + [("proof", "1")])
+        let (status, data) = try await reached { try await connection.reply(to: proving) }
+        // That there is nothing is proven, too.
+        guard (200..<300).contains(status) || status == 404 else {
+            throw Client.error(status: status, body: data)
+        }
+        let checked = try await check.answer(
+            in: try? JSON(parsing: Array(data)), to: plain.target, through: trusting)
+        switch checked {
+        case .value(let value): return JSON(sent: value)
+        case .problem(let problem):
+            throw Client.error(status: Int(problem.status), body: Data(API.json(problem)))
+        case nil: return try value(of: try Client.success(status, data))
+        }
+    }
+
+    private func reached<Result>(_ exchange: () async throws -> Result) async throws -> Result {
+        do {
+            return try await exchange()
+        } catch  where !(error is CommandError) {
+            throw unreachable(error)
+        }
+    }
+
+    private func unreachable(_ error: any Error) -> CommandError {
+        let hint =
+            switch (error as? URLError)?.code {
+            case .serverCertificateUntrusted?:
+                "check the host name; to trust a private CA, set SSL_CERT_FILE to its certificate"
+            case .secureConnectionFailed?: "if the node does not use TLS, write http://"
+            case .unsupportedURL?, .httpTooManyRedirects?: "pass the node's final URL to --node"
+            case .cannotFindHost?: "check the host name in --node"
+            default:
+                NextCommand.start(nodeAt: base).map { "start it: \($0)" }
+                    ?? "check that the node is running, or select another with --node"
+            }
+        return CommandError(
+            "node.unreachable",
+            "cannot reach the node at \(displayedBase): \(printable(error.localizedDescription))",
+            hint: hint, exit: .notReached)
+    }
+
+    /// - Throws: a `CommandError` for an answer that is no success; another error if none comes.
+    private func exchange(_ request: URLRequest) async throws -> JSON {
+        try value(of: try await success(request))
+    }
+
+    private func success(_ request: URLRequest) async throws -> Data {
+        let (status, data) = try await connection.reply(to: request)
+        return try Client.success(status, data)
+    }
+
+    private static func success(_ status: Int, _ data: Data) throws -> Data {
+        guard (200..<300).contains(status) else { throw error(status: status, body: data) }
+        return data
+    }
+
+    private func value(of data: Data) throws -> JSON {
+        guard let body = try? JSON(parsing: Array(data)) else {
+            throw CommandError(
+                "node.answer", "the node at \(displayedBase) did not return JSON",
+                hint: "check that the URL is a node's API", exit: .notReached)
+        }
+        return body
+    }
+
+    /// What an answer that is no success says (RFC 9457); a proxy's may say less than a node's.
+    private struct Problem: Decodable {
+        var code: String?
+        var title: String?
+        var detail: String?
+        var hint: String?
+    }
+
+    /// The error that a problem stands for.
+    static func error(status: Int, body: Data) -> CommandError {
+        let problem = (try? JSONDecoder().decode(Problem.self, from: body)) ?? Problem()
+        if status == 401, problem.code == nil {
+            return CommandError(
+                "http.401", "the server requires a valid user name and password (HTTP 401)",
+                hint: "set ALTHING_NODE or --node to https://USER:PASSWORD@HOST")
+        }
+        let exit: CommandError.Exit =
+            switch status {
+            case 404, 410: .notFound
+            case 504: .timedOut
+            case 502, 503: .notReached
+            default: .failed
+            }
+        // The node's own hint for an unknown route is meant for users who type URLs.
+        let hint =
+            problem.code == ProblemKind.unknownRoute.code
+            ? "check that --node is the node's base URL, and that the node runs this CLI's release"
+            : problem.hint
+        // A node repeats what strangers wrote, and may itself be one's.
+        return CommandError(
+            printable(problem.code ?? "http.\(status)"),
+            printable(problem.detail ?? problem.title ?? "the node returned status \(status)"),
+            hint: hint.map(printable), exit: exit)
+    }
+}
+
+extension String {
+    /// A URL as messages show it.
+    package var withoutPassword: String {
+        let start = firstRange(of: "://")?.upperBound ?? startIndex
+        guard let end = lastIndex(of: "@"), start < end,
+            let colon = self[start..<end].firstIndex(of: ":")
+        else { return self }
+        return self[...colon] + "PASSWORD" + self[end...]
+    }
+}

@@ -1,0 +1,10 @@
+/// What is wrong at a line of a text that a person wrote: a profile, or a scenario.
+package struct LineError: Error, Equatable {
+    package let line: Int
+    package let problem: String
+
+    package init(line: Int, problem: String) {
+        self.line = line
+        self.problem = problem
+    }
+}

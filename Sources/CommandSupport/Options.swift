@@ -1,0 +1,198 @@
+import AlthingClient
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import KeyTool
+import Terminal
+
+/// The flags of every command that asks a node.
+package final class ClientOptions: ParsableArguments {
+    @Option(
+        help: """
+            The node's API, like http://127.0.0.1:7070 (default: $ALTHING_NODE or the profile).
+            """)
+    var node: String?
+
+    @Option(
+        help: "The keystore and profile directory (default: $ALTHING_HOME or ~/.althing/default).")
+    package var home: String?
+
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Verify responses with the light client (default: for remote nodes only).")
+    var verify: Bool?
+
+    @Option(
+        help: """
+            Start verifying from this EPOCH:HASH, which `althing node status` prints for a node \
+            that you trust.
+            """)
+    package var checkpoint: String?
+
+    @Option(help: "A second node's API, used to cross-check verified blocks and detect a fork.")
+    var witness: String?
+
+    @OptionGroup package var output: OutputOptions
+
+    package init() {}
+
+    package var format: OutputFormat { output.format }
+
+    package var quiet: Bool { output.quiet }
+
+    package func client() throws -> Client {
+        DevnetClock.adopt(home: home)
+        let base = try address()
+        return try Client(base: base, check: check(of: base)).warningOfLag
+    }
+
+    /// nil for a node whose word is enough: one's own.
+    private func check(of base: String) throws -> AnswerCheck? {
+        let checkpoint = try checkpoint.map { text in
+            guard let checkpoint = Checkpoint(text) else {
+                throw CommandError(
+                    "checkpoint.invalid", "`\(printable(text))` is not a checkpoint",
+                    hint: "expected EPOCH:HASH, such as 12:3f0c…", exit: .usage)
+            }
+            return checkpoint
+        }
+        let isOwn = ProxyExemption.isThisMachine(URL(string: base)?.host ?? "")
+        guard witness == nil || verify != false else {
+            throw ValidationError("--witness cannot be used with --no-verify")
+        }
+        let isDemanded = verify == true || checkpoint != nil || witness != nil
+        guard verify ?? (isDemanded || !isOwn) else { return nil }
+        return AnswerCheck(
+            home: Home.path(home), isDemanded: isDemanded, from: checkpoint,
+            witness: try witness.map { Witness(node: try Client(base: $0)) })
+    }
+
+    /// A client, and what its node says of the chain.
+    package func connect() async throws -> (Client, ChainInfo) {
+        let client = try client()
+        return (client, try await ChainInfo(client))
+    }
+
+    /// The flag's, else $ALTHING_NODE, else the profile's, else that of the home's own node.
+    package func address() throws -> String {
+        if let given = node ?? ProcessInfo.processInfo.environment["ALTHING_NODE"] { return given }
+        return try Profile.read(home: home).node ?? Profile.ownNode(home: home)
+            ?? Profile.defaultNode
+    }
+}
+
+package enum WaitFor: String, CaseIterable, ExpressibleByArgument {
+    /// Return as soon as the node took the bytes in.
+    case none
+    /// Return when the transaction is in the node's mempool.
+    case pool
+    /// Return when a finalized block contains it.
+    case final
+}
+
+/// The flags of every command that sends a transaction.
+package final class WriteOptions: ParsableArguments {
+    @OptionGroup package var client: ClientOptions
+
+    @Option(
+        name: .customLong("from"),
+        help: "The sender: a key name, contact or address (default: from the profile).")
+    package var sender: String?
+
+    @Option(
+        name: .customLong("key"),
+        help: "Comma-separated signing keys (default: the account's keys in the keystore).")
+    var signingKeys: String?
+
+    @Option(help: "Another account that pays the fee; it must also sign.")
+    package var feePayer: String?
+
+    @Flag(name: .shortAndLong, help: "Skip the confirmation.")
+    package var yes = false
+
+    @Flag(help: "Show what would happen, and send nothing.")
+    package var dryRun = false
+
+    @Option(
+        help: """
+            Write the signed transaction to this file for `tx submit` instead of sending it; - is \
+            standard output.
+            """)
+    var writeTo: String?
+
+    @Option(
+        help: """
+            Write a file for multisig or offline signing, with `tx sign` or in the web app, \
+            instead of sending. The file gets its own lane, so the account's other transactions do \
+            not invalidate it.
+            """)
+    package var save: String?
+
+    @Option(
+        help: """
+            How long a saved transaction is valid, like 2h (default: 7d). Before protocol version \
+            3 this is counted in blocks, and lasts much longer on a quiet chain.
+            """)
+    var valid: String?
+
+    @Option(help: "What to wait for: none, pool (the mempool) or final.")
+    package var wait: WaitFor = .final
+
+    @Option(help: "How long to wait, like 30s.")
+    var timeout = "60s"
+
+    @Option(
+        help: "The maximum fee, like 0.001alt; higher fees get priority (default: an estimate).")
+    var fee: String?
+
+    @Option(help: "Refuse to pay more than this fee, like 0.01alt.")
+    var feeLimit: String?
+
+    @Option(help: "A public note, at most 256 bytes.")
+    package var memo = ""
+
+    @OptionGroup package var password: PasswordOptions
+
+    package init() {}
+
+    /// Whether anything is sent at all.
+    package var sends: Bool { !dryRun && file == nil }
+
+    /// Where the transaction is written instead.
+    package var file: String? { save ?? writeTo }
+
+    package func validate() throws {
+        guard valid == nil || file != nil else {
+            throw ValidationError("--valid needs --save or --write-to")
+        }
+        guard save == nil || writeTo == nil else {
+            throw ValidationError("pass --save or --write-to, not both")
+        }
+        guard memo.utf8.count <= Limits.memoBytesMax else {
+            throw ValidationError(
+                "--memo is limited to \(Limits.memoBytesMax) bytes, but has \(memo.utf8.count)")
+        }
+    }
+
+    /// Writes lines for the person, unless only the id is wanted.
+    package func note(_ lines: [String]) { client.output.note(lines) }
+
+    /// The flag's, or the profile's.
+    package func from() throws -> String {
+        if let from = try sender ?? Profile.read(home: client.home).from { return from }
+        let names = (try? Keystore.open(home: client.home).names()) ?? []
+        let new = NextCommand.text(["keys", "new", "NAME"], isOfHome: true)
+        let keep = NextCommand.text(["profile", "set", "--from", "NAME"], isOfHome: true)
+        throw CommandError(
+            "from.missing", "no signing key is selected",
+            hint: names.isEmpty
+                ? "create one: `\(new)`"
+                : "pass --from with one of \(names.prefix(8).joined(separator: ", ")); `\(keep)` "
+                    + "sets a default", exit: .usage)
+    }
+
+    package func timeoutMilliseconds() throws -> UInt64 {
+        try DurationHint.parse(timeout, "--timeout", code: "timeout.invalid")
+    }
+}

@@ -1,0 +1,42 @@
+import Foundation
+import Terminal
+
+extension String {
+    /// With spaces at the end up to a width.
+    ///
+    /// - Parameter gap: how many follow a text that is too long.
+    package func padding(to width: Int, gap: Int = 0) -> String {
+        self + String(repeating: " ", count: max(gap, width - count))
+    }
+
+    /// Both sides of the first `=`.
+    ///
+    /// - Parameter form: what the person should have written, like `NAME=VALUE`.
+    package func pair(like form: String, code: String) throws -> (name: String, value: String) {
+        let parts = split(separator: "=", maxSplits: 1).map(String.init)
+        guard parts.count == 2 else {
+            throw CommandError(code, "`\(self)` is not \(form)", exit: .usage)
+        }
+        return (parts[0], parts[1])
+    }
+
+    /// Replaces a file at one moment.
+    package func save(as file: String) throws {
+        do {
+            try write(toFile: file, atomically: true, encoding: .utf8)
+        } catch {
+            throw CommandError(
+                "file.write", "cannot write \(file)",
+                hint: "use a file name in an existing, writable directory with free space")
+        }
+    }
+
+    /// The value of `NAME=VALUE`; empty without the sign.
+    package var afterEqualSign: String { String(drop { $0 != "=" }.dropFirst()) }
+}
+
+/// A size of memory or of a disk as people read it.
+package func sizeText(bytes: some BinaryInteger) -> String {
+    guard bytes >= 1 << 20 else { return "\(bytes >> 10) KiB" }
+    return bytes >= (10 << 30 as Int64) ? "\(bytes >> 30) GiB" : "\(bytes >> 20) MiB"
+}

@@ -1,0 +1,96 @@
+import API
+import Chain
+import Cryptography
+import Terminal
+
+/// A transaction as a person and as a script reads it.
+package struct TransactionView {
+    package let chain: ChainInfo
+    package var names: NameBook?
+    package var book: AssetBook?
+    package var interfaces: [Digest: ContractInterface] = [:]
+
+    package init(
+        chain: ChainInfo, names: NameBook? = nil, book: AssetBook? = nil,
+        interfaces: [Digest: ContractInterface] = [:]
+    ) {
+        self.chain = chain
+        self.names = names
+        self.book = book
+        self.interfaces = interfaces
+    }
+
+    /// The fields that scripts rely on.
+    private static let resultFields = [
+        "hash", "height", "index", "code", "gasUsed", "fee", "events",
+    ]
+
+    /// - Parameter sender: where several have sent the same.
+    package func showResult(
+        _ result: Answered<TransactionJSON>, _ options: ClientOptions, of sender: String? = nil
+    ) {
+        guard !options.quiet else { return }
+        let fields = TransactionView.resultFields.compactMap { name in
+            result.json[name].map { JSON.Member(name, $0) }
+        }
+        options.output.show(JSON.object(fields)) {
+            [
+                "final        height \(result.height?.description ?? "-"), "
+                    + "\(result.code.map(printable) ?? "-"), fee \(fee(of: result.value))"
+                    + (sender.map { ", from \($0)" } ?? "")
+            ]
+        }
+    }
+
+    package func lines(_ transaction: TransactionJSON) -> [String] {
+        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
+        let isFailed = transaction.status == "failed"
+        var lines = [
+            "hash      \(transaction.hash)",
+            "status    \(printable(transaction.status))"
+                + (isFailed ? "  \(reason(of: transaction))" : ""),
+            "height    \(transaction.height?.description ?? "-")  index "
+                + (transaction.index.map { "\($0.value)" } ?? "-"),
+            "sender    \(printable(transaction.sender))  sequence \(transaction.sequence.value)",
+            "fee       \(fee(of: transaction)) of at most \(chain.text(transaction.maxFee))",
+            "gas       \(transaction.gasUsed.map { "\($0.value)" } ?? "-") of "
+                + "\(transaction.gasLimit.value)",
+        ]
+        // Its bytes, where they are no text.
+        let memo = transaction.memoText ?? transaction.memo
+        if !memo.isEmpty { lines.append("memo      \(printable(memo))") }
+        return lines + transaction.actions.map { "action    \(text.action($0))" }
+            + transaction.events.map { "event     \(text.fields(of: $0))" }
+    }
+
+    /// A block alone settles it.
+    private func fee(of transaction: TransactionJSON) -> String {
+        transaction.fee.map { chain.text($0) } ?? "?"
+    }
+
+    private func reason(of transaction: TransactionJSON) -> String {
+        let error = transaction.error.map(printable) ?? "-"
+        return "\(transaction.code.map(printable) ?? "-"): \(names?.relabel(error) ?? error)"
+    }
+
+    /// - Throws: exit code 1 with the chain's code if the transaction failed there.
+    package static func checkSuccess(_ transaction: TransactionJSON) throws {
+        guard transaction.status == "failed" else { return }
+        throw CommandError(
+            transaction.code ?? "tx.failed",
+            transaction.error.map(printable) ?? "the transaction failed on chain",
+            hint: (transaction.hint.map { printable($0) + " " } ?? "")
+                + "Its fee was charged, and none of its actions took effect.")
+    }
+}
+
+extension Transaction {
+    /// The addresses of the group accounts that it creates.
+    package var createdAccounts: [Address] {
+        actions.enumerated().compactMap { index, action in
+            guard case .account(.create) = action else { return nil }
+            return Address(
+                creator: sender, lane: lane, sequence: sequence, actionIndex: UInt16(index))
+        }
+    }
+}

@@ -1,0 +1,116 @@
+import API
+import Chain
+import Cryptography
+import Terminal
+
+/// Asks for a transaction until it is final. A node that does not answer for a while changes
+/// nothing: the question is asked again.
+package struct TransactionWaiter {
+    package let client: Client
+    package let timeoutMilliseconds: UInt64
+
+    package init(client: Client, timeoutMilliseconds: UInt64) {
+        self.client = client
+        self.timeoutMilliseconds = timeoutMilliseconds
+    }
+
+    /// - Parameters:
+    ///   - sent: the transaction if it was sent from here, to send it again where the node lets go
+    ///     of it.
+    ///   - start: when the wait began, which may have been with the request that sent it.
+    /// - Throws: `tx.timeout` (exit code 4) if nothing is certain when the time is over,
+    ///   `tx.expired` or `tx.superseded` if no block can contain it any more.
+    package func result(
+        of hash: Digest, sent: SignedTransaction? = nil, since start: ContinuousClock.Instant = .now
+    ) async throws -> Answered<TransactionJSON> {
+        let clock = ContinuousClock()
+        let deadline = start + .milliseconds(Int64(clamping: timeoutMilliseconds))
+        var pause: Duration = .milliseconds(20)
+        while true {
+            var reason = "it may still be included"
+            var pending: TransactionJSON?
+            var unknown: CommandError?
+            do {
+                let answer = try await client.get(Routes.transaction, hash)
+                if answer.status != "pending" { return answer }
+                pending = answer.value
+            } catch let error as CommandError where error.exit == .notFound {
+                try checkFate(error)
+                if let sent { try await checkExpiry(of: sent) }
+                if error.code != "tx.not_found" {
+                    reason = "the node says: \(error.message)"
+                } else if sent == nil {
+                    unknown = error
+                }
+                // A node that had no place for it may have one now, and one that was started anew
+                // has forgotten what waited. It happens once, however often it is sent.
+                if TransactionWaiter.curable.contains(error.code), let sent {
+                    try? await client.send(sent)
+                }
+            } catch let error as CommandError
+                where error.exit == .notReached || error.code.hasPrefix("http.5")
+            {
+                reason = "the node is not responding"
+            }
+            guard clock.now < deadline else {
+                // It may be final already, in a block that this node has pruned or not yet synced.
+                if let unknown {
+                    throw CommandError(
+                        "tx.timeout", "\(hash) is unknown to this node", hint: unknown.hint,
+                        exit: .timedOut)
+                }
+                if let pending, let missing = await missingSequence(before: pending) {
+                    reason = "it has sequence \(pending.sequence.value), but \(missing) is missing"
+                } else if pending != nil,
+                    (try? await client.trusting.get(Routes.gas))?.congestion != nil
+                {
+                    reason = "blocks are full, and transactions with a higher --fee go first"
+                }
+                throw CommandError(
+                    "tx.timeout", "\(hash) is not final yet; \(reason)",
+                    hint: "check again: " + NextCommand.text(["tx", "wait", hash.hex]),
+                    exit: .timedOut)
+            }
+            try await Task.sleep(for: pause)
+            pause = min(pause * 3 / 2, .milliseconds(250))
+        }
+    }
+
+    /// The first sequence before a transaction's that is neither used nor in the node's pool; nil
+    /// if there is none, or the node does not tell.
+    private func missingSequence(before transaction: TransactionJSON) async -> UInt64? {
+        let (node, sender) = (client.trusting, transaction.sender.text)
+        let next =
+            if transaction.lane == 0 {
+                try? await node.get(Routes.account, sender).pendingSequence.value
+            } else {
+                try? await node.list(Routes.lanes, sender, limit: Limits.allLanesMax)
+                    .first { $0.lane == transaction.lane }?.pendingSequence.value
+            }
+        return next.flatMap { $0 < transaction.sequence.value ? $0 : nil }
+    }
+
+    /// What a node says of a transaction that it takes again.
+    private static let curable: Set = ["tx.dropped", "tx.not_found"]
+    /// What a node says of a transaction that no block can contain any more.
+    private static let certain: Set = ["tx.expired", "tx.superseded", "tx.wrong_signers"]
+
+    /// - Throws: what the node says if that is certain.
+    private func checkFate(_ error: CommandError) throws {
+        guard TransactionWaiter.certain.contains(error.code) else { return }
+        throw CommandError(error.code, error.message, hint: error.hint)
+    }
+
+    private func checkExpiry(of sent: SignedTransaction) async throws {
+        let validUntil = sent.transaction.validUntil
+        guard let status = try? await client.get(Routes.status) else { return }
+        let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
+        guard time != nil || status.height > validUntil else { return }
+        // It may have been included in the meantime, or in a block that is pruned by now.
+        guard (try? await client.status(of: sent).status) ?? .expired == .expired else { return }
+        let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
+        throw CommandError(
+            "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",
+            hint: "it was not executed; send it again")
+    }
+}

@@ -1,0 +1,307 @@
+import ArgumentParser
+import Chain
+import Codec
+import CommandSupport
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import Node
+import Storage
+import Terminal
+
+/// `althing backup`: a copy of a home, and the way back
+/// (<doc:Recovery#Back-up-and-restore-a-node>).
+///
+/// The record of signed votes is in no backup. It is out of date with the next vote, and a home
+/// without it cannot be started by mistake.
+package struct BackupCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "backup", abstract: "Back up and restore a node.",
+        subcommands: [Create.self, Restore.self])
+
+    package init() {}
+
+    private static let database = "data/db"
+    private static let sumsFile = "SHA256SUMS"
+
+    /// The files of a home that a backup has, from the home's folder on.
+    private static func files(in home: NodeHome) -> [String] {
+        let inner = ["keys", "signer"].flatMap { folder in
+            let names = try? FileManager.default.contentsOfDirectory(
+                atPath: "\(home.path)/\(folder)")
+            return (names ?? []).filter { $0.hasSuffix(".json") }.sorted().map { "\(folder)/\($0)" }
+        }
+        return ["althing.toml", "genesis.json", "network.json", "client.toml", "documents.refused"]
+            .filter { home.exists("\(home.path)/\($0)") } + inner
+    }
+
+    /// The list of those files as `sha256sum` writes it, by which a restore finds one that is
+    /// missing or changed. The database has checks of its own, and its files change when it opens.
+    private static func sums(of home: NodeHome) -> String {
+        files(in: home).map { name in
+            let bytes = FileManager.default.contents(atPath: "\(home.path)/\(name)") ?? Data()
+            return "\(sha256(Array(bytes)).hex)  \(name)\n"
+        }.joined()
+    }
+
+    /// Gives a file or a folder another name, once all of it is on the disk.
+    private static func publish(_ part: String, as path: String) throws {
+        let inner = FileManager.default.enumerator(atPath: part)?.compactMap { $0 as? String }
+        for file in (inner ?? []).map({ "\(part)/\($0)" }) + [part] {
+            let descriptor = open(file, O_RDONLY | O_CLOEXEC)
+            defer { close(descriptor) }
+            guard fsync(descriptor) == 0 else { throw CocoaError(.fileWriteUnknown) }
+        }
+        try FileSystem.replace(path, by: part)
+        try FileSystem.syncDirectory((path as NSString).deletingLastPathComponent)
+    }
+
+    private static func writing(to path: String, _ work: () throws -> Void) throws {
+        do {
+            try work()
+        } catch  where !(error is CommandError) {
+            let cause = (error as? CocoaError)?.localizedDescription ?? "\(error)"
+            throw CommandError("file.write", "cannot write \(path): \(cause)", exit: .storage)
+        }
+    }
+
+    struct Create: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "create",
+            abstract: "Back up settings, keys and data. Safe while the node is running.",
+            discussion: """
+                On the same file system, database files are hard-linked, which is instant and uses \
+                no extra space. Copy the backup to another machine afterwards. It contains the \
+                node's secret keys.
+
+                Example:
+                  althing backup create saved --home node
+                """)
+
+        @Argument(help: "The directory to create.")
+        var folder: String
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let target = NodeHome(folder)
+            let names = try? FileManager.default.contentsOfDirectory(atPath: target.path)
+            guard !target.exists(target.path) || names == [] else {
+                throw CommandError(
+                    "file.exists", "\(target.path) already exists",
+                    hint: "use a new directory for each backup", exit: .refused)
+            }
+            guard !target.path.hasPrefix(home.files.path + "/") else {
+                throw CommandError(
+                    "backup.inside", "a backup inside the home directory would be lost with it",
+                    hint: "choose a directory outside the home, preferably on another disk",
+                    exit: .usage)
+            }
+            removeLeftovers(beside: target.path)
+            let part = NodeHome("\(target.path).part-\(getpid())")
+            defer { try? FileManager.default.removeItem(atPath: part.path) }
+            try part.makeFolders()
+            let height = try save(home, to: part)
+            try writing(to: target.path) { try publish(part.path, as: target.path) }
+            let size = bytes(below: target.path)
+            let json = JSON.object([
+                "folder": .string(target.path), "height": height.map { .string("\($0)") } ?? .null,
+                "bytes": .number(size),
+            ])
+            options.output.show(json, id: target.path) {
+                [
+                    "backup  \(target.path)", "height  \(height?.description ?? "no database yet")",
+                    "size    \(sizeText(bytes: size))",
+                ]
+            }
+            guard height != nil else { return }
+            options.output.note([
+                "The database copy is not verified. Check it before you delete an older backup:",
+                "  " + Shell.command(["db", "check", "--home", target.path]),
+            ])
+        }
+
+        /// A killed run leaves its unfinished backup behind, with the keys in it.
+        private func removeLeftovers(beside target: String) {
+            let parent = (target as NSString).deletingLastPathComponent
+            for name in (try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? [] {
+                let part = NodeHome("\(parent)/\(name)")
+                guard let id = name.wholeMatch(of: /.+\.part-(\d+)/).flatMap({ pid_t($0.1) }),
+                    kill(id, 0) != 0, errno == ESRCH, part.folders.allSatisfy(part.exists),
+                    // Another name may be a finished backup, or belong to another machine.
+                    part.path == "\(target).part-\(id)" || isUnfinishedCopy(part)
+                else { continue }
+                try? FileManager.default.removeItem(atPath: part.path)
+            }
+        }
+
+        private func isUnfinishedCopy(_ part: NodeHome) -> Bool {
+            guard let key = try? part.readKey(.network).publicKey else { return false }
+            return key == (try? options.files.readKey(.network).publicKey)
+                && !part.exists("\(part.path)/\(database)") && !part.exists(part.signedVotes)
+        }
+
+        /// - Returns: the height of the database, if there is one.
+        private func save(_ home: StoredHome, to part: NodeHome) throws -> Height? {
+            try writing(to: folder) {
+                for name in files(in: home.files) {
+                    try FileManager.default.copyItem(
+                        atPath: "\(home.files.path)/\(name)", toPath: "\(part.path)/\(name)")
+                }
+                try sums(of: part).save(as: "\(part.path)/\(sumsFile)")
+            }
+            guard home.files.exists(home.folder.database) else { return nil }
+            return try home.withCopy { copy in
+                let height = try home.open(copy.path) { $1.height }
+                try writing(to: folder) {
+                    try FileManager.default.moveItem(
+                        atPath: copy.path, toPath: "\(part.path)/\(database)")
+                    try DocumentFiles(home.folder).copy(to: HomeFolder(path: part.path))
+                }
+                return height
+            }
+        }
+    }
+
+    struct Restore: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "restore",
+            abstract: "Restore missing data from a backup, without overwriting anything.",
+            discussion: "Example:\n  althing backup restore saved --home node")
+
+        @Argument(help: "A directory from `backup create`.")
+        var folder: String
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let (backup, home) = (NodeHome(folder), options.files)
+            try checkWhole(backup)
+            try checkSame(backup, home)
+            if home.exists(home.path) { try home.checkOwner() }
+            if !backup.usesRemoteSigner { try home.checkPresent() }
+            try home.makeFolders()
+            var missing = (files(in: backup) + [database]).filter {
+                backup.exists("\(backup.path)/\($0)") && !home.exists("\(home.path)/\($0)")
+                    && !isReplaced($0, backup, home)
+            }
+            try home.whileStopped {
+                for name in missing {
+                    let path = "\(home.path)/\(name)"
+                    try? FileManager.default.removeItem(atPath: path + ".part")
+                    try writing(to: path) {
+                        try FileManager.default.copyItem(
+                            atPath: "\(backup.path)/\(name)", toPath: path + ".part")
+                        if name == database { try check(path + ".part", of: backup) }
+                        try publish(path + ".part", as: path)
+                    }
+                }
+                try writing(to: home.path) {
+                    let documents = DocumentFiles(HomeFolder(path: backup.path))
+                    if try documents.copy(to: HomeFolder(path: home.path)) {
+                        missing.append("data/documents")
+                    }
+                }
+            }
+            report(missing, home)
+        }
+
+        private func checkWhole(_ backup: NodeHome) throws {
+            guard let listed = try? GivenText.read(file: "\(backup.path)/\(sumsFile)") else {
+                throw CommandError(
+                    "backup.missing", "\(backup.path) is not a backup: \(sumsFile) is missing",
+                    exit: .notFound)
+            }
+            let found = sums(of: backup).split(separator: "\n")
+            let wrong = listed.split(whereSeparator: \.isNewline).filter { !found.contains($0) }
+            guard !wrong.isEmpty else { return }
+            let names = wrong.map { printable(String($0.dropFirst(66))) }.joined(separator: ", ")
+            throw CommandError(
+                "backup.damaged", "these backup files are missing or modified: \(names)",
+                hint: "copy the backup again, or use another one; nothing was changed",
+                exit: .storage)
+        }
+
+        /// Reads all of the database before it is the home's.
+        private func check(_ path: String, of backup: NodeHome) throws {
+            do {
+                let database = try Database(path: path, createIfMissing: false)
+                if let damage = database.damage() {
+                    throw StorageError.corrupt(path: backup.path, detail: damage)
+                }
+                let blocks = BlockStore(NodeTables(database: database))
+                _ = try blocks.tables.state()?.check()
+                _ = try blocks.checkBlocks(of: try GenesisFile.read(backup.genesis))
+            } catch {
+                try? FileManager.default.removeItem(atPath: path)
+                if case StorageError.newerFormat = error {
+                    throw CommandError(
+                        "backup.newer", "the backup's database was written by a newer release",
+                        hint: "install that release and try again", exit: .storage)
+                }
+                throw CommandError(
+                    "backup.damaged", "the backup's database is corrupt: \(error)",
+                    hint: "everything else was restored; use another backup, or start the node to "
+                        + "sync from peers", exit: .storage)
+            }
+        }
+
+        /// A key that waited at the backup may vote by now.
+        private func isReplaced(_ name: String, _ backup: NodeHome, _ home: NodeHome) -> Bool {
+            guard "\(backup.path)/\(name)" == backup.file(of: .nextConsensus) else { return false }
+            return (try? backup.readKey(.nextConsensus).publicKey)
+                == (try? home.readKey(.consensus).publicKey)
+        }
+
+        /// Half of one node and half of another would be neither.
+        private func checkSame(_ backup: NodeHome, _ home: NodeHome) throws {
+            let genesis = try GenesisFile.read(backup.genesis)
+            let own = (try? home.readKey(.network).publicKey)
+            let isOtherChain =
+                try home.exists(home.genesis) && GenesisFile.read(home.genesis).hash != genesis.hash
+            guard isOtherChain || own != nil && own != (try? backup.readKey(.network).publicKey)
+            else { return }
+            throw CommandError(
+                "backup.other_home",
+                "the backup belongs to a different \(isOtherChain ? "chain" : "node") than "
+                    + "\(home.path)",
+                hint: "restore into a new directory; you do not need to run `init`", exit: .refused)
+        }
+
+        private func report(_ restored: [String], _ home: NodeHome) {
+            let lacksRecord =
+                home.exists(home.file(of: .consensus)) && !home.exists(home.signedVotes)
+                && !home.usesRemoteSigner
+            let json = JSON.object([
+                "restored": .array(restored.map(JSON.string)), "lacksRecord": .bool(lacksRecord),
+            ])
+            let start = ["node", "start", "--home", home.path]
+            options.output.show(json, id: home.path) {
+                restored.isEmpty
+                    ? [
+                        "Nothing to restore. To replace a corrupt part of the home, move it aside "
+                            + "and try again."
+                    ]
+                    : ["Restored: " + restored.joined(separator: ", ")]
+            }
+            guard lacksRecord else {
+                return options.output.note(["start: " + Shell.command(start)])
+            }
+            options.output.note([
+                "The signing record is missing. Make sure that no other node has the key. Then "
+                    + "run this, where URL is another validator's API, or a follower's if yours "
+                    + "is the only validator:",
+                "  "
+                    + Shell.command([
+                        "validator", "resume", "--node-home", home.path, "--node", "URL",
+                    ]),
+                "A non-validator can start with the command below. So can a chain's only "
+                    + "validator if no other node has its blocks; it then replaces every block "
+                    + "created after the backup:",
+                "  " + Shell.command(start + ["--i-lost-state"]),
+            ])
+        }
+    }
+}

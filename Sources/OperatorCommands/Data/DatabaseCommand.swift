@@ -1,0 +1,201 @@
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import GenesisTool
+import Host
+import Node
+import StateTree
+import Storage
+import Terminal
+
+/// `althing db`: looks into a node's database, and makes it smaller.
+package struct DatabaseCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "db", abstract: "Measure, check, prune and roll back a node's database.",
+        subcommands: [Stats.self, Check.self, Prune.self, Rollback.self])
+
+    package init() {}
+
+    struct Stats: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "stats",
+            abstract: "Show stored data and disk usage. Safe while the node is running.",
+            discussion: "Example:\n  althing db stats --home node")
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let (lowest, last, states, sizes, format) = try home.read { blocks, state in
+                let sizes = Column.allCases.map { ("\($0)", blocks.tables.database.size(of: $0)) }
+                return (
+                    blocks.lowest, blocks.last?.height ?? state.height,
+                    home.oldestState(blocks, state)...state.height, sizes,
+                    blocks.tables.database.recordedFormat ?? Database.format
+                )
+            }
+            let keep = home.settings.retention.rawValue
+            let total = bytes(below: home.files.data)
+            let snapshots = home.folder.snapshots.all().map { bytes(below: $0.folder.path) }
+                .reduce(0, +)
+            let columns = sizes.map { name, size in
+                JSON.Member(
+                    name, .object(["bytes": .number(size.bytes), "rows": .number(size.rows)]))
+            }
+            let json = JSON.object([
+                "keep": .string(keep), "height": .string("\(states.upperBound)"),
+                "oldestBlock": .string("\(lowest)"), "oldestState": .string("\(states.lowerBound)"),
+                "bytes": .number(total), "snapshotBytes": .number(snapshots),
+                "format": .number(format), "columns": .object(columns),
+            ])
+            options.output.show(json, id: "\(total)") {
+                let rows = sizes.map { [$0, sizeText(bytes: $1.bytes), "\($1.rows)"] }
+                return [
+                    "format     \(format)", "keep       \(keep)",
+                    "blocks     " + (lowest <= last ? "\(lowest) to \(last)" : "none yet"),
+                    "states     \(states.lowerBound) to \(states.upperBound)",
+                    "disk       \(sizeText(bytes: total)), of which snapshots "
+                        + sizeText(bytes: snapshots), "",
+                ] + TextTable(["column", "size", "estimated rows"], rows: rows).lines
+            }
+        }
+    }
+
+    struct Check: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "check",
+            abstract: "Verify state and block hashes. Safe while the node is running.",
+            discussion: "Example:\n  althing db check --home node")
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let (state, count) = try home.read { blocks, state in
+                try home.checkRows(blocks)
+                do {
+                    return (try state.check(), try blocks.checkBlocks(of: home.genesis))
+                } catch {
+                    let detail =
+                        (error as? BlockFault)?.text
+                        ?? "the state after block \(state.height) does not match its root"
+                    throw StorageError.corrupt(path: home.folder.database, detail: detail)
+                }
+            }
+            let json = JSON.object([
+                "height": .string("\(state.status.height)"),
+                "stateRoot": .string(state.status.tree.hash.hex),
+                "entries": .number(state.entryCount), "blocks": .number(count),
+            ])
+            options.output.show(json, id: "\(state.status.height)") {
+                [
+                    "Verified the state after block \(state.status.height): \(state.entryCount) "
+                        + "entries match its root.",
+                    "Verified \(count) stored blocks and their receipts.",
+                ]
+            }
+        }
+    }
+
+    struct Prune: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "prune",
+            abstract: "Delete a stopped node's old blocks and free the disk space immediately.",
+            discussion: """
+                A running node prunes gradually in the background.
+
+                Example:
+                  althing db prune --keep small --yes --home node
+                """)
+
+        @Option(help: "Retention for this run: default or small (default: the disk.keep setting).")
+        var keep: String?
+
+        @Flag(
+            name: .shortAndLong,
+            help: "Skip the confirmation for pruning more than the settings specify.")
+        var yes = false
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            guard let retention = keep.map(Retention.init) ?? home.settings.retention,
+                retention != .archive
+            else {
+                throw CommandError(
+                    "db.keep",
+                    keep == nil
+                        ? "this is an archive node, which keeps all blocks"
+                        : "this --keep value prunes nothing",
+                    hint: "choose what to retain: --keep default or --keep small", exit: .usage)
+            }
+            if retention != home.settings.retention, home.settings.retention != .small {
+                try confirmLoss(
+                    "Delete blocks that the disk.keep setting would retain?", isConfirmed: yes)
+            }
+            let before = bytes(below: home.folder.database)
+            let snapshot = home.folder.snapshots.all().last?.manifest.height
+            let (first, lowest) = try home.change { blocks, _ in
+                // RocksDB tells its caller nothing of damage that a merge meets.
+                try home.checkRows(blocks)
+                let first = blocks.lowest
+                let pruner = BlockPruner(blocks, keeping: retention, home.settings.schedule)
+                while pruner.step(oldestSnapshot: snapshot) {}
+                return (first, blocks.lowest)
+            }
+            // Tables keep every row that a state which is open could still read.
+            try home.files.whileStopped {
+                try home.mapped { try Database(path: home.folder.database).compact() }
+            }
+            let after = bytes(below: home.folder.database)
+            let json = JSON.object([
+                "pruned": .number(lowest.value - first.value), "oldestBlock": .string("\(lowest)"),
+                "bytesBefore": .number(before), "bytes": .number(after),
+            ])
+            options.output.show(json, id: "\(lowest)") {
+                [
+                    "Deleted \(lowest.value - first.value) blocks; the oldest is now \(lowest).",
+                    "Database size: \(sizeText(bytes: before)) before, \(sizeText(bytes: after)) "
+                        + "after.",
+                ]
+            }
+            guard snapshot == nil, home.settings.schedule.interval > 0 else { return }
+            options.output.note([
+                "Pruning starts only after the node has created its first snapshot."
+            ])
+        }
+    }
+
+    struct Rollback: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rollback",
+            abstract: "Roll back a stopped node's state by a number of blocks.",
+            discussion: """
+                Finalized blocks are kept. On the next start, the node replays them and verifies \
+                each state root, so a rollback cannot cause double-signing.
+
+                Example:
+                  althing db rollback --blocks 2 --home node
+                """)
+
+        @Option(help: "The number of blocks, at most 1,000.")
+        var blocks: UInt64 = 1
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let height = try home.change { store, state in
+                let height = state.height.lowered(by: blocks)
+                try home.checkRows(store, in: [.meta, .history, .stale])
+                try home.rollBack(store, state, to: height)
+                return height
+            }
+            options.output.show(JSON.object(["height": .string("\(height)")]), id: "\(height)") {
+                ["The state is now at block \(height).", "start: " + home.start]
+            }
+        }
+    }
+}

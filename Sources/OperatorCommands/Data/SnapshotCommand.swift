@@ -1,0 +1,275 @@
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import Ledger
+import Node
+import Storage
+import Terminal
+import Texts
+
+/// `althing snapshot`: states as files, for machines that have no peers and for a new genesis.
+package struct SnapshotCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "snapshot", abstract: "Export and import state snapshots.",
+        subcommands: [Create.self, List.self, Verify.self, Restore.self, Rehearse.self])
+
+    package init() {}
+
+    struct Create: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "create",
+            abstract: "Export the latest state to a file. Safe while the node is running.",
+            discussion: "Example:\n  althing snapshot create state.snapshot --home node")
+
+        @Argument(help: "The file to create.")
+        var file: String
+
+        @Option(help: "Export the state at this height, within the last 1,000 blocks.")
+        var height: UInt64?
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            guard !home.files.exists(file) else {
+                throw CommandError("file.exists", "\(file) already exists", exit: .refused)
+            }
+            let manifest = try home.withCopy { copy in
+                try home.open(copy.path) { blocks, state in
+                    let head = try head(in: blocks, below: state.height)
+                    try home.rollBack(blocks, state, to: head.header.height)
+                    let folder = SnapshotFolder(path: copy.path + "-chunks", on: SystemFiles())
+                    return try write(head, blocks, of: home.genesis, through: folder)
+                }
+            }
+            manifest.show(of: file, options.output)
+        }
+
+        /// The block that was asked for, or the newest that shows by itself that it is final.
+        private func head(
+            in blocks: BlockStore<NodeTables>, below newest: Height
+        ) throws -> BlockProof {
+            let wanted = height.map { Height($0) } ?? newest
+            let nearest = (0...UInt64(BlockProof.descendantsMax)).lazy
+                .compactMap { blocks.proof(of: wanted.lowered(by: $0)) }
+                .first { $0.descendants.isEmpty }
+            if let nearest, height == nil || nearest.header.height == wanted { return nearest }
+            throw CommandError(
+                "snapshot.no_block",
+                height == nil
+                    ? "the node has no finalized block yet"
+                    : "the node has no finalization certificate for block \(wanted)",
+                hint: nearest.map {
+                    "the nearest earlier block with one is --height \($0.header.height)"
+                },
+                exit: .notFound)
+        }
+
+        private func write(
+            _ head: BlockProof, _ blocks: BlockStore<NodeTables>, of genesis: Genesis,
+            through folder: SnapshotFolder<SystemFiles>
+        ) throws -> SnapshotManifest {
+            guard let state = blocks.tables.state() else { preconditionFailure("it had a state") }
+            let last = head.header.epoch
+            if Queries.epoch(over: state) > last { blocks.keepProof(of: last, over: state) }
+            var maker = try SnapshotMaker(
+                state, after: head.header, head.finalization, into: folder)
+            let manifest = try maker.finish()
+            try SnapshotFile.write(manifest, to: file) { add in
+                var epoch = genesis.firstEpoch
+                while epoch <= last {
+                    let limit = Int(min(last.value - epoch.value + 1, 32))
+                    let proofs = blocks.epochProofs(from: epoch, limit: limit, over: state)
+                    guard !proofs.isEmpty else {
+                        throw CommandError(
+                            "snapshot.no_proof", "the node has no proof for epoch \(epoch) yet",
+                            hint: "run the node until it logs \"All epoch proofs are available\"")
+                    }
+                    try add(.epochs(from: epoch, EpochProofs(proofs)))
+                    epoch = epoch.advanced(by: UInt64(proofs.count))
+                }
+                for index in manifest.prefixes.indices {
+                    guard let chunk = folder.chunk(index) else {
+                        throw StorageError.io(path: folder.path, detail: "a chunk is corrupt")
+                    }
+                    try add(.chunk(set: manifest.id, chunk))
+                }
+            }
+            return manifest
+        }
+    }
+
+    struct List: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list", abstract: "List the snapshots that a node serves to its peers.",
+            discussion: "Example:\n  althing snapshot list --home node")
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let schedule = try options.files.diskSettings().schedule
+            let all = HomeFolder(path: options.files.path).snapshots.all().map {
+                $0.manifest.json(bytes: bytes(below: $0.folder.path))
+            }
+            options.output.show(
+                list: all, id: { $0["height"]?.text ?? "" },
+                header: ["height", "time", "chunks", "size"]
+            ) {
+                [
+                    $0["height"]?.text ?? "", $0["time"]?.text ?? "",
+                    "\($0["chunks"]?.integer ?? 0)", sizeText(bytes: $0["bytes"]?.integer ?? 0),
+                ]
+            }
+            guard all.isEmpty else { return }
+            options.output.note([
+                schedule.interval == 0
+                    ? "Snapshots are disabled: snapshots.interval is 0."
+                    : "The node creates a snapshot every \(schedule.interval) blocks, at the end "
+                        + "of an epoch."
+            ])
+        }
+    }
+
+    struct Verify: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "verify",
+            abstract: "Verify that a snapshot is complete and finalized.",
+            discussion: "Example:\n  althing snapshot verify state.snapshot --home node")
+
+        @Argument(help: "A file from `snapshot create`.")
+        var file: String
+
+        @Option(help: "The chain's genesis file, if you have no node home.")
+        var genesis: String?
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let snapshot = try SnapshotFile(file)
+            let checkpoint = genesis == nil ? try options.files.diskSettings().checkpoint : nil
+            let chain = try genesis.map(GenesisFile.readChecked) ?? options.files.checkedGenesis()
+            try snapshot.read(
+                of: chain, checkpoint: checkpoint, keep: { _ in },
+                take: { snapshot.manifest.open($0) != nil })
+            let verdict =
+                chain.continuation?.follows(snapshot.manifest.header) == true
+                ? "The block matches the genesis, and the state is complete."
+                : "The block is finalized, and the state is complete."
+            snapshot.manifest.show(of: file, options.output, then: [verdict])
+        }
+    }
+
+    struct Restore: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "restore",
+            abstract: "Verify a snapshot and install it on a stopped node.",
+            discussion: """
+                Keys, settings and the double-sign record are kept.
+
+                Example:
+                  althing snapshot restore state.snapshot --home other
+                """)
+
+        @Argument(help: "A file from `snapshot create`.")
+        var file: String
+
+        @Option(help: "A genesis from `genesis continue`; the node switches to that chain.")
+        var genesis: String?
+
+        @Flag(name: .shortAndLong, help: "Skip the confirmation for deleting the node's blocks.")
+        var yes = false
+
+        @OptionGroup var options: HomeOptions
+
+        func run() throws {
+            let home = try StoredHome(options.files)
+            let snapshot = try SnapshotFile(file)
+            let chain = try genesis.map(GenesisFile.readChecked) ?? home.genesis
+            let isOther = chain.hash != home.genesis.hash
+            guard !isOther || chain.continuation?.genesisHash == home.genesis.hash else {
+                throw CommandError(
+                    "genesis.other_chain", "\(genesis ?? "") does not continue this node's chain",
+                    hint: "switch to each intermediate genesis first. To undo a switch, rename "
+                        + "data-… and genesis-….json in the home directory to their original "
+                        + "names", exit: .refused)
+            }
+            try home.files.makeFolders()
+            try home.files.whileStopped {
+                try checkGain(of: snapshot.manifest, for: home, goesOver: isOther)
+                if !isOther, chain.continuation?.follows(snapshot.manifest.header) == true {
+                    try Rehearse.run(snapshot, in: home.files)
+                }
+                // The old chain's data stay until the new ones are whole, and for good.
+                let target = isOther ? HomeFolder(path: home.files.path + "/next") : home.folder
+                defer { if isOther { try? FileManager.default.removeItem(atPath: target.path) } }
+                try home.mapped {
+                    try FileSystem.makeDirectory(target.data)
+                    try target.replaceDatabase(continuing: isOther ? home.folder : nil) {
+                        try snapshot.install(
+                            of: chain, after: isOther ? home.genesis : nil,
+                            checkpoint: home.settings.checkpoint, into: $0)
+                        return true
+                    }
+                    if isOther { try move(home, to: chain, withData: target.data) }
+                }
+            }
+            let new = chain.continuation.map { _ in ["chain    \(chain.hash)"] } ?? []
+            snapshot.manifest.show(of: file, options.output, then: new + ["start    " + home.start])
+        }
+
+        private func checkGain(of manifest: SnapshotManifest, for home: StoredHome, goesOver: Bool)
+            throws
+        {
+            guard home.files.exists(home.folder.database) else { return }
+            let height: Height
+            do {
+                height = try home.open(home.folder.database) { $0.last?.height ?? $1.height }
+            } catch let error as CommandError where error.code == "home.no_data" {
+                return
+            }
+            guard !goesOver else {
+                guard height > manifest.height else { return }
+                return try confirmLoss(
+                    "The node has finalized blocks up to \(height), and the new chain discards "
+                        + "those after \(manifest.height). Switch anyway?", isConfirmed: yes
+                )
+            }
+            guard height > home.genesis.height else { return }
+            // A validator would have signed blocks that it does not have any more.
+            guard height < manifest.height else {
+                throw CommandError(
+                    "snapshot.behind",
+                    "the node already has block \(height), and the snapshot is at "
+                        + "\(manifest.height)",
+                    hint: "if the database is corrupt, move it aside first: "
+                        + Shell.move(home.folder.database, to: home.folder.database + "-damaged"),
+                    exit: .refused)
+            }
+            try confirmLoss("Delete the node's blocks up to \(height)?", isConfirmed: yes)
+        }
+
+        /// The genesis comes last: until then the same command can be repeated.
+        private func move(_ home: StoredHome, to chain: Genesis, withData data: String) throws {
+            let name = home.genesis.hash.hex.prefix(8)
+            var kept = "\(home.files.data)-\(name)"
+            while home.files.exists(kept) { kept += "+" }
+            try FileSystem.replace(kept, by: home.files.data)
+            try FileSystem.replace(home.files.data, by: data)
+            try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
+            // The new chain may end the epoch of the old one's checkpoint with another block.
+            if home.settings.checkpoint != nil {
+                let toml = try NodeConfiguration.changing(
+                    toml: GivenText.read(file: home.files.configuration),
+                    DiskSettings.checkpointKey, to: "")
+                try toml.save(as: home.files.configuration)
+            }
+            try GenesisFile.write(chain, to: home.files.genesis)
+            try FileSystem.syncDirectory(home.files.path)
+            options.output.note(["The old chain's data is kept in \(kept)."])
+        }
+    }
+}

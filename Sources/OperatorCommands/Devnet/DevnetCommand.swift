@@ -1,0 +1,52 @@
+import ArgumentParser
+import Foundation
+import KeyTool
+import Terminal
+
+/// `althing devnet`: a whole network on this machine, to try things on.
+package struct DevnetCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "devnet", abstract: "Run a local test network and inject faults.",
+        discussion: """
+            Each validator is a separate process. While the devnet is running, commands use it \
+            unless you specify a home or a node.
+
+            Example:
+              althing devnet up
+            """,
+        subcommands: [
+            Up.self, Down.self, Status.self, Logs.self, Environment.self, Save.self, Restore.self,
+            Kill.self, Start.self, Pause.self, Resume.self, Partition.self, Heal.self, Delay.self,
+            Faucet.self, Warp.self, Run.self, Guard.self,
+        ])
+
+    package init() {}
+}
+
+/// Which devnet a command is about.
+struct DevnetOptions: ParsableArguments {
+    @Option(
+        help: """
+            The devnet's directory (default: $ALTHING_HOME if it is a devnet, then the last devnet \
+            started, then ~/.althing/devnet).
+            """)
+    var home: String?
+
+    @OptionGroup var output: OutputOptions
+
+    func devnet() throws -> Devnet {
+        try Devnet(DevnetOptions.path(home) ?? DevnetLinks().all.first ?? DevnetOptions.usual)
+    }
+
+    /// Where a devnet is that nobody gave a place.
+    static var usual: String { Home.expanded("~/.althing/devnet") }
+
+    /// The folder that the flag names, or the environment if that is a devnet's.
+    static func path(_ home: String?) -> String? {
+        if let home, !home.isEmpty {
+            return URL(fileURLWithPath: Home.expanded(home)).standardizedFileURL.path
+        }
+        let named = ProcessInfo.processInfo.environment["ALTHING_HOME"].map { Home.expanded($0) }
+        return named.flatMap { Devnet.exists($0) ? $0 : nil }
+    }
+}

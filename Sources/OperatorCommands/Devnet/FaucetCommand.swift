@@ -1,0 +1,36 @@
+import ArgumentParser
+import Chain
+import CommandSupport
+import Foundation
+import KeyTool
+import Terminal
+
+extension DevnetCommand {
+    struct Faucet: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "faucet", abstract: "Send test tokens to an account.",
+            discussion: "Example:\n  althing devnet faucet alice 500alt")
+
+        @Argument(help: "An address, or the name of a key.")
+        var account: String
+
+        @Argument(help: "An amount like 500alt.")
+        var amount = "1000alt"
+
+        @OptionGroup var options: DevnetOptions
+
+        func run() async throws {
+            let devnet = try options.devnet()
+            let chain = try await ChainInfo(Client(base: devnet.nodes[0].api))
+            // The keys of people are in another home than the faucet's.
+            let address = chain.text(try chain.address(account, home: devnet.path))
+            var words = [
+                "--from", DevnetFounder.faucet, "--yes",
+                "--home", "\(devnet.path)/\(DevnetFounder.faucet)", "--node", devnet.nodes[0].api,
+            ]
+            if let format = options.output.output { words += ["--output", format.rawValue] }
+            if options.output.quiet { words.append("--quiet") }
+            try await Transfer(to: address, amount: amount, options: .parse(words)).send()
+        }
+    }
+}

@@ -1,0 +1,212 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Foundation
+import GenesisTool
+import KeyTool
+import Terminal
+import Texts
+
+extension DevnetCommand {
+    struct Up: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "up",
+            abstract: "Start a network with four validators and ten funded accounts.",
+            discussion: """
+                A stopped devnet resumes with its previous state and clock.
+
+                Examples:
+                  althing devnet up
+                  althing devnet up --new --validators 7 --set gov.paramPeriod=7d
+                  althing devnet up --new --rules mainnet
+                """)
+
+        @Option(help: "The number of validators, from 1 to 32 (default: 4).")
+        var validators: Int?
+
+        @Option(help: "dev: votes take seconds (default). mainnet: real periods and limits.")
+        var rules: RulesOption?
+
+        @Option(
+            help: ArgumentHelp(
+                "Rehearse the parameters of this genesis file; implies --rules mainnet.",
+                valueName: "genesis"))
+        var parametersFrom: String?
+
+        @Option(help: "NAME=VALUE for a parameter of a new chain.")
+        var set: [String] = []
+
+        @Option(help: "The first peer port to try; API ports start 100 higher.")
+        var ports: Int?
+
+        @Flag(help: "Delete the existing devnet and create a new one.")
+        var new = false
+
+        @Option(
+            help: """
+                The devnet's directory (default: $ALTHING_HOME if it is a devnet, otherwise \
+                ~/.althing/devnet).
+                """)
+        var home: String?
+
+        @OptionGroup var output: OutputOptions
+
+        func validate() throws {
+            guard (1...32).contains(validators ?? 4) else {
+                throw ValidationError("--validators must be 1 to 32")
+            }
+            guard rules != .dev || parametersFrom == nil else {
+                throw ValidationError("--parameters-from needs --rules mainnet")
+            }
+            try DevnetFounder.check(firstPort: ports)
+        }
+
+        func run() async throws {
+            let start = ContinuousClock.now
+            let path = DevnetOptions.path(home) ?? DevnetOptions.usual
+            let founder = try founder(at: path)
+            if new || !Devnet.exists(path), let file = Devnet.foreignFile(in: path) {
+                throw CommandError(
+                    "devnet.folder",
+                    "\(path) contains files that do not belong to a devnet, such as \(file)",
+                    hint: "move them away, or choose another --home", exit: .refused)
+            }
+            if new, Devnet.exists(path) {
+                // Invalid options must not cost the existing devnet and its saves.
+                try founder.dryRun()
+                try await Devnet(path).erase()
+            }
+            if Devnet.exists(path) { try check(Devnet(path)) }
+            let (devnet, lifeline) = try await Devnet.begin(founder)
+            try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
+            lifeline.release()
+            let seconds = (ContinuousClock.now - start).components.seconds
+            try await show(devnet, after: "\(max(1, seconds)) s")
+        }
+
+        private func founder(at path: String) throws -> DevnetFounder {
+            var founder = DevnetFounder(
+                path: path, validators: validators ?? 4, settings: set, firstPort: ports)
+            guard rules == .mainnet || parametersFrom != nil else { return founder }
+            try founder.useMainnetRules(from: parametersFrom)
+            let minimum = Int(founder.parameters.minValidators)
+            founder.validators = validators ?? min(minimum, 32)
+            guard founder.validators >= minimum else {
+                throw CommandError(
+                    "devnet.validators", "staking.minValidators requires \(minimum) validators",
+                    hint: "raise --validators (32 at most); mainnet rules allow no fewer than 4",
+                    exit: .usage)
+            }
+            return founder
+        }
+
+        /// - Throws: if it runs, or is another one than the flags say.
+        private func check(_ devnet: Devnet) throws {
+            let running = devnet.processes().keys.sorted()
+            let again = Shell.command(
+                ["devnet", "up", "--new"] + (home.map { ["--home", $0] } ?? []))
+            guard running.isEmpty else {
+                let stopped = devnet.nodes.map(\.number).filter { !running.contains($0) }
+                throw CommandError(
+                    "devnet.running",
+                    "the devnet in \(devnet.path) is already running with \(devnet.nodes.count) "
+                        + "validators"
+                        + (stopped.isEmpty ? "" : ", \(stopped.count) of them stopped"),
+                    hint: "`\(Shell.command(["devnet", "ps"]))` shows its status; `\(again)` "
+                        + "recreates it",
+                    exit: .refused)
+            }
+            let current: RulesOption = try devnet.genesis().parameters.isRehearsal ? .mainnet : .dev
+            guard set.isEmpty, ports == nil, parametersFrom == nil, rules ?? current == current,
+                validators ?? devnet.nodes.count == devnet.nodes.count
+            else {
+                throw CommandError(
+                    "devnet.exists", "the devnet in \(devnet.path) already exists",
+                    hint:
+                        "omit the options to resume it, or pass them to `\(again)` to replace it",
+                    exit: .refused)
+            }
+        }
+
+        /// Says what can be done next, in lines that can be pasted as they are.
+        private func show(_ devnet: Devnet, after time: String) async throws {
+            let first = devnet.nodes[0].api
+            let client = try Client(base: first)
+            let last = try await client.list(Routes.proposals, limit: 1).first?.id.value ?? 0
+            let environment = ProcessInfo.processInfo.environment
+            let isNamed = environment["ALTHING_NODE"] != nil || environment["ALTHING_HOME"] != nil
+            let json = JSON.object([
+                "home": .string(devnet.path), "node": .string(first),
+                "validators": .number(devnet.nodes.count),
+            ])
+            let decision = Self.decision("\(last + 1)", try await ChainInfo(client).parameters)
+            output.show(json, id: devnet.path) {
+                let count = devnet.nodes.count
+                // A partition needs somebody on its other side.
+                let faults =
+                    count > 2 ? [["partition", "1,2"], ["ps"], ["heal"]] : [["ps"]]
+                return [
+                    "# \(count) validator\(count == 1 ? "" : "s") started in \(time); web app and "
+                        + "API: " + first
+                ]
+                    + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
+                    + ([["send", "bob", "12.5alt", "--from", "alice"]] + decision
+                    + (faults + [["down"]]).map { ["devnet"] + $0 }).map(Shell.command)
+            }
+        }
+
+        /// Commands that take a proposal to its execution.
+        private static func decision(_ id: String, _ parameters: Parameters) -> [[String]] {
+            let vote = ["gov", "vote", id, "yes", "--from", "@validators"]
+            guard parameters.isRehearsal else {
+                let propose = [
+                    "gov", "propose", "param", "gov.depositPeriod=1h", "--from", "alice",
+                ]
+                return [propose, vote, ["gov", "watch", id]]
+            }
+            let row = parameters.row(.text)
+            let days = (row.period + row.delay) / Milliseconds.day + 1
+            return [
+                ["gov", "propose", "text", "Rehearsal", "--from", "alice"], vote,
+                ["devnet", "warp", "\(days)d"], ["gov", "show", id],
+            ]
+        }
+    }
+
+    struct Down: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "down", abstract: "Stop the network; `up` resumes it.",
+            discussion: "Example:\n  althing devnet down")
+
+        @Flag(help: "Also delete its data and keys.")
+        var erase = false
+
+        @OptionGroup var options: DevnetOptions
+
+        func run() async throws {
+            let devnet = try options.devnet()
+            let count = devnet.processes().count
+            if erase {
+                try await devnet.erase()
+            } else {
+                try await devnet.alone { try devnet.stop() }
+                DevnetLinks().remove(devnet.path)
+            }
+            let end = erase ? "stopped, and the devnet in \(devnet.path) is deleted" : "stopped"
+            Console.note(
+                count == 0
+                    ? "no validator was running in \(devnet.path)"
+                        + (erase ? "; the devnet is deleted" : "")
+                    : "\(count) \(count == 1 ? "validator is" : "validators are") \(end)")
+        }
+    }
+}
+
+extension DevnetFounder {
+    static func check(firstPort: Int?) throws {
+        guard (1_024...64_000).contains(firstPort ?? 1_024) else {
+            throw ValidationError("--ports must be 1024 to 64000")
+        }
+    }
+}

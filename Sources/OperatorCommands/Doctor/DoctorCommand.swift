@@ -1,0 +1,81 @@
+import ArgumentParser
+import CommandSupport
+import Foundation
+import GenesisTool
+import KeyTool
+import Terminal
+
+/// `althing doctor`: what is wrong with a home and its machine.
+package struct DoctorCommand: AsyncParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "doctor",
+        abstract: "Diagnose a node and its machine, and suggest fixes.",
+        discussion: """
+            The checks are read-only and work whether or not the node is running. With --node, \
+            they also compare the chain and clock with another node, and detect whether your key \
+            is voting elsewhere. The exit code is 1 if any check is marked WRONG.
+
+            Examples:
+              althing doctor --home /var/lib/althing
+              althing doctor --node http://10.0.0.2:7070
+            """)
+
+    @Option(help: "The node's home directory (default: $ALTHING_HOME or ~/.althing/default).")
+    var home: String?
+
+    @Option(help: "The API of another node of the chain, to compare with.")
+    var node: String?
+
+    @OptionGroup var output: OutputOptions
+
+    package init() {}
+
+    package func run() async throws {
+        let home = NodeHome(Home.path(home))
+        var checkup = Checkup()
+        let settings = HomeCheck(home: home).run(&checkup)
+        let signer = settings == nil ? nil : HomeCheck(home: home).checkRemoteSigner(&checkup)
+        let process = DatabaseHolder.find(in: home)
+        MachineCheck(home: home, settings: settings, process: process).run(&checkup)
+        let own = settings == nil ? nil : Profile.ownNode(home: home.path)
+        await ChainCheck(home: home, process: process, own: own, other: node, signer: signer).run(
+            &checkup)
+        show(checkup)
+        let faults = checkup.faults
+        guard faults.isEmpty else {
+            throw CommandError(
+                "doctor.faults",
+                "\(faults.count) of \(checkup.findings.count) checks failed",
+                exit: .failed)
+        }
+    }
+
+    private static func isCommand(_ cure: String) -> Bool {
+        let first = cure.prefix { $0 != " " }
+        return first.hasSuffix("althing")
+            || ["chmod", "chown", "rm", "timedatectl"].contains(first)
+    }
+
+    private func show(_ checkup: Checkup) {
+        let found = output.quiet ? checkup.faults : checkup.findings
+        guard !output.quiet, output.format == .table else {
+            for finding in found {
+                Console.write(output.quiet ? finding.check : finding.json.compact)
+            }
+            return
+        }
+        let marks: [Finding.State: String] = [.fine: "ok", .wrong: "WRONG", .unknown: "?"]
+        for finding in found {
+            let mark = (marks[finding.state] ?? "").padding(to: 7, gap: 1)
+            FittedText.lines(
+                mark + finding.check.padding(to: 13, gap: 1) + finding.message,
+                width: Console.tableWidth
+            ).forEach(Console.write)
+            guard let cure = finding.cure else { continue }
+            // A command that is broken could not be pasted; the terminal puts one together again.
+            let width = DoctorCommand.isCommand(cure) ? nil : Console.tableWidth
+            FittedText.lines("       " + "fix".padding(to: 13, gap: 1) + cure, width: width)
+                .forEach(Console.write)
+        }
+    }
+}

@@ -1,0 +1,272 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Foundation
+import GenesisTool
+import Host
+import KeyTool
+import Logging
+import Node
+import Storage
+import Synchronization
+import Terminal
+import Texts
+import UnixSignals
+
+/// `althing signer`: keeps a validator's keys and signing record on another machine.
+package struct SignerCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "signer", abstract: "Run a remote signer and fail over between nodes.",
+        subcommands: [
+            Init.self, Connect.self, Allow.self, Start.self, Status.self, Promote.self,
+            Revoke.self, Resume.self, RotateIdentity.self,
+        ])
+
+    package init() {}
+
+    private static func listener(_ text: String) throws -> NodeConfiguration.Endpoint {
+        let problem = EndpointText.problem(text, isListener: true)
+        guard problem == nil, let endpoint = NodeConfiguration.Endpoint(text) else {
+            throw ValidationError("--listen `\(text)`: \(problem ?? "expected HOST:PORT")")
+        }
+        return endpoint
+    }
+
+    struct Init: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "init", abstract: "Create a signer with password-encrypted keys.",
+            discussion: """
+                Prints the signer's address, which `signer connect` needs.
+
+                Example:
+                  althing signer init --home ~/signer --genesis genesis.json
+                """)
+
+        @Option(help: "The chain's genesis file.")
+        var genesis: String
+
+        @Option(help: "The private address on which the signer accepts nodes.")
+        var listen = "127.0.0.1:26659"
+
+        @Option(help: "Take the keys and the password of a file from `validator export`.")
+        var `import`: String?
+
+        @OptionGroup var home: SignerHome
+        @OptionGroup var password: PasswordOptions
+
+        func run() throws {
+            let (endpoint, chain) = (try listener(listen), try GenesisFile.readChecked(genesis))
+            try checkUnused()
+            var keys = SignerKeys()
+            var secret: [UInt8] = []
+            let transfer = try `import`.map { file in
+                try ValidatorTransfer(file: file) {
+                    let passwords = try password.passwords(for: file)
+                    secret = passwords.first ?? []
+                    return passwords
+                }
+            }
+            if let transfer {
+                try transfer.check(genesisHash: chain.hash)
+                keys.consensus = [transfer.seed, transfer.nextSeed].compactMap(\.self)
+                keys.network = transfer.networkSeed
+            } else {
+                secret = try password.newPassword(for: home.keysFile)
+            }
+            let id = SigningKey(seed: keys.identity).publicKey
+            let settings = SignerSettings(chainID: chain.chainID, id: id, listen: endpoint)
+            try create(settings, keys, password: secret, record: transfer?.record ?? [])
+            Console.write(settings.address)
+            Console.note("back up \(home.keysFile) and \(home.settingsFile), but no other file")
+            if let file = `import` {
+                Console.note("delete \(file): importing it again could cause double-signing")
+            }
+            Console.note(
+                "next, on the node: "
+                    + Shell.command(["signer", "connect", settings.address, "--node-home", "HOME"]))
+        }
+
+        private func checkUnused() throws {
+            let nodeSettings = NodeHome(home.path).configuration
+            let files = [home.keysFile, home.record, home.settingsFile, nodeSettings]
+            guard let file = files.first(where: { access($0, F_OK) == 0 }) else { return }
+            throw CommandError(
+                "signer.exists", "\(file) already exists; nothing was changed",
+                hint: "choose another --home", exit: .refused)
+        }
+
+        private func create(
+            _ settings: SignerSettings, _ keys: SignerKeys, password: [UInt8], record: [UInt8]
+        ) throws {
+            try? FileManager.default.createDirectory(
+                atPath: home.path, withIntermediateDirectories: true,
+                attributes: [.posixPermissions: 0o700])
+            try home.whileLocked {
+                try checkUnused()
+                do {
+                    try home.write(record, to: home.record)
+                    var file = try SignedVoteFile(
+                        path: home.record, on: SystemFiles(), createIfMissing: false)
+                    // This mark restricts nothing, but tells a new record from a truncated one.
+                    file.prune(instance: .zero, through: .zero)
+                    try home.save(keys, password: password)
+                    try home.save(settings)
+                } catch {
+                    for file in [home.keysFile, home.record] { unlink(file) }
+                    throw error
+                }
+            }
+        }
+    }
+
+    struct Start: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "start", abstract: "Run the signer until SIGTERM or SIGINT.",
+            discussion: "Example:\n  althing signer start --home ~/signer")
+
+        @Option(help: "Listen on this address instead of the one from `signer init`.")
+        var listen: String?
+
+        @OptionGroup var home: SignerHome
+        @OptionGroup var password: PasswordOptions
+
+        private final class Running: Sendable {
+            let lock: DirectoryLock
+            let service: Mutex<SignerService>
+
+            init(_ lock: consuming DirectoryLock, _ service: consuming sending SignerService) {
+                self.lock = lock
+                self.service = Mutex(service)
+            }
+        }
+
+        func run() async throws {
+            var settings = try home.settings()
+            settings.listen = try listen.map(listener) ?? settings.listen
+            // A core dump would put the decrypted keys on disk.
+            var limit = rlimit(rlim_cur: 0, rlim_max: 0)
+            setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &limit)
+            let lock = try home.lock()
+            let (keys, secret) = try home.unlock(password)
+            guard SigningKey(seed: keys.identity).publicKey == settings.id else {
+                throw CommandError(
+                    "signer.settings", "\(home.settingsFile) belongs to other keys",
+                    hint: "restore both files from the same backup", exit: .usage)
+            }
+            let logger = Logger(label: "althing") {
+                LogOutput(label: $0, format: .text, logLevel: .info)
+            }
+            let running = Running(
+                lock, try SignerService(home, keys: keys, password: secret, logger: logger))
+            signal(SIGHUP, SIG_IGN)
+            let signals = await UnixSignalsSequence(trapping: .sigterm, .sigint)
+            try await withThrowingTaskGroup(of: Void.self) { [settings] group in
+                group.addTask { try await Self.serve(running, settings, keys.identity, logger) }
+                group.addTask { for await _ in signals { return } }
+                defer { group.cancelAll() }
+                try await group.next()
+            }
+        }
+
+        private static func serve(
+            _ running: Running, _ settings: SignerSettings, _ identity: [UInt8], _ logger: Logger
+        ) async throws {
+            let manager = ServiceManager(
+                socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])
+            do {
+                try await SignerConnection.serve(
+                    at: settings.listen, chain: settings.chainID, key: SigningKey(seed: identity),
+                    logger: logger
+                ) { port in
+                    var bound = settings
+                    bound.listen.port = port
+                    let line = "Signer listening at \(bound.address)."
+                    logger.info("\(line)", metadata: ["active": "\(settings.active ?? "none")"])
+                    _ = manager?.sayReady(line)
+                } respond: { request, client in
+                    running.service.withLock { $0.respond(to: request, from: client) }
+                }
+            } catch {
+                throw CommandError(
+                    "signer.listen", "cannot listen on \(settings.listen): \(error)",
+                    hint: "pass --listen, or change `listen` in the signer's settings file")
+            }
+        }
+    }
+
+    struct Resume: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "resume", abstract: "Rebuild a stopped signer's lost signing record.",
+            discussion: """
+                Works like `validator resume`. Make sure that no other signer has these keys.
+
+                Example:
+                  althing signer resume --home ~/signer --node http://10.0.0.2:7070
+                """)
+
+        @Option(help: "Another validator's API, or a follower's if yours is the only validator.")
+        var node: String
+
+        @Flag(name: .shortAndLong, help: "Skip the confirmation.")
+        var yes = false
+
+        @OptionGroup var home: SignerHome
+        @OptionGroup var password: PasswordOptions
+
+        func run() async throws {
+            let settings = try home.settings()
+            let chain = settings.chainID
+            let nodes = settings.nodes.map {
+                $0.name + ($0.name == settings.active ? " (active)" : "")
+            }
+            Console.note(
+                "allowed nodes: \(printable(nodes.joined(separator: ", "))). After a restore, "
+                    + "repeat any later `signer revoke` and `signer promote` before the start")
+            let keys = try home.whileLocked { try home.unlock(password).keys }
+            let resumer = Resumer(
+                client: try Client(base: node, patience: 30), keys: keys.consensusKeys,
+                networkKey: keys.networkKey, isOnChain: { $0.chainID == chain.text })
+            let point = try await resumer.find(isConfirmed: yes)
+            try home.whileLocked {
+                // The node must load the new record.
+                unlink(home.session)
+                try point.write(to: home.record)
+            }
+            Console.write(point.summary)
+            Console.note("next: " + home.command("start"))
+        }
+    }
+
+    struct RotateIdentity: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rotate-identity",
+            abstract: "Replace the validator's network key after a node was compromised.",
+            discussion: """
+                Stop the signer first. Peers reject your votes until you register the new key.
+
+                Example:
+                  althing signer rotate-identity --home ~/signer
+                """)
+
+        @OptionGroup var home: SignerHome
+        @OptionGroup var password: PasswordOptions
+
+        func run() throws {
+            _ = try home.settings()
+            try home.whileLocked {
+                var (keys, secret) = try home.unlock(password)
+                keys.network = SignerKeys.newSeed()
+                unlink(home.session)
+                try home.save(keys, password: secret)
+                Console.write(keys.networkKey.hex)
+            }
+            Console.note(
+                "next: back up \(home.keysFile), start the signer, and register the key: "
+                    + Shell.command([
+                        "validator", "edit", "--network-home", "HOME", "--from", "NAME",
+                    ]))
+        }
+    }
+}

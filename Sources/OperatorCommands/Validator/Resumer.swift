@@ -1,0 +1,205 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Host
+import Storage
+import Terminal
+
+/// Asks another node where stopped keys with an incomplete signing record can safely vote again
+/// (<doc:VoteDurability#Resuming-from-a-backup>).
+struct Resumer {
+    /// Others may be a little further than the node that is asked, and the key one view more.
+    private static let marginViews: UInt64 = 8
+
+    let client: Client
+    /// Oldest first.
+    let keys: [PublicKey]
+    let networkKey: PublicKey
+    let isOnChain: (StatusJSON) -> Bool
+    var isQuiet = false
+    /// The advice with which retired keys are refused; nil to resume them anyway.
+    var ifRetired: String?
+
+    func find(isConfirmed: Bool) async throws -> ResumePoint {
+        let stoppedBy = Timestamp.now
+        try check(try await client.get(Routes.status).value)
+        let key = try votingKey(of: try await validator())
+        let mark = try await mark(stoppedBy: stoppedBy)
+        let question = "Are you sure that no other host uses, or will use, this validator's keys?"
+        guard isConfirmed || Console.confirm(question) else {
+            throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
+        }
+        return ResumePoint(key: key, mark: mark)
+    }
+
+    private func validator() async throws -> ValidatorJSON? {
+        for key in keys.reversed() {
+            if let validator = try await client.validator(withKey: key) { return validator }
+        }
+        return nil
+    }
+
+    /// The key that votes first; nil if all are retired.
+    private func votingKey(of validator: ValidatorJSON?) throws -> PublicKey? {
+        guard let validator else { return keys.first }
+        let needed = [
+            validator.seat?.publicKey, validator.nextSeat?.publicKey, validator.publicKey,
+        ]
+        let key = needed.compactMap(\.self).first(where: keys.contains)
+        guard !keys.contains(validator.publicKey) else { return key }
+        let message =
+            "the validator was rotated to the key \(validator.publicKey), which is not here"
+        if key == nil, let ifRetired {
+            throw CommandError("validator.key_retired", message, hint: ifRetired, exit: .refused)
+        }
+        Console.note(
+            "warning: \(message); restore it from a newer backup, or run `validator rotate-key` "
+                + "after the start")
+        return key
+    }
+
+    private func mark(stoppedBy: Timestamp) async throws -> ResumeMark {
+        var last: StatusJSON?
+        var verdict = ResumeCheck.Verdict.waiting
+        // An idle chain makes a block each minute at least.
+        for second in 0..<90 {
+            let before = verdict
+            // Each epoch deals the seats anew, so an old index may be another validator's.
+            let seat = try await validator()?.seat
+            let check = ResumeCheck(
+                stoppedBy: stoppedBy, seat: seat?.index,
+                isAlone: seat.map { $0.power == $0.totalPower } ?? false)
+            let status = try await client.get(Routes.status).value
+            try self.check(status)
+            verdict = check.judge(status)
+            if !isQuiet, verdict != before || second == 3 { Self.note(verdict) }
+            if verdict == .moving {
+                let block = try await client.get(Routes.block, "\(status.height)").value
+                if block.epoch == status.epoch, check.isInUse(in: block),
+                    try await validator()?.seat?.index == check.seat
+                {
+                    throw Self.keyInUse
+                }
+            }
+            // The numbers of two epochs can stand in one answer as an epoch begins.
+            if [.moving, .standing].contains(verdict), let last, last.epoch == status.epoch,
+                last.view <= status.view
+            {
+                return mark(at: status, isAlone: check.isAlone)
+            }
+            last = status
+            try await Task.sleep(for: .seconds(1))
+        }
+        try refuse(verdict)
+    }
+
+    private func mark(at status: StatusJSON, isAlone: Bool) -> ResumeMark {
+        guard isAlone else {
+            return ResumeMark(
+                epoch: status.epoch, first: status.view,
+                last: status.view.advanced(by: Self.marginViews))
+        }
+        // No margin bounds a sole validator. The follower's last block is the end of the chain, and
+        // the validator cannot reach a view that it may sign without syncing that block.
+        Console.note(
+            "the chain will continue from that node's block \(status.height); if another node has "
+                + "later blocks, run this command with its URL instead")
+        return ResumeMark(
+            epoch: status.epoch, first: status.finalizedView.advanced(by: 1),
+            last: status.view.advanced(by: 1))
+    }
+
+    private func refuse(_ verdict: ResumeCheck.Verdict) throws -> Never {
+        switch verdict {
+        case .missing(let monikers):
+            throw CommandError(
+                "validator.others_missing", Self.standstill(without: monikers),
+                hint: "start those validators first: they may have the only copy of this "
+                    + "key's last vote", exit: .refused)
+        case .inUse: throw Self.keyInUse
+        case .moving, .standing, .waiting:
+            throw CommandError(
+                "validator.node_behind",
+                "the node has no new block and cannot tell which validators are online",
+                hint: Self.otherNode, exit: .refused)
+        }
+    }
+
+    private static func standstill(without monikers: [String]) -> String {
+        "the chain has stalled, and these validators are offline: "
+            + monikers.joined(separator: ", ")
+    }
+
+    /// What the command waits for.
+    private static func note(_ verdict: ResumeCheck.Verdict) {
+        switch verdict {
+        case .missing(let monikers):
+            Console.note(standstill(without: monikers) + "; waiting for them ...")
+        case .waiting:
+            Console.note("waiting for a block or a report of the online validators ...")
+        case .moving, .standing, .inUse: break
+        }
+    }
+
+    private static let otherNode = "pass another validator's API: --node URL"
+
+    private static let keyInUse = CommandError(
+        "validator.key_in_use", "another host is voting with this key",
+        hint: "find and stop it: two hosts with the same key double-sign and are slashed",
+        exit: .refused)
+
+    /// Requires another node of this chain that has all blocks.
+    private func check(_ status: StatusJSON) throws {
+        guard isOnChain(status) else {
+            throw CommandError(
+                "validator.other_chain", "that node is on a different chain",
+                exit: .refused)
+        }
+        guard status.nodeID != networkKey.hex else {
+            throw CommandError(
+                "validator.own_node", "that URL is this node itself",
+                hint: Self.otherNode, exit: .usage)
+        }
+        guard !status.syncing, status.halt == nil, status.view > .zero else {
+            throw CommandError(
+                "validator.node_behind", "that node is not in sync",
+                hint: Self.otherNode, exit: .refused)
+        }
+    }
+}
+
+struct ResumePoint {
+    let key: PublicKey?
+    let mark: ResumeMark
+
+    var summary: String {
+        (key.map { "the key \($0) will vote" } ?? "the signing record resumes")
+            + " from view \(mark.first) of epoch \(mark.epoch)"
+    }
+
+    func write(to path: String) throws {
+        do throws(StorageError) {
+            var record = try SignedVoteFile(
+                path: path, on: SystemFiles(), createIfMissing: false)
+            record.resume(mark)
+        } catch .missing {
+            try create(path)
+        } catch .corruptLog(let path, let offset, let detail) {
+            throw CommandError(
+                "signer.record_damaged",
+                StorageError.corruptLog(path: path, offset: offset, detail: detail).description,
+                hint: "move the file aside and try again", exit: .storage)
+        } catch {
+            throw CommandError("signer.record", error.description, exit: .storage)
+        }
+    }
+
+    private func create(_ path: String) throws {
+        do throws(StorageError) {
+            _ = try SignedVoteFile(path: path, on: SystemFiles(), resumed: mark)
+        } catch {
+            throw CommandError("signer.record", error.description, exit: .storage)
+        }
+    }
+}
