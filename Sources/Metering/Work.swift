@@ -18,7 +18,7 @@ public enum Work: Sendable {
     case transferredByte
     case encodedJSONByte, parsedJSONByte
 
-    /// Nominal CPU time. `Tests/Requests/benchmark` checks the proportions.
+    /// Nominal CPU time. `Tests/EndToEnd/Requests/benchmark` checks the proportions.
     public var nanoseconds: Int {
         switch self {
         case .request: 250_000

@@ -1,0 +1,132 @@
+// The page's light client agrees with the vectors of proofs that every client has to agree with.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+
+import { fromHex } from '../../../Sources/PageFiles/www/js/client/bytes.js';
+import { Refusal } from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
+import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable }
+  from '../../../Sources/PageFiles/www/js/client/light/chain.js';
+import { ProvenState } from '../../../Sources/PageFiles/www/js/client/light/state.js';
+
+const vectors = JSON.parse(readFileSync(
+  new URL('../../LightClientTests/Vectors/proofs.json', import.meta.url)));
+const epochs = fromHex(vectors.epochs);
+
+/** The proofs from the second epoch on: a list without its first item. */
+function later() {
+  const first = epochs.subarray(1);
+  const validators = 1 + 40 * first[0];
+  const header = validators + 1;
+  const finalization = header + 349 + first[header + 348];
+  const bitmap = first[finalization + 58];
+  const signers = bitmap.toString(2).replaceAll('0', '').length;
+  return Uint8Array.of(epochs[0] - 1, ...first.subarray(finalization + 59 + 64 * signers));
+}
+
+async function followed() {
+  const start = await fromGenesis(fromHex(vectors.genesis));
+  return (await follow(start, epochs)).known;
+}
+
+/** All that a page does with a proof. */
+async function prove(known, proof) {
+  const found = await check(known, proof, vectors.nowMs);
+  const state = new ProvenState(found.header.stateRoot, proof.records);
+  for (const { key } of proof.records) await state.bytes(key);
+  return found;
+}
+
+test('a genesis has the hash by which people know the chain', async () => {
+  const known = await fromGenesis(fromHex(vectors.genesis));
+  assert.equal(known.genesisHash, vectors.genesisHash);
+  assert.equal(known.chainID, vectors.chainID);
+});
+
+test('keys and guardians of accounts may follow the name of the version', async () => {
+  const plain = await fromGenesis(fromHex(vectors.genesis));
+  const authority = `01${'22'.repeat(32)}0100${'11'.repeat(32)}010000000100000000`;
+  const known = await fromGenesis(fromHex(`${vectors.genesis}0132${authority}`));
+  assert.equal(known.next.setHash, plain.next.setHash);
+  assert.notEqual(known.genesisHash, plain.genesisHash);
+});
+
+test('the validators are followed from the genesis', async () => {
+  const start = await fromGenesis(fromHex(vectors.genesis));
+  assert.ok(isAhead(start, vectors.valid[0]));
+  const { known, hasMore } = await follow(start, epochs);
+  assert.equal(hasMore, false);
+  assert.ok(!isAhead(known, vectors.valid[0]));
+});
+
+test('the epoch that goes on can be followed again', async () => {
+  const known = await followed();
+  const last = Uint8Array.of(1, ...epochs.subarray(epochs.length - 2 - 4 * 40));
+  const again = await follow(known, last);
+  assert.deepEqual(again.known, known);
+});
+
+test('an epoch that has just ended is still verifiable after a reload', async () => {
+  const known = await followed();
+  const reload = (epoch) => JSON.parse(JSON.stringify(persistable(known, epoch)));
+  assert.ok(known.next.epoch > 0);
+  assert.deepEqual((await follow(reload(0), epochs)).known, known);
+  assert.deepEqual(reload(known.next.epoch).next, known.next);
+});
+
+test('the validators are followed from a checkpoint', async () => {
+  const start = await fromCheckpoint(vectors.checkpoint, epochs, vectors.chainID);
+  const { known } = await follow(start, later());
+  for (const proof of vectors.valid) await prove(known, proof);
+});
+
+test('another checkpoint is refused', async () => {
+  const other = vectors.checkpoint.replace(/.$/, (digit) => (digit === '0' ? '1' : '0'));
+  await assert.rejects(fromCheckpoint(other, epochs, vectors.chainID));
+});
+
+for (const [index, proof] of vectors.valid.entries()) {
+  test(`proof ${index} is taken`, async () => {
+    const { signed } = await prove(await followed(), proof);
+    assert.equal(String(signed.power), vectors.power);
+    assert.equal(String(signed.totalPower), vectors.totalPower);
+  });
+}
+
+for (const { what, proof } of vectors.wrong) {
+  test(`${what} is refused`, async () => {
+    await assert.rejects(prove(await followed(), proof));
+  });
+}
+
+test('a byte more or less is refused, wherever it stands', async () => {
+  const known = await followed();
+  const [proof] = vectors.valid;
+  for (const field of ['header', 'finalization']) {
+    await assert.rejects(prove(known, { ...proof, [field]: `${proof[field]}00` }));
+    await assert.rejects(prove(known, { ...proof, [field]: proof[field].slice(0, -2) }));
+  }
+});
+
+test('a change of any byte of the epochs is refused', async () => {
+  const start = await fromGenesis(fromHex(vectors.genesis));
+  // The last two say that the epoch goes on, and so there is nothing that they could hide.
+  for (let at = 0; at < epochs.length - 1; at += 41) {
+    const changed = epochs.slice();
+    changed[at] ^= 1;
+    await assert.rejects(follow(start, changed), `byte ${at}`);
+  }
+});
+
+test('after two thirds of the unbonding time former validators could have signed', async () => {
+  const known = await followed();
+  const late = vectors.nowMs + known.unbonding;
+  assert.equal((await check(known, vectors.valid[0], vectors.nowMs)).known.isForgeable, false);
+  assert.equal((await check(known, vectors.valid[0], late)).known.isForgeable, true);
+});
+
+test('a node cannot mark its own record as verified', async () => {
+  const forged = { ...vectors.valid[0].records[0], value: 'ff', isRight: true };
+  await assert.rejects(new ProvenState('00'.repeat(32), [forged]).bytes(forged.key), Refusal);
+});
