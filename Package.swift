@@ -177,7 +177,7 @@ let package = Package(
             name: "althing",
             dependencies: [
                 "Cryptography", "Terminal", "KeyTool", "GenesisTool", "CommandSupport",
-                "ClientCommands", "OperatorCommands", "Node", argumentParser,
+                "ClientCommands", "OperatorCommands", argumentParser,
             ]),
         .executableTarget(
             name: "simulate",
@@ -198,6 +198,7 @@ let package = Package(
             ],
             path: "Tools/benchmark"),
 
+        .target(name: "TestScale", path: "Tests/TestScale"),
         // Shared by the ledger's tests and its fuzz target.
         .target(
             name: "LedgerFixtures",
@@ -346,6 +347,8 @@ var fuzzed: [Target.Dependency] {
     ]
 }
 
+for target in package.targets where target.type == .test { target.dependencies.append("TestScale") }
+
 // For Tools/fuzz alone: the sources of FuzzTests become a program, and our own targets are compiled
 // with libFuzzer's counters and AddressSanitizer. No other build knows of it.
 let isFuzzer = Context.environment["ALTHING_FUZZER"] == "1"
@@ -359,16 +362,23 @@ if isFuzzer {
             linkerSettings: [.unsafeFlags(sanitizers + ["-use-ld=lld"])]))
 }
 
-// Tools/test builds in release mode with testability and assertions, so one build serves both the
-// unit tests and the end-to-end stages of .ci/run. This build is never shipped.
-let isChecked = Context.environment["ALTHING_CHECKED"] == "1"
-let asserting: Set = ["Consensus", "Node"]
+// Tools/build makes the development build: a testable release build that optimises only the
+// dependencies and the hot targets, in which tests and local clusters spend their time. The other
+// targets compile two to three times faster, and file by file after an edit.
+let isDevelopment = Context.environment["ALTHING_DEVELOPMENT"] == "1"
+let unlessShipped: BuildSettingCondition? = isDevelopment ? nil : .when(configuration: .debug)
+let hot: Set = [
+    "Mutants", "Codec", "Machine", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
+    "Replica", "Host", "Discovery", "Metering", "Storage", "Simulator", "LedgerFixtures",
+]
+// `-O` would remove the `assert` calls of these.
+let asserting: Set = ["Consensus"]
 
 // Other targets compile the code of these again for their own types. The rest is called too seldom
 // to be worth that time of the build.
 let inlined: Set = ["Chain", "Codec", "Cryptography", "Machine", "Mutants", "StateTree"]
 
-// Deliberate bugs for the mutation check are known in debug builds of the core alone.
+// Deliberate bugs for the mutation check exist only in debug and development builds.
 let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]
 
 // Every target is compiled by the same rules.
@@ -380,20 +390,22 @@ for target in package.targets where target.type != .system {
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
         .enableExperimentalFeature("Lifetimes"),
     ]
+    if isDevelopment {
+        target.swiftSettings? += [.define("DEBUG"), .unsafeFlags(["-enable-testing"])]
+    }
+    if isDevelopment, !hot.contains(target.name) {
+        target.swiftSettings?.append(
+            .unsafeFlags([
+                "-Onone", "-no-whole-module-optimization", "-incremental", "-enable-batch-mode",
+                "-index-ignore-system-modules",
+            ]))
+    }
     if inlined.contains(target.name) {
         // Generic code is specialised across targets: a decoder runs thirteen times faster.
         target.swiftSettings?.append(
             .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)))
     }
-    if isChecked {
-        target.swiftSettings?.append(.unsafeFlags(["-enable-testing"]))
-    }
-    if isChecked, target.type != .regular {
-        // Tests and command parsing take longer to optimise than to run. Emitting the module in a
-        // separate job would expand every macro twice.
-        target.swiftSettings?.append(.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"]))
-    }
-    if isChecked, asserting.contains(target.name) {
+    if isDevelopment, asserting.contains(target.name) {
         target.swiftSettings?.append(.unsafeFlags(["-assert-config", "Debug"]))
     }
     // Without the optimiser the check of one key takes 20 ms, and tests make thousands of them.
@@ -402,7 +414,7 @@ for target in package.targets where target.type != .system {
         target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
     }
     if mutated.contains(target.name) {
-        target.swiftSettings?.append(.define("MUTANTS", .when(configuration: .debug)))
+        target.swiftSettings?.append(.define("MUTANTS", unlessShipped))
     }
     if isFuzzer {
         target.swiftSettings?.append(.unsafeFlags(sanitizers + ["-enable-testing"]))

@@ -5,7 +5,6 @@ import Cryptography
 import Foundation
 import GenesisTool
 import KeyTool
-import Node
 import OperatorCommands
 import Terminal
 
@@ -14,7 +13,7 @@ import Terminal
     static let configuration = CommandConfiguration(
         commandName: "althing",
         abstract: "A delegated proof-of-stake (DPoS) blockchain with on-chain DAO governance.",
-        version: Node.version,
+        version: BuildProfile.version,
         groupedSubcommands: [
             CommandGroup(
                 name: "Token holder",

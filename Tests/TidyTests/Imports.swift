@@ -72,7 +72,7 @@ enum Imports {
         ]),
         "Sources/althing": [
             "ArgumentParser", "ClientCommands", "CommandSupport", "Cryptography", "Foundation",
-            "GenesisTool", "KeyTool", "Node", "OperatorCommands", "Terminal",
+            "GenesisTool", "KeyTool", "OperatorCommands", "Terminal",
         ],
         "Sources/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
         "Tools/keys": pure.union(system).union(["ArgumentParser", "Terminal"]),

@@ -19,14 +19,12 @@ import Testing
         }
     }
 
-    @Test func `the flag of the mutants is defined for the debug configuration alone`() throws {
+    @Test func `the flag of the mutants is defined only for builds that do not ship`() throws {
         let lines = try MutantTests.text("Package.swift").split(separator: "\n")
-            .filter { $0.contains("MUTANTS") }
-        #expect(lines.count == 1)
-        #expect(
-            lines.allSatisfy {
-                $0.contains(".define(\"MUTANTS\", .when(configuration: .debug))")
-            })
+            .filter { $0.contains("MUTANTS") || $0.contains("unlessShipped") }
+        try #require(lines.count == 2)
+        #expect(lines[0].hasSuffix("= isDevelopment ? nil : .when(configuration: .debug)"))
+        #expect(lines[1].contains(".define(\"MUTANTS\", unlessShipped)"))
     }
 
     /// Not even by a command line that defines the flag.

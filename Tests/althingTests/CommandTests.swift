@@ -2,6 +2,7 @@ import API
 import ArgumentParser
 import Chain
 import Cryptography
+import Node
 import Terminal
 import Testing
 
@@ -10,6 +11,10 @@ import Testing
 @testable import althing
 
 @Suite struct CommandTests {
+    @Test func `the version of a development build says so`() {
+        #expect(Althing.configuration.version == "\(Node.version) (development build)")
+    }
+
     @Test(arguments: [
         (["snd"], "did you mean `althing send`?"),
         (["gov", "vot", "1"], "did you mean `althing gov vote`?"),

@@ -45,7 +45,7 @@ import Testing
     /// It takes minutes, and a busy machine longer.
     private static let isAsked = ProcessInfo.processInfo.environment["ALTHING_EXAMPLES"] != nil
 
-    @Test(.enabled(if: isAsked, "set ALTHING_EXAMPLES=1 to run every example"), arguments: queues)
+    @Test(.enabled(if: isAsked, "run it with `Tools/test examples`"), arguments: queues)
     func `the examples work in this order`(_ queue: [String]) async throws {
         for file in queue { try await run(file) }
     }

@@ -153,7 +153,7 @@ import Simulator
         static func run(_ name: String, seconds: Int, revision: Revision?) throws {
             print(
                 "There are no mutants in a release build; use "
-                    + "`swift run -c debug -Xswiftc -O simulate --mutants all`.")
+                    + "`Tools/build --product simulate`, then `.build/dev/release/simulate`.")
             throw ExitCode(2)
         }
 

@@ -13,6 +13,10 @@ struct MachineCheck {
     let process: DatabaseHolder?
 
     func run(_ checkup: inout Checkup) {
+        if BuildProfile.isDevelopment {
+            checkup.unknown(
+                "build", "this is a development build; for a real network, " + BuildProfile.advice)
+        }
         checkFiles(&checkup)
         checkMemory(&checkup)
         checkSpace(&checkup)

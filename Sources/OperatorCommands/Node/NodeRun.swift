@@ -57,6 +57,11 @@ struct NodeRun {
                 "Ignoring the environment variable \(name): no such setting.",
                 metadata: advice.map { ["advice": "\($0)"] })
         }
+        if BuildProfile.isDevelopment, genesis.kind == .main {
+            logger.warning(
+                "This development build may be too slow for a mainnet.",
+                metadata: ["advice": "\(BuildProfile.advice)"])
+        }
         // A node lives on when the terminal closes that it was started from.
         signal(SIGHUP, SIG_IGN)
         var patience = ContinuousClock.now
