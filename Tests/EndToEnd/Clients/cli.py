@@ -1,18 +1,26 @@
 import hashlib
 import json
-import os
-import subprocess
+import unittest
+
+from harness.devnet import Devnet
+from harness.proxy import serve
+from harness.steps import IS_LONG
+
+net = Devnet("clients")
+long = unittest.skipUnless(IS_LONG, "only with --long")
+
+
+class ProxyTestCase(unittest.TestCase):
+    def serve(self, respond, **options):
+        return self.enterContext(serve(respond, **options))
+
+
+def relay(request, **changes):
+    request.relay(net.node, **changes)
 
 
 def run(*words, code=0, **environment):
-    result = subprocess.run(
-        [os.environ["ALTHING"], *words],
-        env=os.environ | environment,
-        capture_output=True,
-        text=True,
-        timeout=120,
-        check=False,
-    )
+    result = net.attempt(*words, env=environment)
     assert result.returncode == code, result
     return result
 

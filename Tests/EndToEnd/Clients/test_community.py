@@ -1,10 +1,9 @@
 import csv
 import json
-import os
 import unittest
 from pathlib import Path
 
-from cli import address, quiet, run, value
+from cli import address, net, quiet, run, value
 
 
 class FoundingTests(unittest.TestCase):
@@ -107,7 +106,7 @@ class PayrollTests(unittest.TestCase):
     def test_damaged_journal_is_refused(self):
         Path("once.csv").write_text(f"{address(3000)},1\n")
         pay = ("send", "--csv", "once.csv", "--memo", "Once", "--from", "judy")
-        directory = Path(os.environ["ALTHING_HOME"], "payments")
+        directory = net.home / "payments"
         others = set(directory.glob("*.json"))
         quiet(*pay)
         (journal,) = set(directory.glob("*.json")) - others

@@ -2,44 +2,54 @@ import base64
 import contextlib
 import http.client
 import itertools
-import os
 import signal
 import ssl
-import subprocess
 import threading
 import time
 from pathlib import Path
 
-from cli import address, quiet, run, value
-from proxy import NODE, PORTS, ProxyTestCase, relay, reply
+from cli import ProxyTestCase, address, long, net, quiet, relay, run, value
+from harness.expect import wait_for
+from harness.nginx import self_sign
+from harness.ports import is_listening, new_port
 
 SEND = ("send", "bob", "1alt", "--from", "alice", "--node")
 
 
 def drip(request):
     """Returns when the client disconnects."""
-    reply(request, 200, Content_Type="text/event-stream")
+    request.start_stream()
     with contextlib.suppress(OSError):
         while True:
             request.wfile.write(b":\n")
             time.sleep(0.1)
 
 
+def lose_response(request):
+    if request.path.split("?")[0] != "/v1/txs":
+        return relay(request)
+    with request.forward(net.node):
+        request.reply(524)
+
+
 class ConnectionTests(ProxyTestCase):
     def test_redirects_keep_the_body_and_end(self):
         for status in (301, 308):
-            quiet(*SEND, self.serve(lambda r, s=status: reply(r, s, Location=NODE + r.path)))
-        loop = self.serve(lambda r: reply(r, 302, Location=r.path))
+            quiet(
+                *SEND,
+                self.serve(lambda r, s=status: r.reply(s, headers={"Location": net.node + r.path})),
+            )
+        loop = self.serve(lambda r: r.reply(302, headers={"Location": r.path}))
         self.assertIn("too many redirects", run(*SEND, loop, code=5).stderr)
 
     def test_lost_response_invites_no_second_payment(self):
-        url = self.serve(lambda r: relay(r, r.path.split("?")[0] == "/v1/txs"))
+        url = self.serve(lose_response)
         quiet(*SEND, url)
         quiet(*SEND, url, "--save", "lost.json")
         self.assertIn("tx status", run("tx", "submit", "lost.json", "--node", url, code=1).stderr)
 
     def test_lagging_node_is_reported_once(self):
-        url = self.serve(lambda r: relay(r, Althing_Blocks_Behind="500"))
+        url = self.serve(lambda r: relay(r, headers={"Althing-Blocks-Behind": "500"}))
         notes = run("account", "show", "alice", "--node", url).stderr
         self.assertEqual(notes.count("500 blocks behind"), 1)
 
@@ -69,8 +79,7 @@ class ConnectionTests(ProxyTestCase):
                 if is_last:
                     done.set()
 
-            command = [os.environ["ALTHING"], *pay, "-q", "--node", self.serve(respond)]
-            with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+            with net.background(f"{' '.join(pay)} -q --node {self.serve(respond)}") as process:
                 self.assertTrue(done.wait(60))
 
         before = tokens("ivan")
@@ -93,7 +102,7 @@ class ConnectionTests(ProxyTestCase):
             if request.headers["Authorization"] == "Basic " + base64.b64encode(b"u:s@lt").decode():
                 relay(request)
             else:
-                reply(request, 401, WWW_Authenticate='Basic realm="node"')
+                request.reply(401, headers={"WWW-Authenticate": 'Basic realm="node"'})
 
         url = self.serve(guard)
         self.assertIn("password", run(*SEND, url, code=1).stderr)
@@ -102,31 +111,30 @@ class ConnectionTests(ProxyTestCase):
         self.assertNotIn("secret", run(*SEND, broken, code=5).stderr)
 
     def check_private_ca(self, host):
-        command = (
-            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key "
-            f"-out cert -subj /CN=node -addext subjectAltName=IP:{host.strip('[]')}"
-        )
-        subprocess.run(command.split(), check=True, capture_output=True)
+        self_sign(net.directory, host.strip("[]"))
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        tls.load_cert_chain("cert", "key")
-        url = self.serve(relay, host, tls)
+        tls.load_cert_chain("tls.pem", "tls.key")
+        url = self.serve(relay, ip=host, tls=tls)
         self.assertIn("SSL_CERT_FILE", run(*SEND, url, code=5).stderr)
-        quiet(*SEND, url, SSL_CERT_FILE="cert")
+        quiet(*SEND, url, SSL_CERT_FILE="tls.pem")
 
     def test_private_ca(self):
         self.check_private_ca("127.0.0.1")
 
     def test_ipv6(self):
         try:
-            plain = self.serve(relay, "[::1]")
+            plain = self.serve(relay, ip="[::1]")
         except OSError:
             self.skipTest("this machine has no IPv6 loopback")
         quiet(*SEND, plain)
         self.check_private_ca("[::1]")
 
     def test_local_requests_bypass_the_proxy(self):
-        quiet(*SEND, NODE, http_proxy=self.serve(lambda r: reply(r, 500)), no_proxy="", NO_PROXY="")
+        quiet(
+            *SEND, net.node, http_proxy=self.serve(lambda r: r.reply(500)), no_proxy="", NO_PROXY=""
+        )
 
+    @long
     def test_trickling_response_meets_the_deadline(self):
         self.assertIn("timed out", run("node", "status", "--node", self.serve(drip), code=5).stderr)
 
@@ -146,16 +154,12 @@ class ConnectionTests(ProxyTestCase):
             self.assertEqual(browser.getresponse().read(2), b":\n")
             return contextlib.closing(browser)
 
-        port = next(PORTS)
-        words = ["open", "--no-browser", "--port", str(port), "--node", self.serve(node)]
-        with subprocess.Popen([os.environ["ALTHING"], *words], stdout=subprocess.PIPE) as server:
-            try:
-                server.stdout.readline()
-                with stream():
-                    self.assertFalse(closed.is_set())
-                self.assertTrue(closed.wait(30))
-                with stream():
-                    server.send_signal(signal.SIGINT)
-                    self.assertEqual(server.wait(30), 0)
-            finally:
-                server.kill()
+        port = new_port()
+        with net.background(f"open --no-browser --port {port} --node {self.serve(node)}") as server:
+            wait_for("`althing open`", lambda: is_listening(port))
+            with stream():
+                self.assertFalse(closed.is_set())
+            self.assertTrue(closed.wait(30))
+            with stream():
+                server.send_signal(signal.SIGINT)
+                self.assertEqual(server.wait(30), 0)

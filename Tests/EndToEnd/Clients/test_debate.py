@@ -1,12 +1,9 @@
 import hashlib
 import json
-import os
 import struct
 import unittest
-from pathlib import Path
 
-from cli import address, quiet, run, value
-from proxy import ProxyTestCase, relay
+from cli import ProxyTestCase, address, long, net, quiet, relay, run, value
 
 
 def table(*words):
@@ -117,6 +114,7 @@ class VerificationTests(ProxyTestCase):
 
 
 class ThreadTests(unittest.TestCase):
+    @long
     def test_long_thread_verifies_across_pages(self):
         proposal = propose("text", "Busy")
         authors = "alice,bob,carol,erin,frank,grace,heidi,ivan,judy,@validators"
@@ -131,7 +129,7 @@ class ThreadTests(unittest.TestCase):
         comment(proposal, "Spam")
         comment(proposal, "Sense")
         spam, _ = value("gov", "comments", proposal)["items"]
-        home = Path(os.environ["ALTHING_HOME"], "validator1")
+        home = net.home / "validator1"
         run("documents", "drop", spam["textHash"], "--home", home)
         items = value("gov", "comments", proposal, "--verify")["items"]
         self.assertEqual([item["text"] for item in items], [None, "Sense"])

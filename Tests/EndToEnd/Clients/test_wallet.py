@@ -2,10 +2,11 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from cli import quiet, run, value
+from cli import long, quiet, run, value
 
 
 class WalletTests(unittest.TestCase):
+    @long
     def test_more_saved_files_than_lanes_all_pay(self):
         def save(number):
             file = f"pay{number}.json"
@@ -23,6 +24,7 @@ class WalletTests(unittest.TestCase):
                     quiet("tx", "wait", digest)
         self.assertEqual(quiet("tx", "status", "pay69.json"), "succeeded")
 
+    @long
     def test_overwritten_drafts_block_nothing(self):
         for _ in range(65):
             quiet("send", "bob", "1alt", "--from", "grace", "--save", "draft.json")
@@ -70,6 +72,7 @@ class WalletTests(unittest.TestCase):
         quiet(*change, "heidi,fresh", "--threshold", "1")
         self.assertIn("rights", run("tx", "submit", "stale.json", code=1).stderr)
 
+    @long
     def test_contract_results_are_recorded_and_a_modified_sdk_is_reported(self):
         quiet("contract", "new", "vault")
         scenario = Path("vault/vault.scenario")

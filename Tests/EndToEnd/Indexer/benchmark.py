@@ -5,17 +5,17 @@ import json
 import os
 import re
 import shlex
-import subprocess
 import sys
-import tempfile
 import time
 from pathlib import Path
 
-import chain
-import postgres
-from chain import ALTHING, API
+from harness import api, postgres
+from harness.binary import OPTIMISED
+from harness.expect import wait_for
+from harness.ports import new_host
+from harness.sandbox import Sandbox, cpu_seconds
 
-BENCHMARK = os.environ.get("BENCHMARK") or ALTHING.with_name("benchmark")
+BENCHMARK = os.environ.get("BENCHMARK") or OPTIMISED.with_name("benchmark")
 
 # Tools/benchmark runs `althing node start --home HOME` and deletes HOME afterwards.
 KEEP_HOMES = """#!/bin/sh
@@ -28,7 +28,7 @@ exec {althing} node start --home "$home"
 def finalize(directory: Path, is_quick: bool) -> float:
     """Returns finalized transfers per second."""
     wrapper = directory / "althing"
-    wrapper.write_text(KEEP_HOMES.format(althing=shlex.quote(str(ALTHING))))
+    wrapper.write_text(KEEP_HOMES.format(althing=shlex.quote(str(OPTIMISED))))
     wrapper.chmod(0o755)
     options = ["--only", "throughput", "-o", "json"] + ["--quick"] * is_quick
     result = postgres.run(BENCHMARK, "--althing", wrapper, *options)
@@ -41,16 +41,11 @@ def memory_mib(pid: int | str, field: str) -> int:
     return int(re.search(rf"{field}:\s*(\d+)", Path(f"/proc/{pid}/status").read_text())[1]) >> 10
 
 
-def cpu_seconds(pid: int | str) -> float:
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
-def backfill(database: postgres.Database, node_pid: int) -> tuple[float, list[int]]:
+def backfill(database: postgres.Database, node: str, node_pid: int) -> tuple[float, list[int]]:
     """Returns transactions per second, and peak memory after a quarter of them and after all."""
-    total = sum(block["transactions"] for block in chain.items("blocks"))
+    total = sum(block["transactions"] for block in api.items(node, "blocks"))
     start, node_before, peaks, count = time.monotonic(), cpu_seconds(node_pid), [], 0
-    with database.indexer(API) as indexer:
+    with database.indexer(node) as indexer:
         indexer.wait_for_log("Started")
         for target in (total // 4, total):
             while count < target:
@@ -71,28 +66,25 @@ def backfill(database: postgres.Database, node_pid: int) -> tuple[float, list[in
     size = int(database.execute("SELECT pg_database_size(current_database())"))
     print(f"database size per transaction: {size // total:,} bytes")
     assert int(database.execute("SELECT count(*) FROM transactions")) == total
-    assert database.balances() == chain.balances(database.height())
+    assert database.balances() == api.balances(node, database.height())
     return total / seconds, peaks
 
 
-def measure(home: Path) -> tuple[float, list[int]]:
-    command = [ALTHING, "node", "start", "--home", home, "--set=log.level=critical"]
-    command.append(f"--set=api.listen={API.removeprefix('http://')}")
-    with postgres.cluster() as cluster, subprocess.Popen(command) as node:
-        try:
-            postgres.wait_for("the node", chain.height)
-            return backfill(cluster.create_database(), node.pid)
-        finally:
-            node.terminate()
+def measure(sandbox: Sandbox) -> tuple[float, list[int]]:
+    host = new_host()
+    command = f"node start --home validator1 --set=log.level=critical --set=api.listen={host}"
+    with postgres.cluster() as cluster, sandbox.background(command) as node:
+        wait_for("the node", lambda: api.get(f"http://{host}", "status")["height"])
+        return backfill(cluster.create_database(), f"http://{host}", node.pid)
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--quick", action="store_true", help="52,000 transfers, not 400,000")
-    with tempfile.TemporaryDirectory(prefix="althing-indexer-") as directory:
-        finalized = finalize(Path(directory), parser.parse_args().quick)
+    with Sandbox("indexer", OPTIMISED) as sandbox:
+        finalized = finalize(sandbox.directory, parser.parse_args().quick)
         print(f"finalized by four validators: {finalized:,.0f} transactions/s", flush=True)
-        backfilled, (early_peak, peak) = measure(Path(directory) / "validator1")
+        backfilled, (early_peak, peak) = measure(sandbox)
     print(f"backfilled: {backfilled:,.0f} transactions/s ({backfilled / finalized:.2f} times)")
     if backfilled <= finalized:
         sys.exit("failed: backfill is slower than finalization")

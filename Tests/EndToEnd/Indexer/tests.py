@@ -3,29 +3,49 @@
 import itertools
 import json
 import re
-import time
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 
-import chain
-import postgres
-from chain import API, NODE_HOME, get, items, proxy
-from postgres import PASSWORD, REPOSITORY, Database, wait_for
+from harness import api, postgres
+from harness.binary import REPOSITORY
+from harness.devnet import Devnet
+from harness.expect import equal, wait_for
+from harness.postgres import PASSWORD, Database
+from harness.proxy import Request, serve
+from harness.steps import play
 
 HOSTILE = "'); DROP TABLE blocks; -- $$ $1 %s \\u0000 \\\\\" þing 🗳 \\"
 U64_MAX = 2**64 - 1
 OPTIONS = ("yes", "no", "abstain", "veto")
 POLL, RANKED, SPEND = 1, 2, 3
 
+net = Devnet("indexer")
+API = net.node
+
 
 @dataclass
 class Fixture:
-    net: chain.Devnet
     cluster: postgres.Cluster
     database: Database  # Follows the chain from genesis.
 
 
-def equal(found: object, expected: object) -> None:
-    assert found == expected, f"expected {expected}\nfound {found}"
+def proxy(edit: Callable[[str, dict], int | None]) -> AbstractContextManager[str]:
+    """Serves short pages. `edit` may change a response's body, or return another status."""
+
+    def respond(request: Request) -> None:
+        request.path = request.path.replace("limit=100", "limit=3")
+        with request.forward(API) as response:
+            body = json.load(response)
+        status = edit(request.path.removeprefix("/v1/"), body) or response.status
+        request.reply(status, json.dumps(body).encode(), {"Retry-After": "1"})
+
+    return serve(respond)
+
+
+def propose(proposal: str) -> None:
+    net.output(f"gov propose {proposal} --from dave")
+    wait_for("the vote", lambda: net.items("gov/proposals")[0]["status"] == "voting")
 
 
 def contains(log: str, text: str) -> None:
@@ -38,15 +58,15 @@ def blocks_in(path: str, body: dict) -> list[dict]:
 
 def check_balances(database: Database) -> None:
     height, balances = database.height(), database.balances()
-    equal(balances, chain.balances(height))
+    equal(balances, api.balances(API, height))
     # /v1/balances may share a mistake with the movements; accounts are read from the state.
     for (account, asset), amount in balances.items():
-        held = get(f"accounts/{account}?at={height}")["balances"]
+        held = net.get(f"accounts/{account}?at={height}")["balances"]
         equal([amount], [int(entry["amount"]) for entry in held if entry["asset"] == asset])
 
 
 def check_blocks(database: Database) -> None:
-    blocks = list(items("blocks/range", f"&from=1&to={database.height()}"))
+    blocks = net.items("blocks/range", to=database.height(), **{"from": 1})
     equal(
         database.rows(
             'SELECT hash, extract(epoch FROM time) * 1000 "timeMs" FROM blocks ORDER BY height'
@@ -70,7 +90,7 @@ def check_blocks(database: Database) -> None:
 
 
 def check_governance(database: Database) -> None:
-    proposals = list(items("gov/proposals"))
+    proposals = net.items("gov/proposals")
     fields = ("id", "status", "title", "actions", "options", "winner")
     equal(
         database.rows(f"SELECT {', '.join(fields)} FROM proposals ORDER BY id DESC"),
@@ -81,7 +101,7 @@ def check_governance(database: Database) -> None:
             {"proposal": number, "power": int(ballot["power"]), "own_power": int(ballot["own"])}
             | {key: ballot.get(key) for key in ("voter", "height", "ranks", "reason")}
             | {key: int(ballot["amounts"][key]) for key in OPTIONS}
-            for ballot in items(f"gov/proposals/{number}/votes")
+            for ballot in net.items(f"gov/proposals/{number}/votes")
         ]
         equal(
             database.rows(f"SELECT * FROM ballots WHERE proposal = {number} ORDER BY voter"),
@@ -106,46 +126,45 @@ def governance(database: Database) -> list[dict]:
 
 
 def follows_a_live_chain(f: Fixture) -> None:
-    net = f.net
     alice = net.address("alice")
     with f.database.indexer(API) as indexer:
-        net.run("send bob 5alt --from alice --memo", HOSTILE)
-        gold = net.run("token create gold 1000 -q --from erin")
-        net.run(f"send bob 600{gold} --from erin --save overdraft.json")
-        net.run(f"send carol 600{gold} --from erin")
-        net.run("tx submit overdraft.json --force")
+        net.output("send bob 5alt --from alice --memo", HOSTILE)
+        gold = net.output("token create gold 1000 -q --from erin")
+        net.output(f"send bob 600{gold} --from erin --save overdraft.json")
+        net.output(f"send carol 600{gold} --from erin")
+        net.output("tx submit overdraft.json --force")
         for name in ("alice", "bob", "carol"):
-            net.run(f"stake delegate validator1 1000alt --from {name}")
+            net.output(f"stake delegate validator1 1000alt --from {name}")
         for name in ("bob", "carol"):
-            net.run(f"gov represent add {alice}=100% --from {name}")
-        net.run("devnet warp 10m")
+            net.output(f"gov represent add {alice}=100% --from {name}")
+        net.output("devnet warp 10m")
         poll = {"title": HOSTILE, "body": f"\0{HOSTILE}\0", "actions": []}
         (net.directory / "poll.json").write_text(json.dumps(poll))
-        net.propose("custom --file poll.json")
-        net.propose("choice Logo --option oak --option raven")
-        net.propose("spend frank 7alt")
-        net.run(f"gov vote {POLL} no --reason first --from alice")
-        net.run(f"gov vote {POLL} yes=60%,abstain=40% --from alice --reason", HOSTILE)
-        net.run(f"gov vote {RANKED} --rank oak,none,raven --from alice")
-        indexer.wait_for_block(chain.height())
+        propose("custom --file poll.json")
+        propose("choice Logo --option oak --option raven")
+        propose("spend frank 7alt")
+        net.output(f"gov vote {POLL} no --reason first --from alice")
+        net.output(f"gov vote {POLL} yes=60%,abstain=40% --from alice --reason", HOSTILE)
+        net.output(f"gov vote {RANKED} --rank oak,none,raven --from alice")
+        indexer.wait_for_block(net.height())
         represented = f"SELECT power - own_power FROM ballots WHERE voter = '{alice}' ORDER BY 1"
         before = int(f.database.execute(f"{represented} LIMIT 1"))
 
-        net.run(f"gov vote {POLL} veto --from bob")
-        net.run(f"gov vote {POLL} no --from carol")
-        net.run(f"gov vote {POLL} yes --from validator1")
-        net.run(f"gov vote {RANKED} --rank oak=raven,none --from bob")
-        net.run(f"gov vote {RANKED} abstain --from bob")
-        net.run(f"gov vote {RANKED} --rank raven,oak,none --from validator1")
-        net.run(f"gov vote {SPEND} yes --from validator1")
-        indexer.wait_for_block(chain.height())
+        net.output(f"gov vote {POLL} veto --from bob")
+        net.output(f"gov vote {POLL} no --from carol")
+        net.output(f"gov vote {POLL} yes --from validator1")
+        net.output(f"gov vote {RANKED} --rank oak=raven,none --from bob")
+        net.output(f"gov vote {RANKED} abstain --from bob")
+        net.output(f"gov vote {RANKED} --rank raven,oak,none --from validator1")
+        net.output(f"gov vote {SPEND} yes --from validator1")
+        indexer.wait_for_block(net.height())
         check_governance(f.database)
         poll, ranked = map(int, f.database.execute(represented).split())
         assert poll < ranked < before, (poll, ranked, before)
 
-        net.run("devnet warp 11m")
-        wait_for("execution", lambda: all(p["result"] for p in items("gov/proposals")))
-        indexer.wait_for_block(chain.height())
+        net.output("devnet warp 11m")
+        wait_for("execution", lambda: all(p["result"] for p in net.items("gov/proposals")))
+        indexer.wait_for_block(net.height())
     check_everything(f.database)
     equal(f.database.execute("SELECT count(error) FROM transactions WHERE code <> 'ok'"), "1")
     equal(f.database.execute("SELECT proposal FROM movements WHERE kind = 'spend'"), str(SPEND))
@@ -191,7 +210,7 @@ def survives_kill_nine(f: Fixture) -> None:
             with database.indexer(url) as indexer:
                 equal(indexer.process.wait(60), -9)
             if database.height():
-                equal(database.balances(), chain.balances(database.height()))
+                equal(database.balances(), api.balances(API, database.height()))
             else:
                 equal(database.balances(), {})
             if len(database.rows("TABLE proposals")) == 3:
@@ -208,7 +227,7 @@ def survives_crashes_between_rows_and_cursor(f: Fixture) -> None:
         # Crash recovery empties an unlogged table, which ends the stalling.
         "CREATE UNLOGGED TABLE stalling AS SELECT 1"
     )
-    f.net.run("send bob 1alt --from alice")
+    net.output("send bob 1alt --from alice")
     stalled = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
     with database.indexer(API) as indexer:
         indexer.wait_for("a stall", lambda: database.execute(stalled))
@@ -218,10 +237,10 @@ def survives_crashes_between_rows_and_cursor(f: Fixture) -> None:
         check_blocks(database)
         for crash in (True, False):
             f.cluster.stop(crash)
-            f.net.run("send bob 1alt --from alice")
+            net.output("send bob 1alt --from alice")
             indexer.wait_for_log("Cannot connect to PostgreSQL")
             f.cluster.start()
-            indexer.wait_for_block(chain.height())
+            indexer.wait_for_block(net.height())
     check_everything(database)
 
 
@@ -237,11 +256,11 @@ def retries_node_outages_and_rate_limits(f: Fixture) -> None:
         contains(database.index(url), "HTTP 503")
     assert not any(failures.values()), failures
     with database.indexer(API.replace("//", f"//user:{PASSWORD}@")) as indexer:
-        f.net.run("devnet kill 1")
+        net.output("devnet kill 1")
         indexer.wait_for_log("Cannot reach the node")
-        f.net.run("devnet start 1")
-        f.net.run("send bob 1alt --from alice")
-        indexer.wait_for_block(chain.height())
+        net.output("devnet start 1")
+        net.output("send bob 1alt --from alice")
+        indexer.wait_for_block(net.height())
     check_everything(database)
     with proxy(lambda _, body: body.update(height=1)) as url, database.indexer(url) as indexer:
         indexer.wait_for_log("behind the index")
@@ -249,7 +268,7 @@ def retries_node_outages_and_rate_limits(f: Fixture) -> None:
 
 def refuses_inconsistent_history(f: Fixture) -> None:
     before = f.database.height()
-    wait_for("a full page", lambda: chain.height() >= before + 3)
+    wait_for("a full page", lambda: net.height() >= before + 3)
     for route, damage, message in (
         ("status", lambda b: b.update(genesisHash="00" * 32), "another chain"),
         ("status", lambda b: b.update(height=before), "the hashes differ"),
@@ -277,7 +296,7 @@ def refuses_a_second_instance(f: Fixture) -> None:
         f.database.execute("CREATE SCHEMA other")
         other = Database(f"{f.database.conninfo} options=-csearch_path=other")
         contains(other.index(API), "Started with")
-        indexer.wait_for_block(chain.height())
+        indexer.wait_for_block(net.height())
 
 
 def explains_bad_settings_without_the_password(f: Fixture) -> None:
@@ -329,8 +348,8 @@ def without_archive(path: str, body: dict) -> None:
 
 def indexes_archived_proposals(f: Fixture) -> None:
     expected = governance(f.database)
-    f.net.run("devnet warp 2h")
-    wait_for("receipts", lambda: all(p["isReceipt"] for p in items("gov/proposals")))
+    net.output("devnet warp 2h")
+    wait_for("receipts", lambda: all(p["isReceipt"] for p in net.items("gov/proposals")))
     late = f.cluster.create_database()
     with proxy(without_archive) as url:
         f.database.index(url)
@@ -344,13 +363,13 @@ def indexes_archived_proposals(f: Fixture) -> None:
 
 
 def starts_on_a_pruned_node(f: Fixture) -> None:
-    f.net.run("devnet down")
-    f.net.run(f"node config set disk.keep small --home {NODE_HOME}")
-    f.net.run(f"node config set snapshots.interval 10 --home {NODE_HOME}")
-    f.net.run("devnet up")
+    net.output("devnet down")
+    net.configure(1, "disk.keep", "small")
+    net.configure(1, "snapshots.interval", "10")
+    net.output("devnet up")
     # This index stopped after the votes had ended.
     stopped = Database(f"{f.database.conninfo} options=-csearch_path=other")
-    wait_for("pruning", lambda: get("status")["oldestHeight"] > stopped.height() + 1)
+    wait_for("pruning", lambda: net.get("status")["oldestHeight"] > stopped.height() + 1)
     contains(stopped.index(API, status=1), "has pruned the blocks")
 
     overtaken = []
@@ -364,8 +383,8 @@ def starts_on_a_pruned_node(f: Fixture) -> None:
     database = f.cluster.create_database()
     with proxy(prune_during_download) as url, database.indexer(url) as indexer:
         indexer.wait_for_log("Started")
-        f.net.run("send judy 3alt --from ivan")
-        indexer.wait_for_block(chain.height())
+        net.output("send judy 3alt --from ivan")
+        indexer.wait_for_block(net.height())
     assert overtaken
     assert int(database.execute("SELECT opening_height FROM indexer")) > stopped.height()
     equal(database.execute("SELECT count(*) FROM transactions"), "1")
@@ -397,10 +416,6 @@ PARAMETERS = (
 )
 
 if __name__ == "__main__":
-    with postgres.cluster() as cluster, chain.devnet(*PARAMETERS) as net:
-        fixture = Fixture(net, cluster, cluster.create_database())
-        for test in TESTS:
-            start = time.monotonic()
-            test(fixture)
-            name = test.__name__.replace("_", " ")
-            print(f"ok: {name} ({time.monotonic() - start:.0f} s)", flush=True)
+    with net, postgres.cluster() as cluster:
+        net.up(*PARAMETERS)
+        play(TESTS, Fixture(cluster, cluster.create_database()))

@@ -4,11 +4,11 @@ Usage: paging.py ACCOUNT CONTRACT. A new route or filter is picked up from /v1/o
 """
 
 import itertools
-import json
 import os
 import sys
 from urllib.parse import urlencode
-from urllib.request import urlopen
+
+from harness import api
 
 NODE = os.environ["ALTHING_NODE"]
 ACCOUNT, CONTRACT = sys.argv[1:]
@@ -18,8 +18,7 @@ PAGES_MAX = 30
 
 
 def get(path, **query):
-    with urlopen(f"{NODE}{path}?{urlencode(query)}", timeout=30) as response:
-        return json.load(response)
+    return api.get(NODE, f"{path.removeprefix('/v1/')}?{urlencode(query)}")
 
 
 def values(route, parameter):

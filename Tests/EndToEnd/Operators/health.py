@@ -3,9 +3,12 @@
 import json
 import re
 
-from cluster import equal, fetch, trial
+from harness.api import fetch
+from harness.expect import equal
+from harness.ports import new_host
 from health_harness import Machine, Prometheus
 from signer_harness import Signer
+from trials import trial
 
 HOUR = 3600
 # No epoch ends to jail the faulty validator.
@@ -135,7 +138,7 @@ def sentry(cluster):
     node, *others = cluster.found(parameters=LONG_EPOCH)
     sentry, machine = cluster.follower("sentry"), Machine(node)
     prometheus = start(cluster, sentry, *others)
-    hidden = {"p2p.listen": f"127.0.0.1:{cluster.port()}", "p2p.address": "none"}
+    hidden = {"p2p.listen": new_host(), "p2p.address": "none"}
     node.configure(hidden | {"p2p.outboundConnections": 0, "p2p.peers": sentry.peer_address()})
     with machine.fault(*(f"block-{other.peer}" for other in others)):
         cluster.start(node)

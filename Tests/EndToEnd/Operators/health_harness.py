@@ -6,7 +6,10 @@ import subprocess
 from contextlib import contextmanager
 from urllib.parse import urlencode
 
-from cluster import REPOSITORY, equal, fetch, wait_for
+from harness.api import fetch
+from harness.binary import require
+from harness.expect import equal, wait_for
+from harness.ports import new_host
 
 SPEEDUP = 30
 # Longer than a scaled `for: 5m`, and than three short epochs.
@@ -56,10 +59,6 @@ int connect(int socket, const struct sockaddr *address, socklen_t length) {
 """
 
 
-def require(*packages):
-    subprocess.run([REPOSITORY / "Tools/requirements", *packages], check=True)
-
-
 class Machine:
     """Gives a node its own clock, disk gauge and outbound firewall from its next start."""
 
@@ -94,7 +93,7 @@ class Prometheus:
     def __init__(self, cluster, targets=None):
         require("prometheus")
         self.targets = targets or {node: node.host for node in cluster.nodes}
-        self.host = f"127.0.0.1:{cluster.port()}"
+        self.host = new_host()
         static = [{"targets": list(self.targets.values())}]
         config = {
             "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},

@@ -2,63 +2,28 @@
 
 import json
 import ssl
-import subprocess
 import time
 from contextlib import closing, contextmanager
 from http.client import HTTPSConnection
 
-from cluster import REPOSITORY, equal, fetch, trial, wait_for
-from health_harness import Prometheus, require
+from harness.api import fetch
+from harness.expect import equal, wait_for
+from harness.nginx import start_nginx
+from harness.ports import new_host
+from health_harness import Prometheus
 from signer_harness import Signer
+from trials import trial
 
 NAME = "api.example.org"
 PRIVATE = ["/metrics", "/healthz", "/v1/peers"]
-MAIN_CONFIG = """
-daemon off;
-master_process off;
-pid nginx.pid;
-events {}
-http {
-    access_log off;
-    client_body_temp_path nginx;
-    proxy_temp_path nginx;
-    fastcgi_temp_path nginx;
-    uwsgi_temp_path nginx;
-    scgi_temp_path nginx;
-    include site.conf;
-}
-"""
 
 
 class Nginx:
-    """Runs the example configuration with local addresses and a self-signed certificate."""
-
     def __init__(self, cluster, followers):
-        require("nginx-light", "openssl")
-        directory = cluster.directory
-        self.host, plain = (f"127.0.0.1:{cluster.port()}" for _ in range(2))
-        # The CLI does not trust the certificate, so the same server also listens without TLS.
-        self.api = f"http://{plain}"
-        certificate = (
-            "openssl req -x509 -newkey ed25519 -nodes -keyout tls.key -out tls.pem "
-            f"-subj /CN={NAME} -addext subjectAltName=IP:127.0.0.1"
-        )
-        subprocess.run(certificate.split(), cwd=directory, check=True, capture_output=True)
-        self.tls = ssl.create_default_context(cafile=directory / "tls.pem")
-        site = (REPOSITORY / "Tools/packaging/nginx.conf").read_text()
-        for example, local in {
-            "10.0.0.11:7070": followers[0].host,
-            "10.0.0.12:7070": followers[1].host,
-            "listen 443 ssl;": f"listen {self.host} ssl; listen {plain};",
-            f"/etc/ssl/certs/{NAME}.pem": "tls.pem",
-            f"/etc/ssl/private/{NAME}.key": "tls.key",
-        }.items():
-            equal((example, site.count(example)), (example, 1))
-            site = site.replace(example, local)
-        (directory / "site.conf").write_text(site)
-        (directory / "nginx.conf").write_text(MAIN_CONFIG)
-        flags = ["-p", directory, "-c", "nginx.conf", "-e", "stderr"]
-        cluster.spawn("nginx", ["/usr/sbin/nginx", *flags])
+        secure, plain = start_nginx(cluster, NAME, *(node.host for node in followers))
+        self.host = f"127.0.0.1:{secure}"
+        self.api = f"http://127.0.0.1:{plain}"  # The CLI does not trust the certificate.
+        self.tls = ssl.create_default_context(cafile=cluster.directory / "tls.pem")
         wait_for("nginx", lambda: self.status("/readyz") == 200)
 
     @contextmanager
@@ -117,7 +82,7 @@ def production(cluster):
     followers = [cluster.follower(name, {"api.hosts": NAME}) for name in ("api1", "api2")]
     # A follower with a single peer is healthy too.
     followers[0].configure({"p2p.outboundConnections": 1, "p2p.address": "none"})
-    listeners = {node: f"127.0.0.1:{cluster.port()}" for node in cluster.nodes}
+    listeners = {node: new_host() for node in cluster.nodes}
     for node in (*cluster.validators, standby):
         node.configure({"metrics.listen": listeners[node]})
     prometheus = Prometheus(cluster, listeners)
@@ -151,7 +116,7 @@ def production(cluster):
 
     assert "<html" in proxy.text("/")
     assert f"https://{NAME}/" in proxy.text("/v1/gov/feed.atom")
-    assert "operators" in cluster.output("node status -o table", proxy)
+    assert "operators" in cluster.output("node status -o table", node=proxy)
     send_and_stream(cluster, proxy)
     serving = json.loads(proxy.text("/v1/status"))["nodeID"]
     used, spare = sorted(followers, key=lambda node: node.status()["nodeID"] != serving)

@@ -8,8 +8,9 @@ import random
 import shutil
 import signal
 
-from cluster import equal, trial, wait_for
+from harness.expect import equal, wait_for
 from procedures_operator import Operator, error_code
+from trials import trial
 
 NOBODY = 65534
 
@@ -77,7 +78,9 @@ def move_during_rotation(cluster):
         equal(operator.recover(), [])
 
 
+@trial
 def rotate_under_sudo(cluster):
+    assert os.geteuid() == 0, "this trial needs root"
     first, *_, node = cluster.found((100_000, 100_000, 100_000, 200_000))
     cluster.directory.chmod(0o755)
     # The checkout may be private to root.
@@ -99,12 +102,6 @@ def rotate_under_sudo(cluster):
     equal(operator.recover(), ["signer.record_missing"])
     node.stop()
     equal([path for path in node.home.rglob("*") if path.stat().st_uid != NOBODY], [])
-
-
-if os.geteuid() == 0:
-    trial(rotate_under_sudo)
-else:
-    print("skipped procedures:rotate_under_sudo: it needs root")
 
 
 @trial

@@ -3,7 +3,7 @@
 import re
 import shutil
 
-from cluster import equal, wait_for
+from harness.expect import equal, wait_for
 
 ADVICE_MAX = 12  # More than this in one recovery means that the advice goes in circles.
 
@@ -38,12 +38,12 @@ class Operator:
     def rotate(self):
         old = self.validator()["publicKey"]
         command = f"validator rotate-key --node-home {self.node.home} --from {self.name} --yes"
-        result = self.cluster.attempt(command, self.trusted)
+        result = self.cluster.attempt(command, node=self.trusted)
         if result.returncode:
             equal(error_code(result.stderr), "validator.key_waits")
             self.wait_switched()
             self.follow(result.stderr, "validator switch-key")
-            self.cluster.output(command, self.trusted)
+            self.cluster.output(command, node=self.trusted)
         assert self.validator()["publicKey"] != old
 
     def back_up(self):
@@ -88,7 +88,7 @@ class Operator:
             self.node.start(wait=False)
         start = self.trusted.height() + 2
         while True:
-            cause, advice = wait_for("a vote or advice", lambda: self.diagnose(start), 240)
+            cause, advice = wait_for("a vote or advice", lambda: self.diagnose(start))
             if cause == "voting":
                 break
             self.followed.append(cause)
@@ -175,4 +175,4 @@ class Operator:
 
     def follow(self, advice, name, flags="", check=True):
         command = f"{self.command(advice, name)} {flags}"
-        return self.cluster.attempt(command, self.trusted, check=check)
+        return self.cluster.attempt(command, node=self.trusted, check=check)

@@ -11,8 +11,11 @@ from contextlib import suppress
 from http.client import HTTPException
 from pathlib import Path
 
-from cluster import equal, fetch, trial, wait_for
+from harness.api import fetch
+from harness.expect import equal, wait_for
+from harness.ports import new_host
 from signer_harness import Link, Signer
+from trials import trial
 
 # The chain stalls without v1, so v1 resumes in the very view in which it was interrupted.
 NEEDED = {"stakes": (200_000, 100_000, 100_000, 100_000)}
@@ -369,7 +372,7 @@ def refusals(cluster):
     assert "doctor --home" in node.attempt("signer status").stderr
     assert "nothing changed" in signer.output(f"promote {node.name}")
     keys = (signer.home / "keys.sealed").read_bytes()
-    for command in (f"start --listen 127.0.0.1:{cluster.port()}", "rotate-identity"):
+    for command in (f"start --listen {new_host()}", "rotate-identity"):
         assert_refused(signer.attempt(command), 6, "running")
     equal(signer.stop(), 0)
     assert_refused(signer.attempt("init --genesis genesis.json"), 6, "already")

@@ -7,12 +7,13 @@ import threading
 from collections import deque
 from contextlib import suppress
 
-from cluster import wait_for
+from harness.expect import wait_for
+from harness.ports import is_listening, new_port
 
 
 class Signer:
     def __init__(self, cluster, flags="", name="signer"):
-        self.cluster, self.name, self.port = cluster, name, cluster.port()
+        self.cluster, self.name, self.port = cluster, name, new_port()
         self.home = cluster.directory / name
         self.process = None
         self.address = self.output(
@@ -50,8 +51,7 @@ class Signer:
 
         def listening():
             assert self.process.poll() is None, f"{self.name} exited"
-            with socket.create_connection(("127.0.0.1", self.port)):
-                return True
+            return is_listening(self.port)
 
         wait_for(self.name, listening)
         return self
@@ -71,7 +71,7 @@ class Link(socketserver.ThreadingTCPServer):
     allow_reuse_address = daemon_threads = True
 
     def __init__(self, node, signer):
-        port = node.cluster.port()
+        port = new_port()
         super().__init__(("127.0.0.1", port), None)
         self.target = ("127.0.0.1", signer.port)
         self.losses = deque()  # For each coming reply, whether to lose it and disconnect.

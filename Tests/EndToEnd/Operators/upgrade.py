@@ -5,7 +5,10 @@ import re
 import subprocess
 import time
 
-from cluster import ALTHING, REPOSITORY, equal, fetch, trial
+from harness.api import fetch
+from harness.binary import ALTHING, REPOSITORY
+from harness.expect import equal
+from trials import trial
 
 EPOCH = 16
 HOUR = 3600
@@ -263,7 +266,7 @@ def rolling(cluster):
         for binary in (ALTHING, released):
             for node in (first, last, forgotten):
                 node.wait_height(cluster.height())
-                cluster.run("send v1 1alt --from alice --yes", node, binary=binary)
+                cluster.run("send v1 1alt --from alice --yes", node=node, binary=binary)
         first.wait_height(end)
         assert_unharmed(cluster)
 

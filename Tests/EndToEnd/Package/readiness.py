@@ -1,29 +1,36 @@
-"""readiness.py HOME: plays systemd for the node of a home, with both kinds of socket."""
+"""Plays systemd for a node, with both kinds of socket."""
 
-import os
 import socket
-import subprocess
-import sys
-import urllib.request
+from contextlib import contextmanager
 
-home = sys.argv[1]
-without_proxy = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+from harness import api
+from harness.binary import REPOSITORY
+from harness.expect import DEADLINE_SECONDS, equal
+from harness.sandbox import Sandbox
 
-for name in (f"{home}/notify", f"@althing-{os.getpid()}"):
+
+def create_home(sandbox):
+    addresses = "--peer-address 127.0.0.1:0 --api-address 127.0.0.1:0"
+    sandbox.output(f"init --home node {addresses} --genesis", REPOSITORY / "Genesis/devnet.json")
+
+
+@contextmanager
+def ready_node(sandbox, name, **environment):
+    """Yields the API address that the node reports on the named socket."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
         manager.bind("\0" + name[1:] if name.startswith("@") else name)
-        manager.settimeout(180)
-        node = subprocess.Popen(
-            [os.environ["ALTHING"], "node", "start", "--home", home, "--log-level", "error"],
-            env={**os.environ, "NOTIFY_SOCKET": name},
-        )
-        try:
+        manager.settimeout(DEADLINE_SECONDS)
+        environment["NOTIFY_SOCKET"] = name
+        with sandbox.background("node start --home node", **environment) as node:
             lines = dict(line.split("=", 1) for line in manager.recv(4096).decode().splitlines())
             assert lines["READY"] == "1", lines
-            # What depends on the unit asks at once, and must get an answer.
-            address = lines["STATUS"].split()[-1].rstrip(".")
-            assert without_proxy.open(f"{address}/v1/status", timeout=60).status == 200
-        finally:
-            node.terminate()
-            code = node.wait()
-        assert code == 0, code
+            yield lines["STATUS"].split()[-1].rstrip(".")
+    equal(node.returncode, 0)
+
+
+if __name__ == "__main__":
+    with Sandbox("readiness") as sandbox:
+        create_home(sandbox)
+        for name in (f"{sandbox.directory}/notify", f"@{sandbox.directory.name}"):
+            with ready_node(sandbox, name) as url:
+                api.get(url, "status")  # A dependent unit does not retry.

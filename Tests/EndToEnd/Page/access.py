@@ -3,29 +3,14 @@
 $SCREENSHOTS may name a directory for pictures of each failure.
 """
 
-import contextlib
-import pathlib
-import subprocess
-import tempfile
-from collections.abc import Iterator
-
-from browser import until
 from community import Story
-from story import PORTS, PROGRAM, listens, sign, step, visit, wait_for_block
+from harness.expect import wait_for
+from harness.nginx import start_nginx
+from harness.ports import is_listening, new_port
+from harness.steps import play, step
+from story import sign, visit
 
-NAME = "api.example.org"
 HOST = "wallet.test"
-NGINX_SITE = pathlib.Path(__file__).resolve().parents[3] / "Tools/packaging/nginx.conf"
-NGINX_MAIN = """
-daemon off; master_process off; pid nginx.pid;
-events {}
-http {
-    access_log off;
-    client_body_temp_path nginx; proxy_temp_path nginx; fastcgi_temp_path nginx;
-    uwsgi_temp_path nginx; scgi_temp_path nginx;
-    include site.conf;
-}
-"""
 NOT_LOADED = "The app has not loaded"
 FAILURES = {
     "js/app.js": NOT_LOADED,
@@ -66,7 +51,7 @@ def fail_to_load(story: Story) -> None:
 
     devtools("Network.setBlockedURLs", {"urls": ["*.js"]})
     browser.open(url, NOT_LOADED)
-    shown_at = until(lambda: browser.run("return window.noticeAt"), lambda: "No notice is visible")
+    shown_at = wait_for("No notice is visible", lambda: browser.run("return window.noticeAt"))
     assert shown_at >= NOTICE_DELAY_MS, shown_at
     devtools("Network.setBlockedURLs", {"urls": []})
     browser.leave()
@@ -74,17 +59,6 @@ def fail_to_load(story: Story) -> None:
         each for each in browser.driver.get_log("browser") if each["source"] == "security"
     ]
     assert not violations, violations
-
-
-@contextlib.contextmanager
-def serving(story: Story, port: int, *command: object) -> Iterator[None]:
-    words = list(map(str, command))
-    with subprocess.Popen(words, env=story.net.environment, stdout=subprocess.DEVNULL) as server:
-        try:
-            until(lambda: listens(port), lambda: f"{words} does not listen")
-            yield
-        finally:
-            server.kill()
 
 
 def send_from(story: Story, origin: str) -> None:
@@ -106,48 +80,29 @@ def send_directly(story: Story) -> None:
 
 def send_through_open(story: Story) -> None:
     """a transaction through `althing open`"""
-    port = PORTS + 185
-    with serving(story, port, PROGRAM, "open", "--no-browser", "--port", port):
+    port = new_port()
+    with story.net.background(f"open --no-browser --port {port}"):
+        wait_for("`althing open`", lambda: is_listening(port))
         send_from(story, f"http://localhost:{port}")
 
 
 def send_through_nginx(story: Story) -> None:
     """a transaction through the packaged nginx.conf, whose Host header omits the port"""
-    net, directory, port = story.net, story.folder, PORTS + 186
-    net.run("devnet", "kill", 1)
-    net.run("node", "config", "set", "api.hosts", HOST, "--home", net.home / "validator1")
-    net.run("devnet", "start", 1)
-    wait_for_block(net.node, 2)
-    certificate = (
-        f"openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN={HOST}"
-    )
-    subprocess.run(certificate.split(), cwd=directory, check=True, capture_output=True)
-    site = NGINX_SITE.read_text()
-    for example, local in {
-        "10.0.0.11:7070": net.node.removeprefix("http://"),
-        "server 10.0.0.12:7070;": "",
-        "listen 443": f"listen 127.0.0.1:{port}",
-        f"server_name {NAME}": f"server_name {HOST}",
-        f"/etc/ssl/certs/{NAME}.pem": "cert",
-        f"/etc/ssl/private/{NAME}.key": "key",
-    }.items():
-        assert site.count(example) == 1, example
-        site = site.replace(example, local)
-    (directory / "site.conf").write_text(site)
-    (directory / "nginx.conf").write_text(NGINX_MAIN)
-    with serving(story, port, "nginx", "-p", directory, "-c", "nginx.conf", "-e", "stderr"):
-        send_from(story, f"https://{HOST}:{port}")
+    net = story.net
+    net.output("devnet kill 1")
+    net.configure(1, "api.hosts", HOST)
+    net.output("devnet start 1")
+    net.wait_synced()
+    port, _ = start_nginx(net, HOST, net.hosts[1])
+    send_from(story, f"https://{HOST}:{port}")
 
 
-def main(directory: pathlib.Path) -> None:
-    with visit(directory, rules="dev") as (browser, net):
-        story = Story(browser, net, directory)
-        for chapter in (fail_to_load, send_directly, send_through_open, send_through_nginx):
-            step(chapter.__doc__)
-            chapter(story)
+def main() -> None:
+    with visit(rules="dev", is_cached=False) as (browser, net):
+        chapters = fail_to_load, send_directly, send_through_open, send_through_nginx
+        play(chapters, Story(browser, net), long={fail_to_load, send_directly})
     step("done")
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as path:
-        main(pathlib.Path(path))
+    main()

@@ -11,13 +11,13 @@ import json
 import os
 import pathlib
 import random
-import tempfile
 
 from selenium.webdriver.common.keys import Keys
 
-from browser import until
+from harness.expect import wait_for
+from harness.steps import long_step, step
 from proxy import Proxy
-from story import PORTS, ask, sign, step, visit
+from story import sign, visit
 
 DEVICES = "laptop", "phone", "friend", "liar"
 FOCUS = """
@@ -73,15 +73,6 @@ class World:
         # A passkey needs a name, and no IP address is one.
         self.hosts = {device: f"localhost:{each.server_port}" for device, each in proxies.items()}
         browser.allowed |= set(self.hosts.values())
-        self.keys = []
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, *_):
-        """A network is not erased while it has keys that somebody made."""
-        for name in self.keys:
-            self.net.run("keys", "delete", name, "-y")
 
     def on(self, device, path, text=""):
         self.browser.open(f"http://{self.hosts[device]}/#{path}", text)
@@ -92,17 +83,16 @@ class World:
         self.on(device, self.browser.run("return location.hash")[1:], text)
 
     def run(self, *words):
-        return self.net.run(*words, "-y", "-q")
+        return self.net.output(*words, "-y", "-q")
 
     def address(self, name):
-        return self.net.run("keys", "show", name, "-q")
+        return self.net.output("keys", "show", name, "-q")
 
     def account(self, address):
-        return ask(self.net.node, f"accounts/{address}")
+        return self.net.get(f"accounts/{address}")
 
     def new_key(self, name):
-        self.net.run("keys", "new", name, "--unencrypted")
-        self.keys.append(name)
+        self.net.output("keys", "new", name, "--unencrypted")
         return self.address(name)
 
     def bring(self, device, name, result="Your wallet is ready"):
@@ -111,7 +101,7 @@ class World:
         self.on(device, "/wallet?new", "Restore a wallet")
         self.press("Restore a wallet")
         browser.wait("Restore your wallet")
-        self.put("phrase", self.net.run("keys", "export", name, "-q"))
+        self.put("phrase", self.net.output("keys", "export", name, "-q"))
         self.put("name", name)
         self.press("Restore")
         browser.wait(result)
@@ -127,7 +117,8 @@ class World:
 
     def press(self, name):
         """Goes straight to it: these pages are long, and the other story tries the tabulator."""
-        until(lambda: self.browser.run(FOCUS, name), lambda: f"No “{name}”:\n{self.browser.text()}")
+        wait_for(lambda: f"No “{name}”:\n{self.browser.text()}",
+                 lambda: self.browser.run(FOCUS, name))
         self.browser.type(Keys.ENTER)
 
     def put(self, name, text):
@@ -144,7 +135,7 @@ class World:
         file = self.folder / "saved/transaction.json"
         file.unlink(missing_ok=True)
         self.press("Download file")
-        until(lambda: file.exists() and file.read_text().endswith("}"), lambda: "no file is saved")
+        wait_for("no file is saved", lambda: file.exists() and file.read_text().endswith("}"))
         return file
 
     def send(self):
@@ -156,8 +147,8 @@ class World:
     def check_proven(self):
         """What an honest node says of keys has no mark."""
         self.browser.wait("Verified against block", "footer")
-        until(lambda: not self.browser.run("return document.querySelector('.unsure')"),
-              lambda: self.browser.text("body"))
+        wait_for(lambda: self.browser.text("body"),
+                 lambda: not self.browser.run("return document.querySelector('.unsure')"))
         assert not self.browser.text("#notice")
 
     def look(self, name):
@@ -215,7 +206,7 @@ def found_group(world):
 def stake_together(world, group):
     """What a wallet cannot sign alone gets a lane of its own, and a week."""
     browser = world.browser
-    validator = ask(world.net.node, "validators")["items"][0]["operator"]
+    validator = world.net.get("validators")["items"][0]["operator"]
     world.on("laptop", f"/do/delegate?validator={validator}&amount=2000", "Stake 2,000 ALT")
     world.press("Sign and share")
     browser.wait("Stakes\n2,000 ALT with")
@@ -224,17 +215,17 @@ def stake_together(world, group):
     world.look("sign")
     world.press("Sign")
     world.send()
-    entry = ask(world.net.node, f"accounts/{group}/history")["items"][0]
+    entry = world.net.get(f"accounts/{group}/history")["items"][0]
     event, = entry["events"]
     assert event == {"type": "delegated", "account": group, "validator": validator,
                      "amount": "2000000000"}, event
     # Shares round down by one base unit, and rewards compound every few seconds.
     bonded = int(world.account(group)["bonded"])
     assert 1_999_999_999 <= bonded < 2_000_100_000, bonded
-    lane, = ask(world.net.node, f"accounts/{group}/lanes")["items"]
-    status = ask(world.net.node, "status")
+    lane, = world.net.get(f"accounts/{group}/lanes")["items"]
+    status = world.net.get("status")
     assert 500_000 < lane["validUntil"] - status["height"] < 2_000_000, lane
-    sent = ask(world.net.node, f"txs/{entry['tx']}")
+    sent = world.net.get(f"txs/{entry['tx']}")
     assert 6.9 < (sent["expiresAtMs"] - status["timeMs"]) / 86_400_000 < 7.1, sent
 
 
@@ -249,8 +240,6 @@ def vote_together(world, group):
         world.press("Sign")
         world.send()
 
-    # Constitution votes open two warm-ups after the first epoch.
-    world.net.run("devnet", "warp", "2h")
     world.on("laptop", "/propose/param?name=gov.spendSmallDelay", "Change a parameter")
     world.put("0.value", "7h")
     world.put("title", "Wait less")
@@ -258,15 +247,15 @@ def vote_together(world, group):
     agree("“Wait less”, with a deposit of")
     world.on("laptop", "/do/vote?id=1&answer=abstain")
     agree("Abstain on proposal 1")
-    assert ask(world.net.node, f"gov/proposals/1/votes/{group}")["ballot"]["weights"]["abstain"]
+    assert world.net.get(f"gov/proposals/1/votes/{group}")["ballot"]["weights"]["abstain"]
 
 
 def pay_together(world, group):
     """One builds a payment in the terminal, one signs on the page, the third sends it."""
     browser, net = world.browser, world.net
     built = world.folder / "built.json"
-    net.run("tx", "build", "send", "dave", "5alt", "--from", group, "--key", "carol",
-            "--save", built, "-y")
+    net.output("tx", "build", "send", "dave", "5alt", "--from", group, "--key", "carol",
+               "--save", built, "-y")
     world.on("laptop", "/sign", "Open a transaction")
     world.upload(net.home / "validator1/genesis.json", "Open file")
     browser.wait("not an Althing transaction file")
@@ -275,7 +264,7 @@ def pay_together(world, group):
     browser.wait("if that comes first")
     world.press("Sign")
     browser.wait("Enough keys have signed")
-    net.run("tx", "submit", world.save())
+    net.output("tx", "submit", world.save())
     world.on("laptop", "/wallet", "club sent dave 5 ALT")
     return json.loads(built.read_text())
 
@@ -322,7 +311,7 @@ def attach_files(world):
     assert "Voting period" in browser.text() and "timelock" not in browser.text()
     world.look("attached")
     world.on("friend", "/proposals/2", "1200000 bytes, complete")
-    assert ask(world.net.node, "gov/proposals/2")["deposit"]["missing"] == "0"
+    assert world.net.get("gov/proposals/2")["deposit"]["missing"] == "0"
     world.press("Withdraw proposal")
     sign(browser, "Proposal withdrawn")
 
@@ -369,7 +358,7 @@ def outlive_files(world):
         if status == "Replaced":
             world.run("tx", "cancel", file)
         else:
-            world.net.run("devnet", "warp", "11m")
+            world.net.output("devnet", "warp", "11m")
         world.on("laptop", "/sign", "Open a transaction")
         world.upload(file, "Open file")
         world.browser.wait(status, "#result")
@@ -408,9 +397,9 @@ def vote_by_phone(world):
     browser, net = world.browser, world.net
     holder = world.new_key("holder")
     world.run("send", holder, "500alt", "--from", "alice")
-    validator = ask(net.node, "validators")["items"][0]["operator"]
+    validator = net.get("validators")["items"][0]["operator"]
     world.run("stake", "delegate", validator, "100alt", "--from", "holder")
-    net.run("devnet", "warp", "1h")
+    net.output("devnet", "warp", "1h")
     world.bring("laptop", "holder")
     browser.wait("Add a second key or set guardians")
     world.act_for("phone", holder, "mine")
@@ -418,7 +407,7 @@ def vote_by_phone(world):
     world.press("Grant a session key")
     browser.wait("A passkey works only on localhost")
     world.press("Create a passkey")
-    until(lambda: browser.run("return document.getElementById('0.key').value"), browser.text)
+    wait_for(browser.text, lambda: browser.run("return document.getElementById('0.key').value"))
     browser.focus("pay", "input")
     browser.type(Keys.SPACE)
     world.put("0.daily.0.amount", "5")
@@ -434,7 +423,7 @@ def vote_by_phone(world):
     proposal = world.run("gov", "propose", "param", "gov.spendSmallDelay=8h", "--from", "alice")
     world.on("phone", f"/do/vote?id={proposal}&answer=no", "With a session key")
     sign(browser, "Vote recorded")
-    assert ask(net.node, f"gov/proposals/{proposal}/votes/{holder}")["ballot"]["weights"]["no"]
+    assert net.get(f"gov/proposals/{proposal}/votes/{holder}")["ballot"]["weights"]["no"]
     dave = world.address("dave")
     world.on("phone", f"/do/send?to={dave}&amount=3", "With a session key")
     sign(browser, "Transfer complete")
@@ -483,7 +472,7 @@ def revoke_and_add_passkey(world, owner):
 
     world.on("laptop", "/keys/change", "Create a passkey")
     world.press("Create a passkey")
-    until(lambda: browser.run("return document.getElementById('0.keys.1.key')"), browser.text)
+    wait_for(browser.text, lambda: browser.run("return document.getElementById('0.keys.1.key')"))
     world.put("0.keys.0.key", "")
     world.press("Review")
     browser.wait_for_mistake("one key that is not a passkey")
@@ -594,11 +583,11 @@ def lose_everything(world, owner):
     browser.wait("Your key is not a current signer")
     world.check_proven()
     world.look("discover")
-    world.net.run("devnet", "warp", "23h")
+    world.net.skip(23 / 24)
     assert world.account(owner)["authority"]["publicKey"] != last
-    world.net.run("devnet", "warp", "1h")
-    until(lambda: world.account(owner)["authority"]["publicKey"] == last,
-          lambda: f"The recovery does not count: {world.account(owner)}")
+    world.net.output("devnet", "warp", "1h")
+    wait_for(lambda: f"The recovery does not count: {world.account(owner)}",
+             lambda: world.account(owner)["authority"]["publicKey"] == last)
     world.on("phone", f"/accounts/{owner}", "Add to wallet")
     world.act_for("phone", owner, "back")
     browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")
@@ -635,14 +624,14 @@ def keep_book(world):
     world.on("friend", f"/do/send?to={landlord}&amount=2", alike)
 
 
-def tell(folder):
+def tell():
     step("a network with four validators")
     # story.py covers the default warm-up. A multisig file's expiry depends on the block time.
     settings = "staking.warmUp=1h", "consensus.idleInterval=500ms"
-    with visit(folder, *settings) as (browser, net), contextlib.ExitStack() as stack:
-        world = stack.enter_context(World(browser, net, folder, {
-            device: stack.enter_context(Proxy(net.node, port, cache="max-age=600"))
-            for port, device in enumerate(DEVICES, PORTS + 185)}))
+    with visit(*settings) as (browser, net), contextlib.ExitStack() as stack:
+        folder = net.directory
+        world = World(browser, net, folder, {
+            device: stack.enter_context(Proxy(net.node)) for device in DEVICES})
         command = browser.driver.execute_cdp_cmd
         command("Browser.setDownloadBehavior",
                 {"behavior": "allow", "downloadPath": str(folder / "saved")})
@@ -653,24 +642,28 @@ def tell(folder):
         step("a group")
         group = found_group(world)
         stake_together(world, group)
-        vote_together(world, group)
-        refuse_files(world, pay_together(world, group))
-        step("attachments, and the 65th file")
-        attach_files(world)
-        exhaust_lanes(world, group)
-        outlive_files(world)
+        # Constitution votes open two warm-ups after the first epoch.
+        net.output("devnet", "warp", "2h")
+        if long_step("the group votes, and signs files"):
+            vote_together(world, group)
+            refuse_files(world, pay_together(world, group))
+        if long_step("attachments, and the 65th file"):
+            attach_files(world)
+            exhaust_lanes(world, group)
+            outlive_files(world)
         step("a phone with a passkey")
         holder = vote_by_phone(world)
-        step("200 signatures of it")
-        sign_often(world)
-        step("a passkey as second key")
-        revoke_and_add_passkey(world, holder)
-        step("guardians, a thief, and all keys lost")
+        if long_step("200 signatures of it, and a passkey as second key"):
+            sign_often(world)
+            revoke_and_add_passkey(world, holder)
+        step("guardians")
         owner = name_guardians(world)
-        stop_thief(world, owner)
+        if long_step("a thief"):
+            stop_thief(world, owner)
+        step("all keys lost")
         lose_everything(world, owner)
-        step("a restored key finds its account")
-        restore_rotated_key(world)
+        if long_step("a restored key finds its account"):
+            restore_rotated_key(world)
         step("an address book")
         keep_book(world)
         browser.leave()
@@ -679,5 +672,4 @@ def tell(folder):
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as path:
-        tell(pathlib.Path(path))
+    tell()

@@ -10,12 +10,12 @@ import os
 import pathlib
 import re
 import subprocess
-import tempfile
 import threading
 
-from browser import until
+from harness.expect import wait_for
+from harness.steps import play, step
 from proxy import WWW, Proxy
-from story import PORTS, ask, sign, step, visit
+from story import sign, visit
 
 # story.py covers the default periods, which take minutes to warp.
 SETTINGS = ["treasury=20000000alt", "staking.warmUp=2h", "community.name=Harbour"] + [
@@ -30,8 +30,9 @@ for (let n = 1; n <= 70; n += 1) console.log(addressText(new Uint8Array(32).fill
 
 
 class Story:
-    def __init__(self, browser, net, folder):
-        self.browser, self.net, self.folder = browser, net, folder
+    def __init__(self, browser, net):
+        self.browser, self.net, self.folder = browser, net, net.directory
+        self.get, self.cli = net.get, net.output
         command = [
             "node",
             "--no-warnings",
@@ -44,14 +45,8 @@ class Story:
         self.payroll = "address;amount\n" + "".join(f"{each};1,5\n" for each in self.payees)
         browser.look(360, "light")
         browser.driver.execute_cdp_cmd(
-            "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(folder)}
+            "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(self.folder)}
         )
-
-    def get(self, path):
-        return ask(self.net.node, path)
-
-    def cli(self, command):
-        return self.net.run(*command.split())
 
     def put(self, values):
         for name, value in values.items():
@@ -122,7 +117,7 @@ class Story:
         """proposals for a budget, a grant, vesting, a payroll and a name"""
         self.cli("account create --keys alice,bob --threshold 2 --name crew --from alice -y")
         self.cli("send crew 10alt --from alice -y")
-        self.crew = json.loads(self.cli("account show crew"))["address"]
+        self.crew = self.net.address("crew")
         self.cli("devnet warp 12h")
         self.alice = self.restore(self.net.page, "alice")
         self.propose("budget", {"manager": self.crew, "amount": "200", "expires": "395d"})
@@ -148,7 +143,7 @@ class Story:
             self.cli(f"gov vote {number} yes --from @validators -y")
         for _ in ("vote", "timelock"):
             self.cli("devnet warp 2h")
-        until(lambda: self.get("community")["statement"], lambda: self.get("gov/proposals/5"))
+        wait_for(lambda: self.get("gov/proposals/5"), lambda: self.get("community")["statement"])
         self.assert_each_payee_has(1_500_000)
         self.browser.open(self.net.page)
         self.see("home", "We run the harbour together.")
@@ -198,7 +193,7 @@ class Story:
         self.see("fund", "Fund 2 invitations")
         assert browser.text("button:disabled") == "Sign and send"
         browser.press("Download links")
-        (file,) = until(lambda: list(self.folder.glob("invitations-*.csv")), lambda: "No download")
+        (file,) = wait_for("No download", lambda: list(self.folder.glob("invitations-*.csv")))
         sign(browser, "All invitations are funded")
         self.zoe, self.yan = csv.DictReader(file.read_text("utf-8-sig").splitlines())
         assert self.zoe["name"] == "'=Zoë"
@@ -355,32 +350,23 @@ class Story:
         browser.press("Delegate votes")
         self.see("delegate", "Signing account")
         sign(browser, "Representatives updated")
-        olga = json.loads(self.cli("account show validator1"))["address"]
+        olga = self.net.address("validator1")
         for topic in self.get(f"accounts/{self.member}/representatives")["topics"]:
             assert topic["representatives"][0]["account"] == olga
         browser.go(f"#/accounts/{self.alice}", "Self-declared profile")
         self.see("account", "accepted invitation 1")
 
 
-def tell(folder):
-    with visit(folder, *SETTINGS) as (browser, net), Proxy(net.node, PORTS + 181) as phone:
+def tell():
+    with visit(*SETTINGS) as (browser, net), Proxy(net.node) as phone:
         # Another origin has its own storage, like another device.
         browser.allowed.add(phone.host)
-        story = Story(browser, net, folder)
-        for chapter in (story.fund, story.use_streams, story.invite, story.pay_from_multisig):
-            step(chapter.__doc__)
-            chapter()
-        for chapter in (
-            story.join,
-            story.open_other_links,
-            story.pay_with_reload,
-            story.choose_delegate,
-        ):
-            step(chapter.__doc__)
-            chapter(phone)
+        story = Story(browser, net)
+        play((story.fund, story.use_streams, story.invite, story.pay_from_multisig))
+        chapters = story.join, story.open_other_links, story.pay_with_reload, story.choose_delegate
+        play(chapters, phone, long={story.open_other_links, story.pay_with_reload})
     step("done")
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as path:
-        tell(pathlib.Path(path))
+    tell()

@@ -4,17 +4,16 @@ $SCREENSHOTS may name a directory for pictures of each screen. With $RECORD_VECT
 rewrites debate-vectors.json, the node responses that the unit tests verify and forge.
 """
 
-import contextlib
 import json
 import os
 import pathlib
 import shlex
-import tempfile
 
-from browser import until
 from community import SETTINGS, Story
+from harness.expect import wait_for
+from harness.steps import play, step
 from proxy import Proxy
-from story import PORTS, sign, step, visit
+from story import sign, visit
 
 # An option without actions brings in the rules of the text track.
 POLL_SETTINGS = ["gov.textConfirm=30m", "gov.textPeriod=1h"]
@@ -58,8 +57,7 @@ class Debate(Story):
         command, files = self.browser.run(CLI_EQUIVALENT)
         for file, content in files:
             (self.folder / file).write_text(content)
-        with contextlib.chdir(self.folder):
-            self.net.run(*shlex.split(command)[1:], "--dry-run")
+        self.net.output(*shlex.split(command)[1:], "--dry-run")
         sign(self.browser, result)
 
     def discuss(self):
@@ -81,7 +79,7 @@ class Debate(Story):
         self.click("Join the discussion")
         browser.fill("Your comment", "Agreed")
         self.cli("account describe --name Robert --from bob -y")
-        self.net.run("gov", "comment", 1, "Why <b>not</b>\u202e 300?", "--from", "bob", "-y")
+        self.net.output("gov", "comment", 1, "Why <b>not</b>\u202e 300?", "--from", "bob", "-y")
         browser.wait("Why <b>not</b>\ufffd 300?")
         browser.type(".")
         browser.press("Reply to comment 1")
@@ -129,7 +127,7 @@ class Debate(Story):
                 return body
             return json.dumps({"items": json.loads(body)["items"][::2]}).encode()
 
-        with Proxy(self.net.node, PORTS + 181, omit) as forger:
+        with Proxy(self.net.node, omit) as forger:
             browser.allowed.add(forger.host)
             browser.open(f"{forger.address}/#/proposals/1", "omitted, altered or reordered")
             assert "Better." not in browser.text()
@@ -164,7 +162,7 @@ class Debate(Story):
         self.cli("account authority --keys dave,bob --threshold 1 --from dave -y")
         self.cli("account grant alice --may vote --until 1d --from validator1 -y")
         browser.go("#/proposals/2", "“Crew” is leading")
-        sender = json.loads(self.cli("account show validator1"))["address"]
+        sender = self.net.address("validator1")
         target = {"proposal": 2, "contentHash": self.get("gov/proposals/2")["contentHash"]}
         actions = [
             target | {"type": "castRanking", "ranks": [1, 4, 2, 3], "reason": "Cheaper."},
@@ -192,7 +190,7 @@ class Debate(Story):
         self.browser.leave()
         for _ in ("vote", "timelock"):
             self.cli("devnet warp 61m")
-        until(lambda: self.get("gov/proposals/2")["status"] == "executed", lambda: "Not executed")
+        wait_for("Not executed", lambda: self.get("gov/proposals/2")["status"] == "executed")
         self.browser.open(f"{self.net.page}/#/proposals/2", "1 comment, verified")
         self.see("executed", "“Crew” won the ranked vote")
         assert self.browser.text().count("Executed in") == 1
@@ -200,19 +198,18 @@ class Debate(Story):
         self.record("executed", "2?proof=1")
 
 
-def tell(folder):
-    with visit(folder, *SETTINGS, *POLL_SETTINGS) as (browser, net):
-        story = Debate(browser, net, folder)
-        for chapter in (
+def tell():
+    with visit(*SETTINGS, *POLL_SETTINGS) as (browser, net):
+        story = Debate(browser, net)
+        chapters = (
             story.discuss,
             story.revise,
             story.read_receipt,
             story.offer_options,
             story.rank,
             story.execute,
-        ):
-            step(chapter.__doc__)
-            chapter()
+        )
+        play(chapters)
     if os.environ.get("RECORD_VECTORS"):
         path = pathlib.Path(__file__).with_name("debate-vectors.json")
         path.write_text(json.dumps(story.vectors, indent=1, sort_keys=True) + "\n")
@@ -220,5 +217,4 @@ def tell(folder):
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as directory:
-        tell(pathlib.Path(directory))
+    tell()

@@ -7,13 +7,13 @@ name a directory for pictures. With $RECORD_VECTORS set, the test rewrites archi
 import json
 import os
 import pathlib
-import tempfile
-import urllib.request
 
-from browser import until
 from debate import Debate
+from harness import api
+from harness.expect import wait_for
+from harness.steps import play, step
 from proxy import Proxy
-from story import PORTS, step, visit
+from story import visit
 
 SETTINGS = ["treasury=1000000alt", "consensus.epochLength=8", "gov.spendMediumDelay=3d"] + [
     f"gov.{track}Period=20m" for track in ("spendSmall", "spendMedium")
@@ -28,7 +28,7 @@ class Records(Debate):
     def warp_until(self, span, proposal, field, value):
         self.cli(f"devnet warp {span}")
         path = f"gov/proposals/{proposal}"
-        until(lambda: self.get(path)[field] == value, lambda: self.get(path))
+        wait_for(lambda: self.get(path), lambda: self.get(path)[field] == value)
 
     def show(self, name, path, *texts):
         self.browser.open(f"{self.net.page}/#/{path}")
@@ -39,18 +39,18 @@ class Records(Debate):
 
     def download(self, label, pattern):
         self.click(label)
-        (path,) = until(lambda: list(self.folder.glob(pattern)), self.browser.text)
-        content = until(path.read_bytes, lambda: f"{path} is empty")
+        (path,) = wait_for(self.browser.text, lambda: list(self.folder.glob(pattern)))
+        content = wait_for(lambda: f"{path} is empty", path.read_bytes)
         path.unlink()
         return content
 
     def decide(self):
         """a DAO decides, and the chain prunes its proposals"""
         folder = self.folder
-        self.alice = json.loads(self.cli("account show alice"))["address"]
+        self.alice = self.net.address("alice")
         self.cli("stake delegate validator1 900alt --from alice -y")
         self.cli("token create gold 1000 --from alice -y")
-        self.net.run("send", "bob", "1234.5alt", f"--memo={MEMO}", "--from", "alice", "-y")
+        self.net.output("send", "bob", "1234.5alt", f"--memo={MEMO}", "--from", "alice", "-y")
         quote = folder / "quote.txt"
         quote.write_text("A quote.")
         draft = f"--title Pier --attach {quote} --from alice -y"
@@ -110,7 +110,7 @@ class Records(Debate):
             encoded = [title.hex().encode() for title in (b"\4Pier", b"\4Pool")]
             return body.replace(b"Pier", b"Pool").replace(*encoded)
 
-        with Proxy(self.net.node, PORTS + 181, forge) as forger:
+        with Proxy(self.net.node, forge) as forger:
             self.browser.allowed.add(forger.host)
             for path in ("proposals", "proposals/1"):
                 self.browser.open(f"{forger.address}/#/{path}", "Pool")
@@ -123,7 +123,7 @@ class Records(Debate):
         self.show("proposals", "proposals", "Atom feed")
         types = []
         for url in self.browser.run(SUBSCRIPTIONS):
-            with urllib.request.urlopen(url, timeout=60) as response:
+            with api.request(url) as response:
                 types.append(response.headers.get_content_type())
         assert types == ["application/atom+xml"] * 2 + ["text/calendar"], types
 
@@ -136,7 +136,7 @@ class Records(Debate):
             self.browser.open(f"{self.net.page}/#/statements/{account}", "Closing balance")
             self.put({"until": day})
             self.browser.press("Show statement")
-            until(lambda: f"--until {day}" in self.browser.driver.page_source, self.browser.text)
+            wait_for(self.browser.text, lambda: f"--until {day}" in self.browser.driver.page_source)
             self.see(f"statement-{account[:4]}", text)
             self.cli(f"account history {account} --until {day} --csv {expected}")
             content = self.download("Download CSV", "statement-*.csv")
@@ -162,19 +162,18 @@ class Records(Debate):
         self.show("income", f"accounts/{address}?kind=rewards", "ALT from the inflation")
 
 
-def tell(folder):
-    with visit(folder, *SETTINGS, rules="dev") as (browser, net):
-        story = Records(browser, net, folder)
-        for chapter in (
+def tell():
+    with visit(*SETTINGS, rules="dev") as (browser, net):
+        story = Records(browser, net)
+        chapters = (
             story.decide,
             story.read_archive,
             story.meet_forger,
             story.subscribe,
             story.export,
             story.read_treasury,
-        ):
-            step(chapter.__doc__)
-            chapter()
+        )
+        play(chapters)
     if os.environ.get("RECORD_VECTORS"):
         path = pathlib.Path(__file__).with_name("archive-vectors.json")
         path.write_text(json.dumps(story.vectors, indent=1, sort_keys=True) + "\n")
@@ -182,5 +181,4 @@ def tell(folder):
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as directory:
-        tell(pathlib.Path(directory))
+    tell()

@@ -7,13 +7,15 @@ import base64
 import json
 import pathlib
 import subprocess
-import tempfile
 from typing import Any
 
-from browser import Browser, until
 from community import Story
+from harness.browser import Browser
+from harness.devnet import Devnet
+from harness.expect import wait_for
+from harness.steps import step
 from selenium.webdriver.common.keys import Keys
-from story import Devnet, step, visit
+from story import visit
 
 # Requests that were in flight together form a wave.
 Waves = list[list[dict[str, str]]]
@@ -42,7 +44,7 @@ class Recorder:
 
     def take(self) -> Waves:
         """Returns the requests since the last call."""
-        until(lambda: self.browser.run("return !!clock.tick"), lambda: "The app is still loading")
+        wait_for("The app is still loading", lambda: self.browser.run("return !!clock.tick"))
         waves: Waves = []
         in_flight: set[str] = set()
         for entry in self.browser.driver.get_log("performance"):
@@ -66,7 +68,7 @@ class Recorder:
 
     def refresh(self, elapsed_ms: int) -> Waves:
         height = self.story.get("status")["height"]
-        until(lambda: self.browser.run("return clock.height") > height, lambda: "No block event")
+        wait_for("No block event", lambda: self.browser.run("return clock.height") > height)
         self.browser.run(TICK, elapsed_ms)
         return self.take()
 
@@ -140,17 +142,17 @@ def run_members(net: Devnet, command: str, argument: object) -> None:
     )
 
 
-def main(directory: pathlib.Path) -> None:
-    with visit(directory, "staking.unbonding=1d", "gov.textPeriod=1h", rules="dev") as (
-        browser,
-        net,
-    ):
-        story = Story(browser, net, directory)
+def main() -> None:
+    settings = "staking.unbonding=1d", "gov.textPeriod=1h"
+    with visit(*settings, rules="dev", is_cached=False) as (browser, net):
+        story = Story(browser, net)
         step("a hundred members stake")
         story.cli("stake delegate validator1 10alt --from alice -y")
         run_members(net, "stake", story.cli("keys export alice -q"))
         body = "Repair the roof before the winter. " * 60
-        net.run("gov", "propose", "text", "--title", "Roof", "--body", body, "--from", "bob", "-y")
+        net.output(
+            "gov", "propose", "text", "--title", "Roof", "--body", body, "--from", "bob", "-y"
+        )
         step("record one visit")
         recording = record(browser, story)
         step("replay it for everyone")
@@ -161,5 +163,4 @@ def main(directory: pathlib.Path) -> None:
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as path:
-        main(pathlib.Path(path))
+    main()

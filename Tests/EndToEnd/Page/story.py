@@ -6,91 +6,27 @@ rules. Later steps run with one validator down, against a Byzantine node, and ov
 
 import contextlib
 import json
-import os
-import pathlib
 import random
 import re
-import shutil
-import signal
-import socket
-import subprocess
-import sys
-import tempfile
-import time
-import urllib.request
 
 from selenium.webdriver.common.keys import Keys
 
 import governance
-from browser import Browser, until
+from harness.api import post
+from harness.browser import Browser
+from harness.devnet import Devnet
+from harness.expect import wait_for
+from harness.nginx import start_nginx
+from harness.steps import IS_LONG, long_step, step
 from proxy import Proxy
 
-PROGRAM = os.environ["ALTHING"]
-PORTS = int(os.environ.get("PORTS", 20000 + os.getpid() % 60 * 200))
 NAME = "page.test"
-WARM_UP = "votes that open after a warm-up of about 7 days"
+WARM_UP_DAYS = 7 if IS_LONG else 2  # Warping a day takes four epochs.
+WARM_UP = f"votes that open after a warm-up of about {WARM_UP_DAYS} days"
 DESCRIPTIONS = """
 import('./js/client/light/seal.js')
   .then((seal) => arguments[0](Object.keys(seal.descriptions).length));
 """
-start = time.time()
-
-
-def step(text):
-    print(f"-- {text} ({time.time() - start:.0f} s)", flush=True)
-
-
-def ask(node, path, body=None):
-    request = urllib.request.Request(f"{node}/v1/{path}", body and json.dumps(body).encode(),
-                                     {"Content-Type": "application/json"})
-    with urllib.request.urlopen(request, timeout=60) as answer:
-        return json.load(answer)
-
-
-def listens(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
-
-
-def wait_for_block(node, height):
-    """Until a node that was just started has a block, and has caught up."""
-    def has_it():
-        with contextlib.suppress(OSError):
-            status = ask(node, "status")
-            return status["height"] >= height and not status["syncing"]
-
-    until(has_it, lambda: f"{node} does not get to block {height}", seconds=300)
-
-
-class Devnet:
-    """A devnet. Mainnet rules require at least four validators."""
-
-    def __init__(self, folder, settings, rules="mainnet"):
-        self.rules = ["--rules", rules, "--validators", 4 if rules == "mainnet" else 1]
-        self.settings = [word for setting in settings for word in ("--set", setting)]
-        self.home = folder / ".althing/devnet"
-        self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder)}
-
-    def __enter__(self):
-        answer = self.run("devnet", "up", "--ports", PORTS, *self.rules,
-                          "--home", self.home, *self.settings, "-o", "json")
-        self.node = json.loads(answer.splitlines()[-1])["node"]
-        self.environment |= {"ALTHING_NODE": self.node, "ALTHING_HOME": str(self.home)}
-        return self
-
-    def __exit__(self, *_):
-        self.run("devnet", "down", "--erase")
-
-    def run(self, *words, stdin=None):
-        done = subprocess.run([PROGRAM, *map(str, words)], env=self.environment, input=stdin,
-                              capture_output=True, text=True, timeout=180)
-        assert done.returncode == 0, f"{words}: {done.stdout}{done.stderr}"
-        return done.stdout.strip()
-
-    def api(self, validator):
-        settings = self.run("node", "config", "get", "api.listen", "--home",
-                            self.home / f"validator{validator}")
-        return "http://" + settings.split()[-1].strip('"')
 
 
 def sign(browser, result):
@@ -130,8 +66,8 @@ def make_wallet(browser, net):
     address = browser.text("p.code")
     # The same words are the same account in the program.
     other = ("--home", net.home.parent / "paper")
-    net.run("keys", "import", "paper", "--unencrypted", *other, stdin=" ".join(words) + "\n")
-    assert address in net.run("keys", "show", "paper", *other), "The words lead elsewhere"
+    net.output("keys", "import", "paper", "--unencrypted", *other, stdin=" ".join(words) + "\n")
+    assert address in net.output("keys", "show", "paper", *other), "The words lead elsewhere"
     browser.press("Open the wallet")
     browser.wait("This account has never been used")
     return address
@@ -175,12 +111,12 @@ def name_representative(browser):
 def warm_up(browser, net):
     """New stake cannot vote, and a new chain delays constitution votes."""
     def check_proposal(change, *texts):
-        proposal = net.run("gov", "propose", "param", change, "--from", "alice", "-y", "-q")
+        proposal = net.output("gov", "propose", "param", change, "--from", "alice", "-y", "-q")
         browser.open(f"{net.page}/#/proposals/{proposal}")
         for text in texts:
             browser.wait(text)
         assert "If the deposit is incomplete" not in browser.text(), browser.text()
-        net.run("gov", "cancel", proposal, "--from", "alice", "-y")
+        net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
     check_proposal("staking.minDelegation=3alt", "Your voting power\n\nNone", WARM_UP)
     check_proposal("gov.spendSmallDelay=1d", "cannot open before about", "The deposit is complete",
@@ -188,13 +124,13 @@ def warm_up(browser, net):
     browser.check()
     # An open page reloads its data during a warp, which slows the warp down.
     browser.leave()
-    net.run("devnet", "warp", "7d")
+    net.output("devnet", "warp", f"{WARM_UP_DAYS}d")
     browser.open(f"{net.page}/#/wallet", "Staked")
 
 
 def decide(browser, net, name, value, period, timelock):
-    """A parameter is changed: from the form to its execution."""
-    before = net.run("query", "params", name, "-q")
+    """A parameter is changed: from the form to its execution. Durations are in days."""
+    before = net.output("query", "params", name, "-q")
     browser.go(f"#/propose/param?name={name}", "Change a parameter")
     browser.fill("New value", value)
     browser.fill("Title", f"Use {value}")
@@ -218,15 +154,15 @@ def decide(browser, net, name, value, period, timelock):
     browser.wait("Vote Yes")
     sign(browser, "Vote recorded")
     proposal = browser.run("return location.hash").split("id=")[1].split("&")[0]
-    net.run("gov", "vote", proposal, "yes", "--from", "@validators", "-y")
+    net.output("gov", "vote", proposal, "yes", "--from", "@validators", "-y")
     browser.press("See the proposal")
     browser.wait("Currently passing")
-    net.run("devnet", "warp", period)
+    net.skip(period)
     browser.wait("Executes in")
-    assert net.run("query", "params", name, "-q") == before
-    net.run("devnet", "warp", timelock)
+    assert net.output("query", "params", name, "-q") == before
+    net.skip(timelock)
     browser.wait("The proposal passed and was executed")
-    assert net.run("query", "params", name, "-q") == value
+    assert net.output("query", "params", name, "-q") == value
     browser.check()
 
 
@@ -234,20 +170,20 @@ def read_document(browser, net, folder):
     """A document is saved as it was proposed, and a voter is told where the node lacks it."""
     file = folder / "budget.csv"
     file.write_bytes(random.Random(1).randbytes(600_000))
-    proposal = net.run("gov", "propose", "param", "gov.spendSmallDelay=8h", "--attach", file,
-                       "--from", "alice", "-q")
+    proposal = net.output("gov", "propose", "param", "gov.spendSmallDelay=8h", "--attach", file,
+                          "--from", "alice", "-q")
     browser.driver.execute_cdp_cmd(
         "Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(folder / "saved")})
     browser.go(f"#/proposals/{proposal}", "600000 bytes, complete")
     browser.press("Download")
     saved = folder / "saved/budget.csv"
-    until(lambda: saved.exists() and saved.read_bytes() == file.read_bytes(),
-          lambda: f"the document is not saved:\n{browser.text()}")
-    root = ask(net.node, f"gov/proposals/{proposal}")["documents"][0]["root"]
-    net.run("documents", "drop", root, "--home", net.home / "validator1")
+    wait_for(lambda: f"the document is not saved:\n{browser.text()}",
+             lambda: saved.exists() and saved.read_bytes() == file.read_bytes())
+    root = net.get(f"gov/proposals/{proposal}")["documents"][0]["root"]
+    net.output("documents", "drop", root, "--home", net.home / "validator1")
     browser.go(f"#/do/vote?id={proposal}&answer=yes", "budget.csv: refused here")
     sign(browser, "Vote recorded")
-    net.run("gov", "cancel", proposal, "--from", "alice", "-y")
+    net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
 
 def trade(browser, net):
@@ -267,8 +203,8 @@ def trade(browser, net):
     assert browser.text().count("0.004 ALT") == 1, browser.text()
     sign(browser, "Transfer complete")
     alice = ("--from", "alice", "-y", "-q")
-    pool = net.run("contract", "deploy", "pool", "gold-1", "native", *alice)
-    net.run("contract", "call", pool, "add", 0, "--pay", "500gold-1", "--pay", "500alt", *alice)
+    pool = net.output("contract", "deploy", "pool", "gold-1", "native", *alice)
+    net.output("contract", "call", pool, "add", 0, "--pay", "500gold-1", "--pay", "500alt", *alice)
     browser.open(f"{net.page}/#/contracts/{pool}", "Call a method")
     browser.fill("Least", "9.5 GOLD-1")
     browser.press("Add row")
@@ -284,16 +220,16 @@ def trade(browser, net):
 
 def read_chart(browser, net, pool):
     """A pool's price begins at 1, rises with the purchase, and falls a part of it with a sale."""
-    net.run("contract", "call", pool, "swap", 1, "--pay", "4gold-1",
-            "--home", net.home.parent / "paper", "--from", "paper", "-y")
+    net.output("contract", "call", pool, "swap", 1, "--pay", "4gold-1",
+               "--home", net.home.parent / "paper", "--from", "paper", "-y")
     gold, alt, _ = (int(each["value"]) for each in
-                    ask(net.node, f"contracts/{pool}/query", {"method": "reserves"})["values"])
+                    post(net.node, f"contracts/{pool}/query", {"method": "reserves"})["values"])
     high, last = 510 / (500 - 9.775084), alt / gold
     browser.open(f"{net.page}/#/contracts/{pool}")
     browser.wait(f"1 GOLD-1 = {last:.3f} ALT", "#price")
     browser.wait("Between 1.000 and 1.040 since")
     sale, purchase, first = (each["timeMs"] for each in
-                             ask(net.node, f"accounts/{pool}/history")["items"][:3])
+                             net.get(f"accounts/{pool}/history")["items"][:3])
     # Time runs from 0 to 95 and the last price lasts to 100; the highest price is at the top, 0.
     steps = [0, 100, 0, 100, 95 * (purchase - first) / (sale - first), 0,
              95, 100 * (high - last) / (high - 1), 100]
@@ -343,16 +279,16 @@ def type_arguments(browser, net, pool):
     for text, number in ("7000", 7000), ("1h30m", 5_400_000), ("2027-01-31", 1_801_353_600_000):
         assert signed_for(text) == number, text
     # The chain's clock counts, which is ahead of this machine's since it was warped.
-    before = ask(net.node, "status")["timeMs"]
+    before = net.get("status")["timeMs"]
     moment = signed_for("+30d") - 30 * 86_400_000
-    assert before <= moment <= ask(net.node, "status")["timeMs"], (before, moment)
+    assert before <= moment <= net.get("status")["timeMs"], (before, moment)
     browser.check()
 
 
 def read_calls(browser, net, pool):
     """A voter reads arguments as the code describes them, or as bytes where they do not fit."""
     def propose(*words):
-        number = net.run("gov", "propose", *words, "--from", "alice", "-y", "-q")
+        number = net.output("gov", "propose", *words, "--from", "alice", "-y", "-q")
         browser.open(f"{net.page}/#/proposals/{number}")
         return number
 
@@ -372,16 +308,17 @@ def read_calls(browser, net, pool):
     def describe_otherwise(path, body):
         return body.replace(b'"u64"', b'"u8"') if path.startswith("/v1/codes/") else body
 
-    with Proxy(net.node, PORTS + 183, change=describe_otherwise) as other:
+    with Proxy(net.node, change=describe_otherwise) as other:
         browser.allowed.add(other.host)
         browser.open(f"{other.address}/#/proposals/{swap}", "The treasury calls “swap”")
         # The bytes also stand there until the description has come.
-        until(lambda: browser.driver.execute_async_script(DESCRIPTIONS),
-              lambda: "The page does not ask for the description")
+        wait_for("The page does not ask for the description",
+                 lambda: browser.driver.execute_async_script(DESCRIPTIONS))
         browser.wait("with the bytes 0100000000000000", ".fact")
         browser.leave()
 
-    net.run("contract", "deploy", "fundraiser", "gold-1", 5, "+30d", "bob", "--from", "alice", "-y")
+    net.output("contract", "deploy", "fundraiser", "gold-1", 5, "+30d", "bob",
+               "--from", "alice", "-y")
     propose("deploy", "fundraiser", "gold-1", 5, 4_000_000_000_000, "bob")
     wait_for_claim("init(asset: GOLD-1, goal: 5, end: 4000000000000, to: bob)")
     browser.check()
@@ -389,14 +326,14 @@ def read_calls(browser, net, pool):
 
 def search(browser, net, pool):
     """Contracts and codes that a search finds lead somewhere; what is unknown is only named."""
-    code = ask(net.node, f"contracts/{pool}")["code"]
+    code = net.get(f"contracts/{pool}")["code"]
     found = [{"type": kind, "id": name, "title": f"A {kind}"}
              for kind, name in (("contract", pool), ("code", code), ("novelty", "1"))]
 
     def find(path, body):
         return json.dumps({"items": found}).encode() if path.startswith("/v1/search") else body
 
-    with Proxy(net.node, PORTS + 184, change=find) as finder:
+    with Proxy(net.node, change=find) as finder:
         browser.allowed.add(finder.host)
         for name, text in ("A contract", "Contract admin"), ("A code", f"the code {code}"):
             browser.open(f"{finder.address}/#/search?q=1", "A novelty")
@@ -410,7 +347,7 @@ def search(browser, net, pool):
 def borrow(browser, net):
     """A market shows its offers; a vault and a loan show the reader's position."""
     def contract(*words, sender="alice"):
-        return net.run("contract", *words, "--from", sender, "-y", "-q")
+        return net.output("contract", *words, "--from", sender, "-y", "-q")
 
     def look(address, *texts):
         browser.open(f"{net.page}/#/contracts/{address}")
@@ -467,7 +404,7 @@ def meet_liar(browser, net, address):
         answer["balances"][0]["amount"] = "9000000000"
         return json.dumps(answer).encode()
 
-    with Proxy(net.node, PORTS + 181, change=lie) as liar:
+    with Proxy(net.node, change=lie) as liar:
         browser.allowed.add(liar.host)
         browser.open(f"{liar.address}/#/accounts/{address}", "9,000 ALT")
         browser.wait("This node returned false data", "#notice")
@@ -482,8 +419,7 @@ def follow_link(browser, net):
     browser.open(f"{net.page}/", "Open votes")
     browser.wait("Verified against block", "footer")
     browser.leave()
-    checkpoint = until(lambda: json.loads(net.run("node", "status", "-o", "json"))["checkpoint"],
-                       lambda: "The first epoch does not end", seconds=300)
+    checkpoint = wait_for("The first epoch does not end", lambda: net.get("status")["checkpoint"])
     origin = "return JSON.parse(localStorage.chain).origin"
     for offered, result in (f"0:{'0' * 64}", "checkpoint does not match"), (checkpoint, checkpoint):
         browser.open(f"{net.page}/?checkpoint={offered}", "Your link contains a checkpoint")
@@ -494,46 +430,14 @@ def follow_link(browser, net):
     browser.check()
 
 
-NGINX = """
-daemon off; user root; pid {folder}/pid; error_log {folder}/log;
-events {{}}
-http {{
-    access_log off;
-    client_body_temp_path {folder}/body; proxy_temp_path {folder}/proxy;
-    fastcgi_temp_path {folder}/f; uwsgi_temp_path {folder}/u; scgi_temp_path {folder}/s;
-    server {{
-        listen 127.0.0.1:{secure} ssl; listen 127.0.0.1:{plain};
-        server_name {name};
-        ssl_certificate {folder}/cert; ssl_certificate_key {folder}/key;
-        location / {{
-            proxy_pass {node};
-            proxy_http_version 1.1;
-            proxy_set_header Connection "";
-            proxy_set_header Host $host;
-            proxy_set_header X-Forwarded-For $remote_addr;
-            proxy_buffering off;
-            proxy_read_timeout 1h;
-        }}
-    }}
-}}
-"""
-
-
-def come_by_name(browser, net, folder):
+def come_by_name(browser, net):
     """Behind nginx the page can hold a wallet by https alone; by http it says why it cannot."""
-    net.run("node", "config", "set", "api.hosts", NAME, "--home", net.home / "validator4")
-    net.run("devnet", "start", 4)
-    wait_for_block(net.api(4), ask(net.node, "status")["height"])
-    secure, plain = PORTS + 190, PORTS + 191
-    proxy = Proxy(net.api(4), PORTS + 182).__enter__()
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2",
-                    "-subj", f"/CN={NAME}", "-keyout", folder / "key", "-out", folder / "cert"],
-                   check=True, capture_output=True)
-    (folder / "nginx").write_text(NGINX.format(
-        folder=folder, secure=secure, plain=plain, name=NAME, node=proxy.address))
-    nginx = subprocess.Popen(["nginx", "-c", folder / "nginx"], stderr=subprocess.DEVNULL)
-    try:
-        until(lambda: listens(secure) and listens(plain), lambda: "nginx does not listen")
+    net.configure(4, "api.hosts", NAME)
+    net.output("devnet", "start", 4)
+    net.wait_for_block(net.height(), 4)
+    net.wait_synced(4)
+    with Proxy(net.apis[4]) as proxy:
+        secure, plain = start_nginx(net, NAME, proxy.host)
         browser.allowed |= {f"{NAME}:{secure}", f"{NAME}:{plain}"}
         browser.open(f"https://{NAME}:{secure}/#/wallet", f"The operator of {NAME}")
         browser.go("#/", "Open votes")
@@ -545,34 +449,34 @@ def come_by_name(browser, net, folder):
         browser.wait("disabled without HTTPS", "footer")
         browser.leave()
         browser.check()
-    finally:
-        nginx.send_signal(signal.SIGTERM)
-        nginx.wait()
-        proxy.__exit__()
 
 
 @contextlib.contextmanager
-def visit(folder, *settings, rules="mainnet"):
+def visit(*settings, rules="mainnet", is_cached=True):
     """A new browser in front of a new network; what it shows at a failure is kept."""
-    with (Devnet(folder, settings, rules) as net, Proxy(net.node, PORTS + 180) as page,
+    with (Devnet("page") as net, Proxy(net.node, is_cached=is_cached) as page,
           Browser() as browser):
+        net.up(*settings, rules=rules)
         net.page = page.address
         browser.allowed.add(page.host)
         try:
             # Pages ask for the newest block, and one of them shows the second.
-            wait_for_block(net.node, 2)
-            assert ask(net.node, "chain").get("rules", "dev") == rules
+            net.wait_for_block(2)
+            net.wait_synced()
+            assert net.get("chain").get("rules", "dev") == rules
             yield browser, net
         except BaseException:
-            browser.driver.save_screenshot(os.environ.get("SCREENSHOT", "/tmp/althing-page.png"))
+            browser.driver.save_screenshot(net.directory / "failure.png")
             raise
 
 
-def tell(folder):
+def tell():
     step("a network with four validators")
     # The constitution track's default of 35 days would take minutes to warp.
     settings = "gov.constitutionConfirm=30m", "gov.constitutionPeriod=1h", "gov.constitutionDelay=1h"
-    with visit(folder, *settings) as (browser, net):
+    if not IS_LONG:
+        settings += (f"staking.warmUp={WARM_UP_DAYS}d",)
+    with visit(*settings) as (browser, net):
         step("a wallet")
         address = make_wallet(browser, net)
         step("tokens, stake, a representative")
@@ -581,41 +485,38 @@ def tell(folder):
         step("stake warm-up")
         warm_up(browser, net)
         step("a proposal, from the form to its execution")
-        decide(browser, net, "staking.minDelegation", "2 alt", period="7d", timelock="3d")
-        step("the same while a validator is gone")
-        net.run("devnet", "kill", 4)
-        decide(browser, net, "gov.spendSmallDelay", "7h", period="1h", timelock="1h")
-        step("proposal forms, Markdown, the to-do list and search")
-        governance.check_forms(browser)
+        decide(browser, net, "staking.minDelegation", "2 alt", period=7, timelock=3)
+        if long_step("the same while a validator is gone, and every proposal form"):
+            net.output("devnet", "kill", 4)
+            decide(browser, net, "gov.spendSmallDelay", "7h", period=1 / 24, timelock=1 / 24)
+            governance.check_forms(browser)
+        step("Markdown and the to-do list")
         governance.hold_poll(browser, net, sign)
-        governance.filter_proposals(browser, net)
+        if long_step("proposal search"):
+            governance.filter_proposals(browser, net)
         step("a token and a pool")
         pool = trade(browser, net)
         read_chart(browser, net, pool)
-        step("arguments of contracts: typed, and read by a voter")
-        type_arguments(browser, net, pool)
-        read_calls(browser, net, pool)
-        search(browser, net, pool)
-        step("offers and positions")
-        borrow(browser, net)
-        step("a proposal with a document")
-        read_document(browser, net, folder)
+        if long_step("arguments of contracts: typed, and read by a voter"):
+            type_arguments(browser, net, pool)
+            read_calls(browser, net, pool)
+            search(browser, net, pool)
+        if long_step("offers and positions"):
+            borrow(browser, net)
+        if long_step("a proposal with a document"):
+            read_document(browser, net, net.directory)
         step("all pages on a phone, in light and dark")
         look_at_all(browser, net)
         step("a node that lies")
         meet_liar(browser, net, address)
-        if shutil.which("nginx"):
-            step("https, under a name")
-            come_by_name(browser, net, folder)
-        else:
-            print("skipped: https under a name, since nginx is missing (apt-get install nginx)")
-    step("a link with a checkpoint")
-    with visit(folder) as (browser, net):
-        net.run("devnet", "warp", "1h")
-        follow_link(browser, net)
+        if long_step("https, under a name"):
+            come_by_name(browser, net)
+    if long_step("a link with a checkpoint"):
+        with visit() as (browser, net):
+            net.output("devnet", "warp", "1h")
+            follow_link(browser, net)
     step("done")
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as path:
-        tell(pathlib.Path(path))
+    tell()

@@ -3,22 +3,30 @@
 import json
 import shutil
 
-import books
-import records
-from community import configure, skip
-from devnet import ARCHIVE, CRASHING, JOINING, PRUNED, SLASHED, Devnet, equal, home, wait_for
-from proxy import relay, serve
+from harness.dao import (
+    ARCHIVE,
+    CRASHING,
+    DAO,
+    JOINING,
+    PRUNED,
+    SLASHED,
+    books,
+    records,
+)
+from harness.devnet import home
+from harness.expect import equal, wait_for
+from harness.proxy import serve
 
 
-def check_all(net: Devnet, node: int) -> None:
+def check_all(net: DAO, node: int) -> None:
     for name in net.records:
         records.check(net, name, node)
 
 
-def outlive_the_state(net: Devnet) -> None:
+def outlive_the_state(net: DAO) -> None:
     votes = f"accounts/{net.address('bob')}/votes"
     before = net.items(votes)
-    skip(net, 91)
+    net.skip(91)
     check_all(net, ARCHIVE)
     equal(net.items(votes), before)
     for flag in ("--no-verify", "--verify"):
@@ -28,13 +36,13 @@ def outlive_the_state(net: Devnet) -> None:
     equal((unfunded["title"], "text" in unfunded["archive"]["missing"]), ("", True))
 
 
-def find_a_voters_ballot(net: Devnet) -> None:
+def find_a_voters_ballot(net: DAO) -> None:
     for ballot in net.records["pier"]["/votes"]:
         equal(net.get(f"gov/proposals/1/votes/{ballot['voter']}")["ballot"], ballot)
         equal(net.items("gov/proposals", voter=ballot["voter"])[-1]["mine"]["ballot"], ballot)
 
 
-def outlive_the_blocks(net: Devnet) -> None:
+def outlive_the_blocks(net: DAO) -> None:
     height = net.height()
     net.run("devnet warp 2d")
     for node in (PRUNED, CRASHING):
@@ -42,7 +50,7 @@ def outlive_the_blocks(net: Devnet) -> None:
     check_all(net, PRUNED)
 
 
-def reject_forgeries(net: Devnet) -> None:
+def reject_forgeries(net: DAO) -> None:
     """The forged response is consistent with its own `proof.archived`, but not with the receipt."""
     root = net.proposal("pier")["documents"][0]["root"].encode()
     for old, new in ((b"the pier", b"the pony"), (root, root[::-1])):
@@ -54,12 +62,12 @@ def reject_forgeries(net: Devnet) -> None:
             assert json.loads(forged)["proof"]["archived"] != json.loads(body)["proof"]["archived"]
             return forged
 
-        with serve(lambda request, forge=forge: relay(request, edit=forge)) as node:
+        with serve(lambda request, forge=forge: request.relay(net.node, forge)) as node:
             receipt = net.run(f"gov show 1 --verify --node {node}")
         assert "text" in receipt["archive"]["missing"] and new.decode() not in str(receipt), receipt
 
 
-def restore_a_backup(net: Devnet) -> None:
+def restore_a_backup(net: DAO) -> None:
     """The node restarts alone, so no peer can supply what the backup lacks."""
     net.run(f"backup create saved --home {home(CRASHING)}")
     treasury = books.statement(net, books.TREASURY)["items"]
@@ -75,7 +83,7 @@ def restore_a_backup(net: Devnet) -> None:
     net.catch_up()
 
 
-def join_by_snapshot(net: Devnet) -> None:
+def join_by_snapshot(net: DAO) -> None:
     """Its only peer prunes. From the archive node, it could replay so short a chain instead."""
     peer = f"{net.get('status', PRUNED)['nodeID']}@{net.peers[PRUNED]}"
     flags = f"--set p2p.peers={peer} --set p2p.outboundConnections=0 --set p2p.address=none"
@@ -87,9 +95,9 @@ def join_by_snapshot(net: Devnet) -> None:
             books.check_the_missing_range(net, account, JOINING)
 
 
-def evict_over_budget(net: Devnet) -> None:
+def evict_over_budget(net: DAO) -> None:
     def restart_with(budget: str) -> None:
-        configure(net, SLASHED, "archive.budget", budget)
+        net.configure(SLASHED, "archive.budget", budget)
         net.run(f"devnet kill {SLASHED}")
         net.run(f"devnet start {SLASHED}")
         net.catch_up()

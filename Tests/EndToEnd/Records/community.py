@@ -1,10 +1,15 @@
 """The activity that the other modules read back."""
 
-import json
 import shlex
 
-import records
-from devnet import ARCHIVE, DAY_MS, DEVNET, NODES, PRUNED, SLASHED, Devnet, equal, home, wait_for
+from harness.dao import (
+    DAO,
+    NODES,
+    PRUNED,
+    SLASHED,
+    records,
+)
+from harness.expect import equal, wait_for
 
 ORIGIN = "https://app.example.org"
 TITLES = {
@@ -22,37 +27,18 @@ MEMOS = {
 }
 
 
-def skip(net: Devnet, days: float) -> None:
-    """Advances the clocks in one step. `devnet warp` would take minutes, at four epochs a day."""
-    path = net.directory / DEVNET / "conditions.json"
-    conditions = json.loads(path.read_text())
-    conditions["clockOffsetMilliseconds"] += int(days * DAY_MS)
-    path.with_suffix(".new").write_text(json.dumps(conditions))
-    path.with_suffix(".new").replace(path)
-    net.run("devnet warp 1s")
-
-
-def configure(net: Devnet, node: int, key: str, value: object) -> None:
-    net.run(f"node config set {key} '{value}' --home {home(node)}")
-
-
-def launch(net: Devnet) -> None:
-    net.environment["ALTHING_NODE"] = net.apis[ARCHIVE]
-    net.run(
-        f"devnet up --rules mainnet --ports {net.proxy_port + 1} --set consensus.epochLength=16 "
-        "--set consensus.blockInterval=20ms --set consensus.idleInterval=1s"
-    )
-    assert net.apis[ARCHIVE] in net.output("devnet env"), "the ports are in use; set $PORTS"
+def launch(net: DAO) -> None:
+    net.up("consensus.idleInterval=1s", rules="mainnet")
     net.run("devnet down")
     for node in NODES[1:]:
-        configure(net, node, "disk.keep", "small")
-        configure(net, node, "snapshots.interval", 32)
-    configure(net, PRUNED, "api.corsOrigins", ORIGIN)
-    configure(net, SLASHED, "api.corsOrigins", "*")
+        net.configure(node, "disk.keep", "small")
+        net.configure(node, "snapshots.interval", 32)
+    net.configure(PRUNED, "api.corsOrigins", ORIGIN)
+    net.configure(SLASHED, "api.corsOrigins", "*")
     net.run("devnet up")
 
 
-def trade_and_stake(net: Devnet) -> None:
+def trade_and_stake(net: DAO) -> None:
     for command in (
         "stake delegate validator1 5000alt --from bob",
         "stake delegate validator2 7000alt --from frank",
@@ -64,15 +50,15 @@ def trade_and_stake(net: Devnet) -> None:
     ):
         net.run(command)
     for _ in range(2):
-        pool = net.output("contract deploy pool silver-1 native --from alice -q").strip()
+        pool = net.output("contract deploy pool silver-1 native --from alice -q")
         net.run(f"contract call {pool} add 0 --pay 100silver-1 --pay 100alt --from alice")
     net.run(f"contract call {pool} swap 1 --pay 10alt --from erin")
     for memo in MEMOS:
         net.run(f"send heidi 1.25alt --memo {shlex.quote(memo)} --from grace")
-    skip(net, 15)  # Spending proposals wait for the first 14 days.
+    net.skip(15)  # Spending proposals wait for the first 14 days.
 
 
-def propose(net: Devnet) -> None:
+def propose(net: DAO) -> None:
     pier = f"--title 'Repair the pier' {records.attach(net, 'pier')}"
     net.propose("pier", f"spend carol 500alt {pier} --body June --discuss 1h")
     net.run("gov comment 1 'Too much.' --from bob")
@@ -86,8 +72,8 @@ def propose(net: Devnet) -> None:
         net.propose(name, f"text {shlex.quote(title)}", sender)
 
 
-def vote(net: Devnet) -> None:
-    skip(net, 0.1)
+def vote(net: DAO) -> None:
+    net.skip(0.1)
     net.run("gov vote 1 no --from bob")
     net.run("gov vote 1 yes=70%,abstain=30% --reason 'Convinced.' --from bob")
     net.run("gov vote 1 yes --from @validators")
@@ -97,19 +83,19 @@ def vote(net: Devnet) -> None:
     net.run("stake redelegate validator1 validator3 333.333333alt --from bob")
 
 
-def lose_a_key_and_a_validator(net: Devnet) -> None:
+def lose_a_key_and_a_validator(net: DAO) -> None:
     for account, guardian in (("ivan", "bob"), ("ivan", "carol"), ("judy", "bob")):
         net.run(f"account recover {account} --keys heidi --from {guardian}")
     net.run(f"devnet kill {SLASHED}")
-    skip(net, 0.1)
+    net.skip(0.1)
     wait_for("jailing", lambda: net.validator(SLASHED)["status"] == "jailed")
     net.run(f"devnet start {SLASHED}")
     net.catch_up()
 
 
-def decide(net: Devnet) -> None:
+def decide(net: DAO) -> None:
     for _ in range(2):  # The vote, then the timelock.
-        skip(net, 8)
+        net.skip(8)
     for name, status in (("pier", "executed"), ("statue", "rejected"), ("venue", "executed")):
         equal(net.proposal(name)["status"], status)
         records.remember(net, name)

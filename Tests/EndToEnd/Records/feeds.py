@@ -6,10 +6,15 @@ import re
 import feedparser
 import icalendar
 from community import TITLES
-from devnet import ARCHIVE, PRUNED, Devnet, equal
+from harness.dao import (
+    ARCHIVE,
+    DAO,
+    PRUNED,
+)
+from harness.expect import equal
 
 
-def entries(net: Devnet, node: int = ARCHIVE) -> list[feedparser.FeedParserDict]:
+def entries(net: DAO, node: int = ARCHIVE) -> list[feedparser.FeedParserDict]:
     feed = feedparser.parse(f"{net.apis[node]}/v1/gov/feed.atom")
     assert not feed.bozo, feed.bozo_exception
     equal((feed.version, feed.encoding), ("atom10", "utf-8"))
@@ -18,7 +23,7 @@ def entries(net: Devnet, node: int = ARCHIVE) -> list[feedparser.FeedParserDict]
     return feed.entries
 
 
-def deadlines(net: Devnet) -> dict[int, icalendar.Event]:
+def deadlines(net: DAO) -> dict[int, icalendar.Event]:
     with net.request("gov/calendar.ics", ARCHIVE) as response:
         equal(response.headers.get_content_type(), "text/calendar")
         body = response.read()
@@ -36,11 +41,11 @@ def proposal_in(link: str) -> int:
     return int(link.split("/#/proposals/")[1])
 
 
-def parse_empty_feeds(net: Devnet) -> None:
+def parse_empty_feeds(net: DAO) -> None:
     equal((entries(net), deadlines(net)), ([], {}))
 
 
-def list_deadlines(net: Devnet) -> None:
+def list_deadlines(net: DAO) -> None:
     net.wait_for_vote("statue")
     events = deadlines(net)
     for name, label, time in (
@@ -52,7 +57,7 @@ def list_deadlines(net: Devnet) -> None:
         equal((event["SUMMARY"].split(":")[0], event.start.timestamp()), (label, time // 1000))
 
 
-def keep_titles_as_text(net: Devnet) -> None:
+def keep_titles_as_text(net: DAO) -> None:
     events = deadlines(net)
     equal(set(events), set(net.proposals.values()))
     newest = {proposal_in(entry.link): entry for entry in reversed(entries(net))}
@@ -64,7 +69,7 @@ def keep_titles_as_text(net: Devnet) -> None:
         equal(events[number]["SUMMARY"], f"Voting ends: {text}")
 
 
-def report_results(net: Devnet) -> None:
+def report_results(net: DAO) -> None:
     net.catch_up()
     found = entries(net)
     steps = [entry for entry in reversed(found) if proposal_in(entry.link) == net.proposals["pier"]]

@@ -4,12 +4,19 @@ import itertools
 import json
 from collections.abc import Iterable, Iterator
 
-import books
 from community import ORIGIN
-from devnet import ARCHIVE, PRUNED, SLASHED, Devnet, Json, equal
+from harness.api import Json
+from harness.dao import (
+    ARCHIVE,
+    DAO,
+    PRUNED,
+    SLASHED,
+    books,
+)
+from harness.expect import equal
 
 
-def filter_events(net: Devnet) -> None:
+def filter_events(net: DAO) -> None:
     events, heidi = net.events(), net.address("heidi")
     pool = net.items("contracts")[0]["address"]
     kinds = ("transferred", "delegated")
@@ -39,7 +46,7 @@ def messages(lines: Iterable[bytes]) -> Iterator[tuple[str, Json]]:
             yield topic, json.loads(value)
 
 
-def filter_the_stream(net: Devnet) -> None:
+def filter_the_stream(net: DAO) -> None:
     bob, pool = net.address("bob"), net.items("contracts")[0]["address"]
     for key, value in (("type", "transferred"), ("account", bob), ("contract", pool)):
         first, *rest = net.items("events", **{key: value})
@@ -56,7 +63,7 @@ def filter_the_stream(net: Devnet) -> None:
         )
 
 
-def allow_only_configured_origins(net: Devnet) -> None:
+def allow_only_configured_origins(net: DAO) -> None:
     for node, origin, allowed in (
         (ARCHIVE, ORIGIN, None),
         (PRUNED, ORIGIN, ORIGIN),
@@ -75,7 +82,7 @@ def allow_only_configured_origins(net: Devnet) -> None:
             equal(response.headers["Access-Control-Allow-Origin"], allowed)
 
 
-def read_block_ranges(net: Devnet) -> None:
+def read_block_ranges(net: DAO) -> None:
     items = net.items("blocks/range", limit=7, to=60, **{"from": 2})
     equal([item["block"]["height"] for item in items], list(range(2, 61)))
     events = []
@@ -93,7 +100,7 @@ def read_block_ranges(net: Devnet) -> None:
         assert int(net.get(path, PRUNED, status=410)["details"]["oldestHeight"]) > 1
 
 
-def list_holders(net: Devnet) -> None:
+def list_holders(net: DAO) -> None:
     height = net.height()
     for asset in ("alt", "silver-1"):
         holders = net.items(f"assets/{asset}/holders", at=height, limit=3)

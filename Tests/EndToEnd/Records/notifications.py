@@ -7,12 +7,18 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
-from community import TITLES, skip
-from devnet import PRUNED, SLASHED, Devnet, Json, equal, in_parallel, wait_for
-from proxy import relay, reply, serve
+from community import TITLES
+from harness.api import Json
+from harness.dao import (
+    DAO,
+    PRUNED,
+    SLASHED,
+    in_parallel,
+)
+from harness.expect import equal, wait_for
+from harness.proxy import Request, serve
 
 SECRET = "s3cr3t"
 HANG = 0
@@ -30,7 +36,7 @@ class Webhook:
         self.closed = threading.Event()
         self.command = self.path = ""
 
-    def respond(self, request: BaseHTTPRequestHandler) -> None:
+    def respond(self, request: Request) -> None:
         equal((request.command, request.headers["Content-Type"]), ("POST", "application/json"))
         self.path = request.path
         self.times.append(time.monotonic())
@@ -38,7 +44,9 @@ class Webhook:
         if (status := next(self.statuses, 204)) == HANG:
             self.closed.wait()
         else:
-            reply(request, status, **({"Retry_After": RETRY_AFTER} if status == 429 else {}))
+            request.reply(
+                status, headers={"Retry-After": str(RETRY_AFTER)} if status == 429 else {}
+            )
 
     def field(self, name: str, kind: str | None = None) -> list:
         return [post[name] for post in self.posts if kind in (None, post.get("type"))]
@@ -56,13 +64,13 @@ def webhook(*statuses: int) -> Iterator[Webhook]:
         hook.closed.set()
 
 
-def replay(net: Devnet, flags: str, *statuses: int) -> Webhook:
+def replay(net: DAO, flags: str, *statuses: int) -> Webhook:
     with webhook(*statuses) as hook:
         net.run(f"{hook.command} --since 0 --once {flags}")
     return hook
 
 
-def defuse_chat_messages(net: Devnet) -> None:
+def defuse_chat_messages(net: DAO) -> None:
     page = f"{net.apis[PRUNED]}/".ljust(256, "a")
     slack, discord = in_parallel(
         lambda name: replay(net, f"--format {name} --page {page}"), ("slack", "discord")
@@ -84,7 +92,7 @@ def defuse_chat_messages(net: Devnet) -> None:
     assert TITLES["mentions"] in re.sub(r"\\(.)", r"\1", source).replace("\u200b", ""), source
 
 
-def retry_transient_failures(net: Devnet) -> None:
+def retry_transient_failures(net: DAO) -> None:
     hook = replay(net, "", 429, 204, 503)
     first, second, *rest = replay(net, "").posts
     equal(hook.posts, [first, first, second, second, *rest])
@@ -98,7 +106,7 @@ def retry_transient_failures(net: Devnet) -> None:
     equal(hook.posts, [first, second, second, *rest])
 
 
-def resume_after_a_crash(net: Devnet) -> None:
+def resume_after_a_crash(net: DAO) -> None:
     expected = replay(net, "").posts
     with webhook(204, 204, HANG) as hook:
         with net.background(f"{hook.command} --since 0") as process:
@@ -110,7 +118,7 @@ def resume_after_a_crash(net: Devnet) -> None:
     equal(hook.posts, expected[:3] + expected[2:])
 
 
-def refuse_bad_input(net: Devnet) -> None:
+def refuse_bad_input(net: DAO) -> None:
     net.expect_error("notify --webhook not-a-url --once", "webhook.address")
     with webhook() as hook:
         net.expect_error(f"{hook.command} --once --remind soon", "notify.remind")
@@ -123,22 +131,22 @@ def refuse_bad_input(net: Devnet) -> None:
     equal(hook.posts, [])
 
 
-def remind_once(net: Devnet) -> None:
+def remind_once(net: DAO) -> None:
     """Follows the chain live, through a node that is unavailable for a while."""
     polls = sorted(net.proposals[name] for name in ("venue", *TITLES))
     following, outage = threading.Event(), threading.Event()
 
-    def respond(request: BaseHTTPRequestHandler) -> None:
+    def respond(request: Request) -> None:
         if request.path.startswith("/v1/events"):
             following.set()
-        return reply(request, 502) if outage.is_set() else relay(request)
+        return request.reply(502) if outage.is_set() else request.relay(net.node)
 
     with webhook() as hook, serve(respond) as node:
         with net.background(f"{hook.command} --node {node}"):
             wait_for("the first poll", following.is_set)
             outage.set()
             equal(hook.posts, [])
-            skip(net, 4.2)  # Polls last five days, and spending votes seven.
+            net.skip(4.2)  # Polls last five days, and spending votes seven.
             outage.clear()
             # The notifier has saved its progress once it polls again.
             wait_for("reminders", lambda: len(hook.posts) >= len(polls))
@@ -149,7 +157,7 @@ def remind_once(net: Devnet) -> None:
     equal(replay(net, "--remind 0s").field("id", "voteClosing"), [])
 
 
-def report_every_trigger(net: Devnet) -> None:
+def report_every_trigger(net: DAO) -> None:
     hook, numbers, ivan = replay(net, "--watch ivan"), net.proposals, net.address("ivan")
     equal(set(hook.field("proposal", "voteOpened")), set(numbers.values()) - {numbers["unfunded"]})
     equal(hook.field("proposal", "proposalExecuted"), [numbers["venue"], numbers["pier"]])
@@ -158,16 +166,16 @@ def report_every_trigger(net: Devnet) -> None:
     equal(set(hook.field("account", "keyChange")), {ivan})
     equal(len(set(hook.field("id"))), len(hook.posts))
 
-    def shorten_pages(request: BaseHTTPRequestHandler) -> None:
+    def shorten_pages(request: Request) -> None:
         if request.path.startswith("/v1/events"):
             request.path += "&limit=1"
-        relay(request)
+        request.relay(net.node)
 
     with serve(shorten_pages) as node:
         equal(replay(net, f"--watch ivan --node {node}").posts, hook.posts)
 
 
-def report_a_gap(net: Devnet) -> None:
+def report_a_gap(net: DAO) -> None:
     with webhook() as hook:
         for _ in range(2):
             net.run(f"{hook.command} --since 0 --once --node {net.apis[PRUNED]}")

@@ -3,24 +3,32 @@
 import itertools
 import json
 
-import books
-from books import TREASURY, statement, total
 from community import MEMOS
-from devnet import ALT, ARCHIVE, DAY_MS, PRUNED, Devnet, Json, equal
-from proxy import relay, serve
+from harness.api import Json
+from harness.dao import (
+    ALT,
+    ARCHIVE,
+    DAO,
+    PRUNED,
+    books,
+)
+from harness.dao.books import TREASURY, statement, total
+from harness.devnet import DAY_MS
+from harness.expect import equal
+from harness.proxy import serve
 
 
-def entries(net: Devnet, account: str, kind: str) -> list[Json]:
+def entries(net: DAO, account: str, kind: str) -> list[Json]:
     return [item for item in statement(net, net.address(account))["items"] if item["kind"] == kind]
 
 
-def balance_every_account(net: Devnet) -> None:
+def balance_every_account(net: DAO) -> None:
     books.balance_every_account(net)
     for account in ("treasury", "alice", "bob", "validator1"):
         assert "missing" not in {row["kind"] for row in books.export(net, account)}
 
 
-def explain_movements(net: Devnet) -> None:
+def explain_movements(net: DAO) -> None:
     (spend,) = entries(net, "carol", "spend")
     equal((spend["counterparty"], spend["proposal"], total([spend])), (TREASURY, 1, 400 * ALT))
     for kind in ("deposit", "refund"):
@@ -41,7 +49,7 @@ def explain_movements(net: Devnet) -> None:
     equal(total(rewards, "stakeChange") + rounding, stake - 5_010 * ALT)
 
 
-def select_periods(net: Devnet) -> None:
+def select_periods(net: DAO) -> None:
     bob = net.address("bob")
     fee = entries(net, "bob", "fee")[2]
     before = statement(net, bob, untilMs=fee["timeMs"])
@@ -59,7 +67,7 @@ def select_periods(net: Devnet) -> None:
     net.expect_error(f"account history bob --since {day} --until 2020-01-01", "--until")
 
 
-def keep_memos_as_text(net: Devnet) -> None:
+def keep_memos_as_text(net: DAO) -> None:
     equal([entry["memo"] for entry in entries(net, "heidi", "transfer")], list(MEMOS))
     rows = books.export(net, "heidi")[1:-1]
     equal([row["memo"] for row in rows], list(MEMOS.values()))
@@ -67,7 +75,7 @@ def keep_memos_as_text(net: Devnet) -> None:
     assert not set("\t\u202e") & set(net.output("account history heidi -o table"))
 
 
-def overwrite_only_statements(net: Devnet) -> None:
+def overwrite_only_statements(net: DAO) -> None:
     for _ in range(2):
         net.run("account history heidi --csv heidi.csv")
     payroll = net.directory / "payroll.csv"
@@ -76,19 +84,19 @@ def overwrite_only_statements(net: Devnet) -> None:
     equal(payroll.read_text(), "bob,5\n")
 
 
-def reject_an_unbalanced_statement(net: Devnet) -> None:
+def reject_an_unbalanced_statement(net: DAO) -> None:
     def drop_an_entry(body: bytes) -> bytes:
         if b'"opening"' not in body:
             return body
         page = json.loads(body)
         return json.dumps(page | {"items": page["items"][1:]}).encode()
 
-    with serve(lambda request: relay(request, edit=drop_an_entry)) as node:
+    with serve(lambda request: request.relay(net.node, drop_an_entry)) as node:
         net.expect_error(f"account history heidi --csv wrong.csv --node {node}", "unbalanced")
     assert not (net.directory / "wrong.csv").exists()
 
 
-def keep_the_treasury_on_a_pruned_node(net: Devnet) -> None:
+def keep_the_treasury_on_a_pruned_node(net: DAO) -> None:
     books.check_the_missing_range(net, "bob", PRUNED)
     expected = []
     items = books.check_the_pruned_treasury(net)["items"]

@@ -4,17 +4,14 @@ The chapters share one chain. Validator 1 keeps all blocks and the others prune.
 restored from a backup. Validator 4 is jailed, and later exceeds its archive budget.
 """
 
-import os
-import tempfile
-from pathlib import Path
-
 import archive
 import community
 import feeds
 import integrators
 import notifications
 import statements
-from devnet import Devnet
+from harness.dao import DAO
+from harness.steps import play
 
 CHAPTERS = (
     community.launch,
@@ -54,7 +51,8 @@ CHAPTERS = (
     archive.join_by_snapshot,
     archive.evict_over_budget,
 )
+LONG = {archive.restore_a_backup, archive.join_by_snapshot, archive.evict_over_budget}
 
 if __name__ == "__main__":
-    directory = Path(tempfile.mkdtemp(prefix="althing-records-"))
-    Devnet(directory, days=0, first_port=int(os.environ["FIRST_PORT"])).play(CHAPTERS)
+    with DAO("records") as net:
+        play(CHAPTERS, net, long=LONG)

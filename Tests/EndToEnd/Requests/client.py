@@ -4,46 +4,15 @@ import ctypes
 import ctypes.util
 import hashlib
 import json
-import os
-import signal
 import struct
-import sys
-from contextlib import closing, contextmanager
-from http.client import HTTPConnection
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "Operators"))
-from cluster import Cluster  # noqa: E402
+from harness.api import post
 
 ALT = 1_000_000
 BLOCK_GAS = 60_000_000
 GAS_PER_UNIT = 1_000  # At the price floor.
 sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
 sodium.sodium_init()
-
-
-@contextmanager
-def temporary_cluster():
-    signal.signal(signal.SIGTERM, signal.default_int_handler)  # Stop the node on a CI timeout too.
-    port = int(os.environ.get("ALTHING_TEST_PORTS", 22000))
-    with (
-        TemporaryDirectory(prefix="althing-requests-") as directory,
-        closing(Cluster(Path(directory), port)) as cluster,
-    ):
-        try:
-            yield cluster
-        except Exception:
-            print(*(node.log()[-2000:] for node in cluster.nodes if node.process), file=sys.stderr)
-            raise
-
-
-def post(node, path, body):
-    with closing(HTTPConnection(node.host, timeout=120)) as connection:
-        connection.request("POST", f"/v1/{path}", body)
-        response = connection.getresponse()
-        assert response.status < 300, f"{path}: {response.status} {response.read().decode()}"
-        return json.load(response)
 
 
 def digest(tag, data):
@@ -90,4 +59,4 @@ class Account:
 
     def execute(self, actions, sequence, lane, **offer):
         signed = self.sign(actions, sequence, lane, **offer)
-        return post(self.node, "txs?wait=final&timeout=60000", signed)
+        return post(self.node.api, "txs?wait=final&timeout=60000", signed)

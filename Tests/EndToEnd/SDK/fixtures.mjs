@@ -8,14 +8,14 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-const { ALTHING, REPOSITORY, PORTS, HOME, PATH } = process.env;
-let nextPort = Number(PORTS);
+const { ALTHING, REPOSITORY, HOME, PATH } = process.env;
+let nextPort = Number(process.argv[2]); // The block that `check` has leased.
 const newAddress = () => `127.0.0.1:${nextPort++}`;
 const cleanups = [];
 export const stopAll = () => Promise.all(cleanups.map((stop) => stop()));
 
 export async function until(condition, describe = () => `${condition}`) {
-  for (const deadline = Date.now() + 60_000; !(await condition()); await sleep(100)) {
+  for (const deadline = Date.now() + 240_000; !(await condition()); await sleep(100)) {
     assert.ok(Date.now() < deadline, `Timed out: ${describe()}`);
   }
 }

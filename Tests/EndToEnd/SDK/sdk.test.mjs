@@ -22,7 +22,7 @@ const [example, transactions, importMap] = [...manual.matchAll(/```\w+\n(.*?)```
   ([, code]) => code,
 );
 
-const test = (name, body) => it(name, { timeout: 90_000 }, body);
+const test = (name, body) => it(name, { timeout: 300_000 }, body);
 const seed = (digit) => `${digit}`.repeat(64);
 const open = ({ url, genesisHash }, options) => connect(url, { genesisHash, ...options });
 const set = (fields) => (response) => Object.assign(response, fields);

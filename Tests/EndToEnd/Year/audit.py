@@ -2,12 +2,21 @@
 
 import json
 
-import books
-import postgres
-import records
 import web
-from devnet import ARCHIVE, JOINING, MODULES, NODES, Devnet, Json, equal, home, native_balance
+from community import Community, native_balance
 from elections import BIDS, SLATES
+from harness import postgres
+from harness.api import Json
+from harness.dao import (
+    ARCHIVE,
+    JOINING,
+    MODULES,
+    NODES,
+    books,
+    records,
+)
+from harness.devnet import home
+from harness.expect import equal
 
 
 def minted(event: Json) -> int:
@@ -16,7 +25,7 @@ def minted(event: Json) -> int:
     return int(event["minted"]) if event["type"] == "rewardsPaid" else 0
 
 
-def reconcile_the_supply(net: Devnet) -> None:
+def reconcile_the_supply(net: Community) -> None:
     height = net.catch_up()
     supply = int(net.get(f"supply?at={height}")["items"][0]["supply"])
     genesis = json.loads((net.directory / home(ARCHIVE) / "genesis.json").read_text())
@@ -30,7 +39,7 @@ def reconcile_the_supply(net: Devnet) -> None:
         equal(net.balance(MODULES[escrow]), 0)
 
 
-def read_the_charter_on_a_new_node(net: Devnet) -> None:
+def read_the_charter_on_a_new_node(net: Community) -> None:
     equal(net.proposals["charter"], 1)
     with net.joined_node("newcomer"):
         for name in net.records:
@@ -41,14 +50,14 @@ def read_the_charter_on_a_new_node(net: Devnet) -> None:
         web.read(net, 1, charter[""]["title"], attachment, *comments, node=JOINING)
 
 
-def balance_the_books(net: Devnet) -> None:
+def balance_the_books(net: Community) -> None:
     books.balance_every_account(net)
     books.check_the_pruned_treasury(net)
     for account, kind in (("alice", "reward"), ("validator4", "slash"), ("bob", "stream")):
         assert kind in {row["kind"] for row in books.export(net, account)}, (account, kind)
 
 
-def sum_the_movements_in_sql(net: Devnet) -> None:
+def sum_the_movements_in_sql(net: Community) -> None:
     with postgres.cluster() as cluster:
         database = cluster.create_database()
         # The second run catches up with a height whose state the node still has.
@@ -58,7 +67,7 @@ def sum_the_movements_in_sql(net: Devnet) -> None:
         equal(books.Balances(database.balances()), books.state_balances(net, database.height()))
 
 
-def check_the_databases(net: Devnet) -> None:
+def check_the_databases(net: Community) -> None:
     height = net.catch_up()
     equal(net.run("devnet ps")["violations"], [])
     for node in NODES:

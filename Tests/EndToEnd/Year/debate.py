@@ -1,35 +1,33 @@
 """A draft's comments and revisions, and what each kind of node serves of them."""
 
 import web
-from devnet import (
+from community import Community, Member
+from elections import BIDS, bids_proposal
+from harness.dao import (
     CRASHING,
     JOINING,
     NODES,
     PRUNED,
-    Devnet,
-    Member,
-    equal,
-    wait_for,
 )
-from elections import BIDS, bids_proposal
+from harness.expect import equal, wait_for
 from staking import recover_after
 
 COMMENTERS = 120  # More than one page of the API.
 
 
-def comment(net: Devnet, member: Member, text: str, parent: int | None = None) -> None:
+def comment(net: Community, member: Member, text: str, parent: int | None = None) -> None:
     reply = f"--reply-to {parent}" if parent else ""
     net.run(f"gov comment {net.proposals['bids']} '{text}' {reply} --from {member.sender}")
     net.comments.append((member.address, text, parent))
 
 
-def read_thread(net: Devnet, node: int) -> list[tuple[str, str, int | None]]:
+def read_thread(net: Community, node: int) -> list[tuple[str, str, int | None]]:
     thread = net.run(f"gov comments {net.proposals['bids']} {verified_on(net, node)}")
     equal(thread["count"], len(net.comments))
     return [(item["author"], item["text"], item["replyTo"]) for item in thread["items"]]
 
 
-def verified_on(net: Devnet, node: int) -> str:
+def verified_on(net: Community, node: int) -> str:
     return f"--verify --node {net.apis[node]}"
 
 
@@ -39,25 +37,25 @@ def check_the_diff(removed: str, added: str) -> None:
         assert new in added and old not in added, added
 
 
-def check_the_archive(net: Devnet, node: int) -> None:
+def check_the_archive(net: Community, node: int) -> None:
     equal(read_thread(net, node), net.comments)
     diff = net.run(f"gov diff {net.proposals['bids']} {verified_on(net, node)}")["diff"]
     check_the_diff(*(" ".join(line for line in diff if line[0] == mark) for mark in "-+"))
 
 
-def check_the_web_app(net: Devnet) -> None:
+def check_the_web_app(net: Community) -> None:
     web.read_thread(net, net.proposals["bids"], [text for _, text, _ in net.comments])
     check_the_diff(*web.read_diff(net, net.proposals["bids"]))
 
 
-def discuss_a_draft(net: Devnet) -> None:
+def discuss_a_draft(net: Community) -> None:
     draft = bids_proposal(net, BIDS | {"pine": 950})
     net.propose("bids", f"{draft} --body 'Work starts in June.' --discuss 12d")
     equal(net.proposal("bids")["status"], "draft")
     comment(net, net.members[0], "Pine costs too much.")
 
 
-def revise_while_a_node_is_down(net: Devnet) -> None:
+def revise_while_a_node_is_down(net: Community) -> None:
     revision = f"{bids_proposal(net, BIDS)} --body 'Work starts in May.'"
     net.catch_up()
     net.run(f"devnet kill {CRASHING}")
@@ -68,7 +66,7 @@ def revise_while_a_node_is_down(net: Devnet) -> None:
     check_the_archive(net, CRASHING)
 
 
-def comment_on_the_revision(net: Devnet) -> None:
+def comment_on_the_revision(net: Community) -> None:
     check_the_web_app(net)
     text = "I read the changes — takk!"
     web.comment(net, net.proposals["bids"], text)
@@ -77,7 +75,7 @@ def comment_on_the_revision(net: Devnet) -> None:
         comment(net, member, f"Berth {number} needs the pier.")
 
 
-def join_by_snapshot(net: Devnet) -> None:
+def join_by_snapshot(net: Community) -> None:
     number = net.proposals["bids"]
     with net.joined_node("joining"):
         for member in net.members[:2]:
@@ -89,7 +87,7 @@ def join_by_snapshot(net: Devnet) -> None:
         web.read(net, number, f"of {len(net.comments)} comments shown, verified", node=JOINING)
 
 
-def read_after_pruning(net: Devnet) -> None:
+def read_after_pruning(net: Community) -> None:
     proposal = net.proposal("bids")
     height = net.get(f"gov/proposals/{proposal['id']}/comments")["items"][0]["height"]
     wait_for("pruning", lambda: net.get("status")["oldestHeight"] > height)
@@ -100,7 +98,7 @@ def read_after_pruning(net: Devnet) -> None:
     net.debate_hashes = {key: proposal[key] for key in ("contentHash", "comments", "revisions")}
 
 
-def read_the_receipt(net: Devnet) -> None:
+def read_the_receipt(net: Community) -> None:
     net.catch_up()
     receipt = net.run(f"gov show {net.proposals['bids']} --verify")
     equal((receipt["isReceipt"], receipt["body"]), (True, "Work starts in May."))

@@ -1,7 +1,13 @@
 """Ranked proposals that the members decide alone: three bids, and two committee slates."""
 
 import web
-from devnet import ALT, Devnet, Json, Member, equal, in_parallel
+from community import Community, Member
+from harness.api import Json
+from harness.dao import (
+    ALT,
+    in_parallel,
+)
+from harness.expect import equal
 
 BIDS = {"oak": 900, "pine": 700, "steel": 800}
 SLATES = {"north": "alice,erin,frank", "south": "bob,heidi,ivan"}
@@ -9,19 +15,19 @@ COMMITTEE_BUDGET = 900
 COMMITTEE_EXPENSE = 10
 
 
-def choice(net: Devnet, question: str, options: dict[str, str]) -> str:
+def choice(net: Community, question: str, options: dict[str, str]) -> str:
     for label, proposal in options.items():
         dry_run = net.output(f"gov propose {proposal} --from dave --dry-run -o json")
         (net.directory / f"{label}.json").write_text(dry_run)
     return f"choice '{question}' " + " ".join(f"--option {label}={label}.json" for label in options)
 
 
-def bids_proposal(net: Devnet, prices: dict[str, int]) -> str:
+def bids_proposal(net: Community, prices: dict[str, int]) -> str:
     options = {label: f"spend {label} {price}alt" for label, price in prices.items()}
     return choice(net, "Who rebuilds the pier?", options)
 
 
-def create_the_candidates(net: Devnet) -> None:
+def create_the_candidates(net: Community) -> None:
     for label in BIDS:
         net.run(f"keys new {label} --unencrypted")
     for slate, signers in SLATES.items():
@@ -29,7 +35,7 @@ def create_the_candidates(net: Devnet) -> None:
         net.run(f"send {slate} 10alt --from alice")
 
 
-def hold_vote(net: Devnet, name: str, grace: str, overrides: list[str], in_browser: str) -> Json:
+def hold_vote(net: Community, name: str, grace: str, overrides: list[str], in_browser: str) -> Json:
     """Grace votes for the CLI members, some override her, and a recount checks the tally."""
     net.wait_for_vote(name)
     number = net.proposals[name]
@@ -60,14 +66,14 @@ def recount(labels: list[str], ballots: list[tuple[str, int]]) -> list[list[int]
     ]
 
 
-def rank_the_bids(net: Devnet) -> None:
+def rank_the_bids(net: Community) -> None:
     # Every bid would pass alone. Pine has the fewest first choices, but beats each rival.
     overrides = ["steel,pine,oak,none"] * 110 + ["pine,oak,none,steel"] * 60
     tally = hold_vote(net, "bids", "oak,pine,steel,none", overrides, "pine,steel,none,oak")
     equal((tally["qualified"], tally["leader"]), ([0, 1, 2], 1))
 
 
-def elect_a_committee(net: Devnet) -> None:
+def elect_a_committee(net: Community) -> None:
     term = f"{COMMITTEE_BUDGET}alt --over {net.days - 35}d --expires {net.days - 30}d"
     options = {slate: f"budget {slate} {term}" for slate in SLATES}
     net.propose("committee", choice(net, "Who runs the regatta?", options))
@@ -76,7 +82,7 @@ def elect_a_committee(net: Devnet) -> None:
     equal((tally["qualified"], tally["leader"]), ([0, 1], 1))
 
 
-def pay_only_the_winners(net: Devnet) -> None:
+def pay_only_the_winners(net: Community) -> None:
     equal([net.balance(label) for label in BIDS], [0, BIDS["pine"] * ALT, 0])
     web.read(net, net.proposals["bids"], "“pine” won the ranked vote")
     budget = net.stream("committee")

@@ -7,20 +7,18 @@ import shutil
 import time
 from contextlib import ExitStack
 
-import records
-from devnet import (
+from community import Community, Member
+from harness.api import Json
+from harness.dao import (
     ALT,
     ARCHIVE,
-    DEVNET,
     NODES,
     PRUNED,
-    Devnet,
-    Json,
-    Member,
-    equal,
-    home,
     in_parallel,
+    records,
 )
+from harness.devnet import DEVNET, home
+from harness.expect import equal
 
 COMMUNITY = "Harbour"
 MEMBERS = 300
@@ -32,7 +30,7 @@ PATRONS = "alice bob carol dave erin frank grace heidi ivan judy".split()
 FAUCET = "alth19xqkxcg8ppfmk3sjkjdryxl3vmjh5naqswyr8msgqf4fgm0rm3fqemnzmn"
 
 
-def write_the_spreadsheet(net: Devnet) -> None:
+def write_the_spreadsheet(net: Community) -> None:
     net.members = in_parallel(net.new_member, (f"member{n}" for n in range(FOUNDERS)))
     rows = [
         [
@@ -60,7 +58,7 @@ def write_the_spreadsheet(net: Devnet) -> None:
         csv.writer(file).writerows(rows)
 
 
-def hold_the_ceremony(net: Devnet) -> None:
+def hold_the_ceremony(net: Community) -> None:
     # Only a dev chain can warp. Its blocks and epochs are as short as mainnet bounds allow.
     net.output(
         f"genesis new --chain-id harbour --kind dev --rules mainnet --treasury 1000000alt "
@@ -84,10 +82,10 @@ def hold_the_ceremony(net: Devnet) -> None:
     assert not re.search(r"member\d|example.org", (net.directory / "genesis.json").read_text())
 
 
-def launch(net: Devnet) -> None:
+def launch(net: Community) -> None:
     write_the_spreadsheet(net)
     hold_the_ceremony(net)
-    genesis_hash = net.output("genesis hash").strip()
+    genesis_hash = net.output("genesis hash")
     net.run(f"node config set snapshots.interval 160 --home {home(PRUNED)}")
     start = f"node start --genesis genesis.json --genesis-hash {genesis_hash}"
     with ExitStack() as validators:
@@ -101,7 +99,7 @@ def launch(net: Devnet) -> None:
     net.initial_supply = int(net.run("query supply")["supply"])
 
 
-def resume_as_a_devnet(net: Devnet) -> None:
+def resume_as_a_devnet(net: Community) -> None:
     """`devnet up` cannot import a genesis, so this adds the files that DevnetFounder writes."""
     directory, now = net.directory / DEVNET, int(time.time() * 1000)
     shutil.copy(net.directory / "genesis.json", directory)
@@ -115,7 +113,7 @@ def resume_as_a_devnet(net: Devnet) -> None:
     net.environment["ALTHING_NODE"] = net.apis[PRUNED]
 
 
-def vote_on_day_one(net: Devnet) -> None:
+def vote_on_day_one(net: Community) -> None:
     others = FOUNDERS - VESTING_FOUNDERS
     equal(
         net.balances([member.address for member in net.members]),
@@ -132,18 +130,18 @@ def vote_on_day_one(net: Devnet) -> None:
     equal(power, (300 * VESTING_FOUNDERS + 450 * others) * ALT)
 
 
-def vesting_streams(net: Devnet) -> list[tuple[Member, Json]]:
+def vesting_streams(net: Community) -> list[tuple[Member, Json]]:
     streams = {stream["recipient"]: stream for stream in net.get("streams?limit=100")["items"]}
     return [(member, streams[member.address]) for member in net.members[:VESTING_FOUNDERS]]
 
 
-def vest_nothing_before_the_cliff(net: Devnet) -> None:
+def vest_nothing_before_the_cliff(net: Community) -> None:
     for _, stream in vesting_streams(net):
         amounts = stream["total"], stream["vesting"]["staked"], stream["claimable"]
         equal([int(amount) for amount in amounts], [400 * ALT, 300 * ALT, 0])
 
 
-def claim_vested_tokens(net: Devnet) -> None:
+def claim_vested_tokens(net: Community) -> None:
     for member, stream in vesting_streams(net):
         equal(net.payout(f"stream claim {stream['id']}", member.sender), 100 * ALT)
         assert int(net.get(f"accounts/{member.address}")["bonded"]) > 300 * ALT

@@ -3,21 +3,26 @@
 import signal
 from urllib.parse import urlsplit
 
-from devnet import ALT, PRUNED, Devnet, equal, wait_for
+from community import Community
 from elections import COMMITTEE_BUDGET, COMMITTEE_EXPENSE
-from proxy import Proxy
+from harness.dao import (
+    ALT,
+    PRUNED,
+)
+from harness.expect import equal, wait_for
+from harness.proxy import Request, serve
 
 STAFF = 40
 WAGE = 5
 
 
-def claim_part_of_the_stream(net: Devnet) -> None:
+def claim_part_of_the_stream(net: Community) -> None:
     paid = net.payout(f"stream claim {net.stream('stream')}", "bob")
     assert 0 < paid < 3_000 * ALT, paid
     equal(int(net.get(f"streams/{net.stream('stream')}")["claimed"]), paid)
 
 
-def fund_the_community(net: Devnet) -> None:
+def fund_the_community(net: Community) -> None:
     net.run("account create --keys alice,bob,carol --threshold 2 --name crew --from alice")
     net.run("send crew 10alt --from alice")
     net.warp_to(61)  # The proposals execute on day 75.
@@ -43,7 +48,7 @@ def fund_the_community(net: Devnet) -> None:
     )
 
 
-def run_the_payroll(net: Devnet) -> None:
+def run_the_payroll(net: Community) -> None:
     staff = net.member_addresses()[:STAFF]
     (net.directory / "payroll.csv").write_text("".join(f"{a},{WAGE}\n" for a in staff))
     expected = [balance + WAGE * ALT for balance in net.balances(staff)]
@@ -55,20 +60,21 @@ def run_the_payroll(net: Devnet) -> None:
     equal(net.balances(staff), expected)
 
 
-def resume_a_killed_bulk_payment(net: Devnet) -> None:
+def resume_a_killed_bulk_payment(net: Community) -> None:
     members = net.member_addresses()
     (net.directory / "dividend.csv").write_text("".join(f"{a},1\n" for a in members))
     before = net.balances(members)
     command = "send --csv dividend.csv --memo Dividend --from judy"
 
-    def kill_before_the_first_receipt(path: str, body: bytes) -> bytes:
-        if urlsplit(path).path == "/v1/txs":
+    def kill_before_the_first_receipt(request: Request) -> None:
+        if urlsplit(request.path).path != "/v1/txs":
+            return request.relay(net.apis[PRUNED])
+        with request.forward(net.apis[PRUNED]):
             client.kill()
-        return body
 
     with (
-        Proxy(net.apis[PRUNED], net.proxy_port, kill_before_the_first_receipt) as proxy,
-        net.background(f"{command} --node {proxy.address}") as client,
+        serve(kill_before_the_first_receipt) as proxy,
+        net.background(f"{command} --node {proxy}") as client,
     ):
         equal(client.wait(120), -signal.SIGKILL)
     wait_for("the first batch", lambda: net.balances(members) != before)
@@ -77,7 +83,7 @@ def resume_a_killed_bulk_payment(net: Devnet) -> None:
     equal(net.balances(members), [balance + ALT for balance in before])
 
 
-def claim_the_rest_of_the_stream(net: Devnet) -> None:
+def claim_the_rest_of_the_stream(net: Community) -> None:
     stream = net.get(f"streams/{net.stream('stream')}")
     equal(
         int(stream["claimed"]) + net.payout(f"stream claim {net.stream('stream')}", "bob"),
@@ -86,7 +92,7 @@ def claim_the_rest_of_the_stream(net: Devnet) -> None:
     equal(net.balance(stream["account"]), 0)
 
 
-def settle_the_community_funds(net: Devnet) -> None:
+def settle_the_community_funds(net: Community) -> None:
     events = [e for e in net.events() if e["type"] in ("streamClosed", "invitationReturned")]
     equal(
         {e["stream"]: int(e["returned"]) for e in events if "stream" in e},

@@ -1,8 +1,13 @@
 """Yes/no proposals on every track, from submission to receipt."""
 
-import records
 import web
-from devnet import ALT, DAY_MS, Devnet, equal, wait_for
+from community import Community
+from harness.dao import (
+    ALT,
+    records,
+)
+from harness.devnet import DAY_MS
+from harness.expect import equal, wait_for
 
 # The fast track has its own chapter.
 PROPOSALS = {
@@ -17,7 +22,7 @@ PROPOSALS = {
 }
 
 
-def pause_on_the_fast_track(net: Devnet) -> None:
+def pause_on_the_fast_track(net: Community) -> None:
     # The vote ends as soon as it passes, so a fourth ballot would be too late.
     net.approve("fast", "pause transfers 1d", "validator1 validator2 validator3")
     equal(net.proposal("fast")["track"], "fast")
@@ -27,7 +32,7 @@ def pause_on_the_fast_track(net: Devnet) -> None:
     equal(net.payout("send judy 1alt", "ivan"), -ALT)
 
 
-def propose_on_the_other_tracks(net: Devnet) -> None:
+def propose_on_the_other_tracks(net: Community) -> None:
     for track, proposal in PROPOSALS.items():
         net.approve(track, proposal)
         equal(net.proposal(track)["track"], track)
@@ -35,7 +40,7 @@ def propose_on_the_other_tracks(net: Devnet) -> None:
     net.approve("second call", "param consensus.retryInterval=6s", "alice")
 
 
-def vote_in_the_browser(net: Devnet) -> None:
+def vote_in_the_browser(net: Community) -> None:
     before = int(net.proposal("text")["tally"]["yes"])
     web.vote_yes(net, net.proposals["text"])
     power = net.ballot_power("text", net.web_member)
@@ -43,14 +48,14 @@ def vote_in_the_browser(net: Devnet) -> None:
     equal(int(net.proposal("text")["tally"]["yes"]), before + power)
 
 
-def vote_on_a_pruned_snapshot(net: Devnet) -> None:
+def vote_on_a_pruned_snapshot(net: Community) -> None:
     before = net.proposal("constitution")
     wait_for("pruning", lambda: net.get("status")["oldestHeight"] > before["history"][-1]["height"])
     net.run(f"gov vote {before['id']} abstain --from alice")
     assert int(net.proposal("constitution")["tally"]["abstain"]) >= 100_000 * ALT
 
 
-def verify_execution(net: Devnet) -> None:
+def verify_execution(net: Community) -> None:
     net.warp_to(59)  # A second call on the protocol track takes 42 days.
     tally = net.run(f"gov show {net.proposals['second call']} --verify")["tally"]
     assert tally["secondCall"]["decisive"], tally
@@ -68,7 +73,7 @@ def verify_execution(net: Devnet) -> None:
         equal(int(net.get(f"gov/params/{name}")["value"]), value)
 
 
-def retain_a_proposal(net: Devnet) -> None:
+def retain_a_proposal(net: Community) -> None:
     for name in ("charter", "bids"):
         records.remember(net, name)
     for day, is_receipt in ((89, False), (91, True)):

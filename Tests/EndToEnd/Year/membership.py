@@ -3,13 +3,22 @@
 import csv
 
 import web
-from devnet import ALT, ARCHIVE, NODES, PRUNED, Devnet, Json, Member, equal, in_parallel
+from community import Community, Member
 from founding import FOUNDERS, MEMBERS
+from harness.api import Json
+from harness.dao import (
+    ALT,
+    ARCHIVE,
+    NODES,
+    PRUNED,
+    in_parallel,
+)
+from harness.expect import equal
 
 STATEMENT = "I vote for open accounts."
 
 
-def invite_members(net: Devnet) -> None:
+def invite_members(net: Community) -> None:
     net.run(f"invite create --csv members.csv --page {net.apis[PRUNED]} --to links.csv --from judy")
     net.run(f"account describe --name Grace --statement '{STATEMENT}' --from grace")
     grace = net.address("grace")
@@ -34,12 +43,12 @@ def invite_members(net: Devnet) -> None:
     equal(net.run(f"invite list --from judy --node {net.apis[ARCHIVE]}")["status"], "open")
 
 
-def delegate_the_founders_votes(net: Devnet) -> None:
+def delegate_the_founders_votes(net: Community) -> None:
     command = f"gov represent add {net.address('grace')}=100% --topic treasury"
     in_parallel(net.run, (f"{command} --from {member.sender}" for member in net.members[:FOUNDERS]))
 
 
-def use_the_delegate_directory(net: Devnet) -> None:
+def use_the_delegate_directory(net: Community) -> None:
     def representatives() -> set[str]:
         topics = net.get(f"accounts/{net.web_member}/representatives")["topics"]
         return {each["account"] for topic in topics for each in topic["representatives"]}

@@ -1,9 +1,12 @@
 """Pruning, restarts and offline signing."""
 
-from devnet import ALT, ARCHIVE, CRASHING, NODES, PRUNED, Devnet, equal, home, wait_for
+from community import Community
+from harness.dao import ALT, ARCHIVE, CRASHING, NODES, PRUNED
+from harness.devnet import home
+from harness.expect import equal, wait_for
 
 
-def prune_blocks(net: Devnet) -> None:
+def prune_blocks(net: Community) -> None:
     height = net.height() // 2
     wait_for("pruning", lambda: net.get("status")["oldestHeight"] > height)
     for old in (1, height):
@@ -13,7 +16,7 @@ def prune_blocks(net: Devnet) -> None:
     net.run("account show alice --verify")
 
 
-def submit_a_saved_transaction(net: Devnet) -> None:
+def submit_a_saved_transaction(net: Community) -> None:
     before = net.balance("frank")
     net.run("send frank 7alt --from erin --save payment.json")
     net.run("send frank 9alt --from erin --save expiring.json --valid 2d")
@@ -24,7 +27,7 @@ def submit_a_saved_transaction(net: Devnet) -> None:
     equal(net.balance("frank"), before + 7 * ALT)
 
 
-def restart(net: Devnet) -> None:
+def restart(net: Community) -> None:
     for stop, start in (
         (f"kill {CRASHING}", f"start {CRASHING}"),
         ("kill all", "up"),

@@ -1,13 +1,15 @@
 """Stake warm-up, slashing and unbonding."""
 
-from devnet import ALT, ARCHIVE, MODULES, SLASHED, Devnet, equal
+from community import Community
+from harness.dao import ALT, ARCHIVE, MODULES, SLASHED
+from harness.expect import equal
 
 
-def power(net: Devnet) -> int:
+def power(net: Community) -> int:
     return int(net.validator(ARCHIVE)["seat"]["power"])
 
 
-def stake(net: Devnet) -> None:
+def stake(net: Community) -> None:
     before = power(net)
     equal(net.payout("stake delegate validator1 100000alt", "alice"), -100_000 * ALT)
     net.run("devnet warp 1d")
@@ -15,13 +17,13 @@ def stake(net: Devnet) -> None:
     assert 10_000 * ALT < gain < 50_000 * ALT, f"stake must activate gradually: {gain}"
 
 
-def finish_the_warm_up(net: Devnet) -> None:
+def finish_the_warm_up(net: Community) -> None:
     net.warp_to(15)  # The early-vote delay is 14 days.
     # The self-bond, Alice's stake, and about a quarter of the members' stake.
     assert power(net) > 235_000 * ALT, power(net)
 
 
-def recover_after(net: Devnet, outage: str, node: int) -> None:
+def recover_after(net: Community, outage: str, node: int) -> None:
     """Leaves a stopped validator down until it is jailed, then restarts and unjails it."""
     net.run(f"devnet warp {outage}")
     equal(net.validator(node)["status"], "jailed")
@@ -33,7 +35,7 @@ def recover_after(net: Devnet, outage: str, node: int) -> None:
     equal(net.validator(node)["status"], "active")
 
 
-def slash_and_unjail(net: Devnet) -> None:
+def slash_and_unjail(net: Community) -> None:
     # The devnet has no double-signing fault. The third downtime in 30 days is slashed.
     for outage in ("1d", "1h", "1h"):
         equal(net.get("staking/escrows")["items"], [])
@@ -45,7 +47,7 @@ def slash_and_unjail(net: Devnet) -> None:
     equal(net.balance(MODULES["slashEscrow"]), int(escrow["amount"]))
 
 
-def unbond(net: Devnet) -> None:
+def unbond(net: Community) -> None:
     net.run("stake undelegate validator1 all --from alice")
     net.run("devnet warp 20d")
     equal(net.payout("stake claim", "alice"), 0)

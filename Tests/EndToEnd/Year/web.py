@@ -4,15 +4,18 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from browser import Browser
-from devnet import PRUNED, Devnet
+from community import Community
 from founding import COMMUNITY
+from harness.browser import Browser
+from harness.dao import (
+    PRUNED,
+)
 
 COMMENTS_PER_PAGE = 25
 
 
 @contextmanager
-def visit(net: Devnet, route: str, node: int = PRUNED) -> Iterator[Browser]:
+def visit(net: Community, route: str, node: int = PRUNED) -> Iterator[Browser]:
     """Leaves the app afterwards, so that it does not follow every block of a warp."""
     browser = net.browser
     browser.allowed = {net.hosts[node]}
@@ -38,7 +41,7 @@ def sign(browser: Browser, review: str, result: str) -> None:
     see(browser, result)
 
 
-def accept_invitation(net: Devnet, link: str) -> str:
+def accept_invitation(net: Community, link: str) -> str:
     """Returns the new member's address."""
     with visit(net, link) as browser:
         see(browser, f"Join {COMMUNITY}")
@@ -56,12 +59,12 @@ def accept_invitation(net: Devnet, link: str) -> str:
         return browser.text(".terms .code")
 
 
-def read(net: Devnet, proposal: int, *texts: str, node: int = PRUNED) -> None:
+def read(net: Community, proposal: int, *texts: str, node: int = PRUNED) -> None:
     with visit(net, f"proposals/{proposal}", node) as browser:
         see(browser, *texts)
 
 
-def read_thread(net: Devnet, proposal: int, texts: list[str]) -> None:
+def read_thread(net: Community, proposal: int, texts: list[str]) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
         for shown in range(COMMENTS_PER_PAGE, len(texts), COMMENTS_PER_PAGE):
             see(browser, f"{shown} of {len(texts)} comments shown, verified")
@@ -71,7 +74,7 @@ def read_thread(net: Devnet, proposal: int, texts: list[str]) -> None:
         see(browser, f"{len(texts)} comments, verified and complete", *texts)
 
 
-def read_diff(net: Devnet, proposal: int) -> list[str]:
+def read_diff(net: Community, proposal: int) -> list[str]:
     """Returns the removed text and the added text."""
     script = "return [...document.querySelectorAll(arguments[0])].map((e) => e.innerText).join(' ')"
     with visit(net, f"proposals/{proposal}") as browser:
@@ -79,14 +82,14 @@ def read_diff(net: Devnet, proposal: int) -> list[str]:
         return [browser.run(script, tag) for tag in ("del", "ins")]
 
 
-def comment(net: Devnet, proposal: int, text: str) -> None:
+def comment(net: Community, proposal: int, text: str) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
         browser.fill("Your comment", text)
         browser.press("Review comment")
         sign(browser, text, "Comment posted")
 
 
-def rank(net: Devnet, proposal: int, ranking: str) -> None:
+def rank(net: Community, proposal: int, ranking: str) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
         see(browser, "Rank the options")
         for place, label in enumerate(ranking.split(","), 1):
@@ -95,14 +98,14 @@ def rank(net: Devnet, proposal: int, ranking: str) -> None:
         sign(browser, "You accept", "Vote recorded")
 
 
-def vote_yes(net: Devnet, proposal: int) -> None:
+def vote_yes(net: Community, proposal: int) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
         browser.fill("Yes", " ")
         browser.press("Review vote")
         sign(browser, "Yes", "Vote recorded")
 
 
-def delegate_votes(net: Devnet, name: str, statement: str, voted_on: str) -> None:
+def delegate_votes(net: Community, name: str, statement: str, voted_on: str) -> None:
     with visit(net, "delegates") as browser:
         see(browser, name, statement, voted_on)
         assert re.search(r"Voting power\s+[1-9]", browser.text()), browser.text()

@@ -6,9 +6,6 @@ slashed. One member uses a browser, and the others use the CLI.
 """
 
 import argparse
-import os
-import tempfile
-from pathlib import Path
 
 import audit
 import debate
@@ -19,13 +16,18 @@ import governance
 import membership
 import operations
 import staking
-from browser import Browser
-from devnet import NODES, Devnet, equal
+from community import Community
+from harness.browser import Browser
+from harness.dao import (
+    NODES,
+)
+from harness.expect import equal
+from harness.steps import play
 
 DAYS_MIN = 116  # The debated proposal ends by day 25 and is retained for 90 days.
 
 
-def finish_the_year(net: Devnet) -> None:
+def finish_the_year(net: Community) -> None:
     while net.day() < net.days:
         for _ in range(2):
             net.warp_to(min(net.day() + 30, net.days))
@@ -85,15 +87,11 @@ CHAPTERS = (
 def main() -> None:
     parser = argparse.ArgumentParser(prog="Tests/EndToEnd/Year/check", description=__doc__)
     parser.add_argument("--days", type=int, default=365, help="chain days to run (default: 365)")
-    parser.add_argument(
-        "--ports", type=int, default=20000 + os.getpid() % 60 * 200, help="the first of 200 ports"
-    )
     arguments = parser.parse_args()
     if arguments.days < DAYS_MIN:
         parser.error(f"--days must be at least {DAYS_MIN} to cover proposal retention")
-    net = Devnet(Path(tempfile.mkdtemp(prefix="althing-year-")), arguments.days, arguments.ports)
-    with Browser() as net.browser:
-        net.play(CHAPTERS)
+    with Browser() as browser, Community(arguments.days, browser) as net:
+        play(CHAPTERS, net)
 
 
 if __name__ == "__main__":

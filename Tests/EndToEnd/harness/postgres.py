@@ -1,4 +1,4 @@
-"""A private PostgreSQL cluster and althing-indexer. `check build` provides both.
+"""A private PostgreSQL cluster and althing-indexer. `Indexer/check build` provides both.
 
 with postgres.cluster() as cluster:
     database = cluster.create_database()
@@ -14,13 +14,15 @@ import shutil
 import signal
 import subprocess
 import tempfile
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
-REPOSITORY = Path(__file__).resolve().parents[3]
+from .binary import REPOSITORY
+from .expect import wait_for
+
 INDEXER = REPOSITORY / ".build/indexer/release/althing-indexer"
 PASSWORD = "hunter2-test"
 ENVIRONMENT = {k: v for k, v in os.environ.items() if not k.startswith("PG")}
@@ -29,20 +31,13 @@ ENVIRONMENT["PGCLIENTENCODING"] = "UTF8"
 OWNER = {"user": "postgres", "group": "postgres"} if os.geteuid() == 0 else {}
 
 
-def wait_for(description: str, condition: Callable[[], object], seconds: int = 120) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {description}"
-        time.sleep(0.1)
-
-
 def program(name: str) -> Path:
     found = list(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"))
     assert found, "PostgreSQL is missing. Install it with: Tests/EndToEnd/Indexer/check build"
     return max(found)
 
 
-def run(*arguments, **options) -> subprocess.CompletedProcess[str]:
+def run(*arguments: str | Path, **options: Any) -> subprocess.CompletedProcess[str]:
     return subprocess.run(arguments, env=ENVIRONMENT, capture_output=True, text=True, **options)
 
 

@@ -2,17 +2,19 @@
 
 import random
 
-from devnet import ARCHIVE, JOINING, Devnet, Json, equal, wait_for
+from ..api import Json
+from ..expect import equal, wait_for
+from . import ARCHIVE, DAO, JOINING
 
 ATTACHMENT_BYTES = 700_000  # Three chunks.
 
 
-def attach(net: Devnet, name: str) -> str:
+def attach(net: DAO, name: str) -> str:
     (net.directory / f"{name}.pdf").write_bytes(random.Random(name).randbytes(ATTACHMENT_BYTES))
     return f"--attach {name}.pdf"
 
 
-def read(net: Devnet, name: str, node: int) -> Json:
+def read(net: DAO, name: str, node: int) -> Json:
     """The responses by route, without the fields that change after a proposal has ended."""
     path = f"gov/proposals/{net.proposals[name]}"
     record = {route: net.get(path + route, node) for route in ("", "/tally")}
@@ -28,17 +30,17 @@ def read(net: Devnet, name: str, node: int) -> Json:
     return record
 
 
-def remember(net: Devnet, name: str) -> None:
+def remember(net: DAO, name: str) -> None:
     assert not net.proposal(name)["isReceipt"]
     net.records[name] = read(net, name, ARCHIVE)
 
 
-def coverage(net: Devnet, name: str, node: int) -> Json:
+def coverage(net: DAO, name: str, node: int) -> Json:
     """Only a receipt has this field."""
     return net.get(f"gov/proposals/{net.proposals[name]}", node)["archive"]
 
 
-def check(net: Devnet, name: str, node: int) -> None:
+def check(net: DAO, name: str, node: int) -> None:
     number, expected, unverified = net.proposals[name], net.records[name], set()
     if node == JOINING:
         wait_for(f"the {name} archive", lambda: not coverage(net, name, node)["missing"])

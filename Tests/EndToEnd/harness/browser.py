@@ -1,6 +1,7 @@
 """A browser that is driven by the keyboard alone, and tells what went wrong in it."""
 
 import json
+import os
 import shutil
 import time
 import urllib.parse
@@ -8,12 +9,31 @@ import urllib.parse
 from selenium import webdriver
 from selenium.webdriver.common.keys import Keys
 
-# What the focused element is called: by its label, its texts, or what describes it.
-NAME = """
-const element = document.activeElement;
-const labels = [...(element.labels ?? [])].map((label) => label.textContent);
-return [element.getAttribute('aria-label'), ...labels, element.textContent].filter(Boolean)
+from .expect import wait_for
+from .steps import IS_LONG
+
+# Stops Selenium from downloading a driver and sending usage statistics.
+os.environ.update(SE_OFFLINE="true", SE_AVOID_STATS="true")
+
+# What an element is called: by its label, its texts, or what describes it.
+NAME_OF = """
+const nameOf = (element) => [element.getAttribute('aria-label'),
+  ...[...(element.labels ?? []), element].map((each) => each.textContent)].filter(Boolean)
   .join(' ').replace(/\\s+/g, ' ').trim();
+"""
+NAME = NAME_OF + "return nameOf(document.activeElement);"
+CONTROLS = "a, button, input, select, textarea, summary"
+# Moves the focus to the control before the next match, and returns whether there is a match.
+APPROACH = NAME_OF + """
+const [name, kind, controls] = arguments;
+const start = document.activeElement;
+const stops = [...document.querySelectorAll(controls)]
+  .filter((each) => !each.disabled && each.checkVisibility({ visibilityProperty: true }));
+const matches = stops.filter((each) => each.matches(kind) && nameOf(each).startsWith(name));
+const next = matches.find((each) =>
+  start.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING) ?? matches[0];
+if (!matches.includes(start)) stops[stops.indexOf(next) - 1]?.focus();
+return Boolean(next);
 """
 TOO_WIDE = """
 const width = document.documentElement.clientWidth;
@@ -21,18 +41,6 @@ return [...document.querySelectorAll('body *')].filter((element) =>
   element.getBoundingClientRect().right > width + 1 && !element.closest('.hear, thead, .skip'))
   .map((element) => element.outerHTML.slice(0, 120)).slice(0, 3);
 """
-
-
-def until(look, complaint, seconds=120):
-    """Waits for a state that lasts, and gives what `look` found; the machine may be slow."""
-    end = time.monotonic() + seconds
-    while True:
-        # The last look is after the end, since this process may be the one that was held up.
-        is_late = time.monotonic() > end
-        if found := look():
-            return found
-        assert not is_late, complaint()
-        time.sleep(0.1)
 
 
 class Browser:
@@ -43,6 +51,11 @@ class Browser:
         for argument in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage",
                          "disable-background-networking", "disable-component-update", "no-first-run",
                          "hide-scrollbars", "ignore-certificate-errors", "window-size=1280,900",
+                         # Without these, every page load starts a new renderer process.
+                         "disable-features=BackForwardCache,RenderDocument,"
+                         "SpareRendererForSitePerProcess,ProactivelySwapBrowsingInstance",
+                         "disable-site-isolation-trials", "renderer-process-limit=1",
+                         "disable-smooth-scrolling", "disable-extensions", "kiosk",
                          "host-resolver-rules=MAP *.test 127.0.0.1"):
             options.add_argument("--" + argument)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
@@ -70,8 +83,8 @@ class Browser:
 
         A page stays until the next one has its answers: so wait for what only the next one says.
         """
-        until(lambda: text in self.text(selector),
-              lambda: f"“{text}” does not stand in {selector}:\n{self.text(selector)}")
+        wait_for(lambda: f"“{text}” does not stand in {selector}:\n{self.text(selector)}",
+                 lambda: text in self.text(selector))
 
     def look(self, width, scheme):
         """A window of this width, in light or dark."""
@@ -105,7 +118,7 @@ class Browser:
         """As somebody who comes from elsewhere."""
         self.leave()
         self.driver.get(url)
-        until(lambda: self.text("main h1"), lambda: f"{url} shows no page: {self.text()}")
+        wait_for(lambda: f"{url} shows no page: {self.text()}", lambda: self.text("main h1"))
         self.wait(text)
 
     def leave(self):
@@ -120,8 +133,11 @@ class Browser:
     def type(self, text):
         webdriver.ActionChains(self.driver).send_keys(text).perform()
 
-    def focus(self, name, kind="a, button, input, select, textarea, summary"):
+    def focus(self, name, kind=CONTROLS):
         """Presses the tabulator until something of this name has the focus."""
+        if not IS_LONG:  # Each key press renders a frame, so the gate presses only the last.
+            wait_for(lambda: f"No “{name}”:\n{self.text()}",
+                     lambda: self.run(APPROACH, name, kind, CONTROLS))
         seen = []
         end = time.monotonic() + 60
         # A button is out of reach for as long as the node is slow to answer.
@@ -153,4 +169,4 @@ class Browser:
         def message():
             return self.run("return document.activeElement.validationMessage ?? ''")
 
-        until(lambda: text in message(), lambda: f"The field says “{message()}”, not “{text}”")
+        wait_for(lambda: f"The field says “{message()}”, not “{text}”", lambda: text in message())

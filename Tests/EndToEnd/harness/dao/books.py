@@ -7,7 +7,10 @@ import re
 from collections import Counter
 from decimal import Decimal
 
-from devnet import ALT, ARCHIVE, MODULES, PRUNED, Devnet, Json, equal
+from .. import api
+from ..api import Json
+from ..expect import equal
+from . import ALT, ARCHIVE, DAO, MODULES, PRUNED
 
 Balances = Counter[tuple[str, int]]  # By account and asset.
 
@@ -22,12 +25,11 @@ def total(entries: list[Json], key: str = "amount") -> int:
     return sum(int(entry[key]) for entry in entries)
 
 
-def listed_balances(net: Devnet, height: int) -> Balances:
-    items = net.items("balances", height=height, limit=10)
-    return Counter({(item["account"], item["asset"]): int(item["amount"]) for item in items})
+def listed_balances(net: DAO, height: int) -> Balances:
+    return Counter(api.balances(net.node, height, limit=10))
 
 
-def state_balances(net: Devnet, height: int) -> Balances:
+def state_balances(net: DAO, height: int) -> Balances:
     """Reads the state tree, which is independent of the journal of movements."""
     return Counter(
         {
@@ -38,9 +40,9 @@ def state_balances(net: Devnet, height: int) -> Balances:
     )
 
 
-def statement(net: Devnet, address: str, node: int = ARCHIVE, **query: object) -> Json:
+def statement(net: DAO, address: str, node: int = ARCHIVE, **query: object) -> Json:
     """Merges the pages, and requires every running balance to add up."""
-    pages = list(net.pages(f"accounts/{address}/statement", node, **query))
+    pages = list(api.pages(net.apis[node], f"accounts/{address}/statement", **query))
     merged = pages[-1] | {"items": [item for page in pages for item in page["items"]]}
     for page in pages:
         equal((page["opening"], page["closing"]), (merged["opening"], merged["closing"]))
@@ -51,7 +53,7 @@ def statement(net: Devnet, address: str, node: int = ARCHIVE, **query: object) -
     return merged
 
 
-def export(net: Devnet, arguments: str, node: int = ARCHIVE) -> list[dict[str, str]]:
+def export(net: DAO, arguments: str, node: int = ARCHIVE) -> list[dict[str, str]]:
     """Returns the rows of the CSV, after summing them as a spreadsheet would."""
     path = net.directory / "statement.csv"
     path.unlink(missing_ok=True)
@@ -70,12 +72,13 @@ def export(net: Devnet, arguments: str, node: int = ARCHIVE) -> list[dict[str, s
     return rows
 
 
-def balance_every_account(net: Devnet) -> None:
+def balance_every_account(net: DAO) -> None:
     block = net.get("blocks/latest", ARCHIVE)
+    net.wait_for_block(block["height"] + 1)  # The period must not end between two pages.
     genesis, balances = listed_balances(net, 0), state_balances(net, block["height"])
     recipients = {  # Including accounts that are empty again.
         (movement["to"], movement["asset"])
-        for page in net.pages("blocks/range", to=block["height"])
+        for page in api.pages(net.node, "blocks/range", to=block["height"])
         for item in page["items"]
         for movement in item["movements"]
         if movement["to"]
@@ -87,7 +90,7 @@ def balance_every_account(net: Devnet) -> None:
         equal((key, genesis[key] + total(found["items"])), (key, balances[key]))
 
 
-def check_the_pruned_treasury(net: Devnet) -> Json:
+def check_the_pruned_treasury(net: DAO) -> Json:
     end = net.get(f"blocks/{net.catch_up()}")["timeMs"]
     pruned = statement(net, TREASURY, PRUNED, untilMs=end)
     equal(pruned, statement(net, TREASURY, ARCHIVE, untilMs=end))
@@ -95,7 +98,7 @@ def check_the_pruned_treasury(net: Devnet) -> Json:
     return pruned
 
 
-def check_the_missing_range(net: Devnet, account: str, node: int) -> None:
+def check_the_missing_range(net: DAO, account: str, node: int) -> None:
     missing, opening, *entries = export(net, f"{account} --asset alt", node)
     first, last = re.fullmatch(r"This node lacks blocks (\d+) to (\d+)\.", missing["memo"]).groups()
     # A joining node may execute some blocks before it restores a snapshot.

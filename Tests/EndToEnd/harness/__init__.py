@@ -1,0 +1,1 @@
+"""What the end-to-end suites share. Tests/README.md introduces the modules."""
