@@ -56,6 +56,12 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "When transfers come while latency is measured.")
     var arrivals = LatencyFigures.Arrivals.even
 
+    @Option(help: "Transfers per second while latency is measured.")
+    var rate = 50
+
+    @Option(help: "Milliseconds between blocks while latency is measured.")
+    var latencyInterval: UInt64 = 20
+
     @Option(help: "Only these parts.")
     var only: [Part] = []
 
@@ -95,12 +101,16 @@ struct Benchmark: AsyncParsableCommand {
         guard (0...10_000_000).contains(accounts) else {
             throw ValidationError("--accounts is at most 10,000,000")
         }
-        guard blockInterval <= 10_000 else {
-            throw ValidationError("--block-interval is at most 10,000 ms")
+        guard (1...500).contains(rate) else { throw ValidationError("--rate must be 1 to 500") }
+        guard max(blockInterval, latencyInterval) <= 10_000 else {
+            throw ValidationError("--block-interval and --latency-interval are at most 10,000 ms")
         }
     }
 
     func run() async throws {
+        #if DEBUG
+            Console.note("warning: this is a development build; use `swift build -c release`")
+        #endif
         let signals = Cleanup.shared.catchSignals()
         defer { signals.forEach { $0.cancel() } }
         var report = Report(isQuick: quick)
@@ -143,7 +153,8 @@ struct Benchmark: AsyncParsableCommand {
                 program: program, idleAccounts: accounts, isQuick: quick, into: &report)
         }
         let latency = LatencyFigures(
-            program: program, arrivals: arrivals, size: size, seconds: quick ? 6 : 30)
+            program: program, arrivals: arrivals, size: size, seconds: quick ? 6 : 30,
+            perSecond: rate, blockInterval: latencyInterval)
         let throughput = ThroughputFigures(
             program: program, size: size, blockInterval: blockInterval, window: window,
             batch: batch,

@@ -22,7 +22,7 @@ struct GrowthFigures {
         var chains = try sizes.map { accounts in
             let size = ClusterSize(validators: throughput.size.validators, idleAccounts: accounts)
             let cluster = try size.cluster(
-                throughput.program, blockInterval: LatencyFigures.blockInterval)
+                throughput.program, blockInterval: latency.blockInterval)
             return Chain(accounts: accounts, cluster: cluster, plan: cluster.transfers)
         }
         for round in 1...rounds {

@@ -8,19 +8,17 @@ import Terminal
 
 /// How soon: the start of a network, and a transfer's way to finality under a light load.
 struct LatencyFigures {
-    static let blockInterval: UInt64 = 20
-    private static let perSecond = 50
 
     /// When transfers come.
     enum Arrivals: String, CaseIterable, ExpressibleByArgument {
-        /// One in every block interval, so that the chain is never idle.
+        /// Evenly spaced, so that the chain is never idle.
         case even
         /// As those of people who do not know of each other.
         case random
 
         /// Microseconds from the start, ascending; the same in every run.
-        func times(count: Int) -> [Int] {
-            let gap = 1_000_000 / LatencyFigures.perSecond
+        func times(count: Int, perSecond: Int) -> [Int] {
+            let gap = 1_000_000 / perSecond
             switch self {
             case .even: return (0..<count).map { $0 * gap }
             case .random:
@@ -35,10 +33,12 @@ struct LatencyFigures {
     let arrivals: Arrivals
     let size: ClusterSize
     let seconds: Int
+    let perSecond: Int
+    let blockInterval: UInt64
 
     func measure(into report: inout Report) async throws {
         let cluster = try size.cluster(
-            program, blockInterval: LatencyFigures.blockInterval)
+            program, blockInterval: blockInterval)
         let watch = Stopwatch()
         try cluster.startAll()
         try await cluster.wait(for: 1)
@@ -59,16 +59,23 @@ struct LatencyFigures {
         async throws
     {
         let checksBefore = CoreFigures.verificationsPerSecond()
+        let bodies = plan.next(transactionCount).map { $0.encoded() }
         let timeBefore = cluster.processorMicroseconds
-        let times = try await submit(plan.next(transactionCount).map { $0.encoded() }, to: cluster)
+        let (first, watch) = (await cluster.height(0), Stopwatch())
+        let times = try await submit(bodies, to: cluster)
+        if let first, let last = await cluster.height(0), last > first {
+            report.add(
+                "observed block interval", thousandths: watch.microseconds / Int64(last - first),
+                digits: 1, "ms", "mean")
+        }
         let time = cluster.processorMicroseconds - timeBefore
         let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
         func percentile(_ hundredths: Int) -> Int64 {
             times[min(times.count - 1, times.count * hundredths / 100)]
         }
         let note =
-            "\(LatencyFigures.perSecond)/s for \(seconds) s, \(arrivals), wait=final,"
-            + " block interval \(LatencyFigures.blockInterval) ms"
+            "\(perSecond)/s for \(seconds) s, \(arrivals), wait=final,"
+            + " block interval \(blockInterval) ms"
         report.add(
             "submission to finality p50", thousandths: percentile(50), digits: 1, "ms", note)
         report.add("submission to finality p99", thousandths: percentile(99), digits: 1, "ms", note)
@@ -79,14 +86,14 @@ struct LatencyFigures {
     }
 
     /// Includes one second of warm-up.
-    var transactionCount: Int { LatencyFigures.perSecond * (seconds + 1) }
+    var transactionCount: Int { perSecond * (seconds + 1) }
 
     /// Submits transactions to the validators in turn, and waits for the finality of each.
     ///
     /// - Returns: the times until the answers, in microseconds, ascending.
     func submit(_ bodies: [[UInt8]], to cluster: Cluster) async throws -> [Int64] {
-        let warmUp = LatencyFigures.perSecond
-        let starts = arrivals.times(count: bodies.count)
+        let warmUp = perSecond
+        let starts = arrivals.times(count: bodies.count, perSecond: perSecond)
         let client = cluster.client
         let addresses = cluster.addresses.prefix(cluster.genesis.validators.count)
         let times = try await withThrowingTaskGroup(of: (Int, Int64).self) { group in

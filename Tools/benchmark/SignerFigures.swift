@@ -21,7 +21,7 @@ struct SignerFigures {
 
     private func run(isRemote: Bool, into report: inout Report) async throws {
         let cluster = try latency.size.cluster(
-            latency.program, blockInterval: LatencyFigures.blockInterval)
+            latency.program, blockInterval: latency.blockInterval)
         let signers = try isRemote ? cluster.homes.map(startSigner) : []
         try cluster.startAll()
         try await cluster.wait(for: 3)
