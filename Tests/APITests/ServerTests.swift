@@ -54,7 +54,8 @@ struct ServerTests {
         (try? ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .bind(host: "::1", port: 0).wait().close().wait()) != nil
 
-    @Test(.enabled(if: hasIPv6)) func `an IPv6 address is listened on and answered for`()
+    @Test(.enabled(if: hasIPv6, "needs IPv6"))
+    func `an IPv6 address is listened on and answered for`()
         async throws
     {
         let configuration = Server.Configuration(host: "::1", port: 0)

@@ -29,7 +29,9 @@ import Testing
     }
 
     @Test(
-        .enabled(if: FileManager.default.fileExists(atPath: directory.path), "the data is absent"),
+        .enabled(
+            if: FileManager.default.fileExists(atPath: directory.path),
+            "needs ../shared/elections"),
         arguments: ["ranked-debian.jsonl", "ranked-schulze.jsonl"])
     func `the count reproduces the published matrices and winners`(file: String) throws {
         let lines = try Data(contentsOf: Self.directory.appending(path: file)).split(separator: 10)

@@ -8,7 +8,9 @@ import Testing
     private static let isSameToolchain =
         (try? Array("\(Toolchain().version)\n".utf8)) == EmbeddedFiles.inFolder("SDK")["TOOLCHAIN"]
 
-    @Test(.enabled(if: isSameToolchain), arguments: StandardContract.allCases)
+    @Test(
+        .enabled(if: isSameToolchain, "needs the Swift version in ContractKit/SDK/TOOLCHAIN"),
+        arguments: StandardContract.allCases)
     func `the program carries the image that the source gives`(_ contract: StandardContract) throws
     {
         let folder = Folders.of(contract)

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -47,6 +48,8 @@ import Testing
             unsuccessful.subtract(history.succeededActions)
             neverFailed.subtract(history.failedActions)
             unexecuted.subtract(history.executedDecisions)
+            // The older versions are frozen, so only a full run waits until they reach every kind.
+            if !isFullScale, revision != .newest, seed == 4 { return }
             if seed >= 8, unsuccessful.isEmpty, neverFailed.isEmpty, unexecuted.isEmpty { break }
         }
         #expect(unsuccessful == [])

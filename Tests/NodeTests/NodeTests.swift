@@ -130,7 +130,7 @@ import Testing
     }
 
     /// Each finds the others by the endpoints that the chain has.
-    @Test(.timeLimit(.minutes(10)), .enabled(if: TestNetwork.hasIPv6))
+    @Test(.timeLimit(.minutes(10)), .enabled(if: TestNetwork.hasIPv6, "needs IPv6"))
     func `nodes on IPv6 addresses find one another`() async throws {
         let network = try TestNetwork(validators: 2, host: "[::1]")
         defer { network.remove() }

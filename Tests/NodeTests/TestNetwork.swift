@@ -171,7 +171,7 @@ struct TestNetwork {
 
     /// Below the ports that the system gives to outgoing connections: one of those could take the
     /// port of a node that is not up yet, or down for a while.
-    private static let portRange = 10_000..<20_000
+    private static let portRange = 30_000..<32_700
     /// How many ports this process has tried. No two of its networks share one, and another process
     /// begins elsewhere.
     private static let portsTried = Mutex(Int(getpid()) * 97 % portRange.count)

@@ -1,4 +1,5 @@
 import Foundation
+import TestScale
 import Testing
 
 /// What the fuzzer runs, with the inputs that are kept: valid ones, and those that once broke
@@ -19,7 +20,8 @@ import Testing
     {
         let target = try #require(FuzzTarget.all.first { $0.name == name })
         for seed in target.seeds() {
-            let step = max(1, seed.count / 48)
+            let step = max(
+                1, seed.count / scaled(Self.slowTargets.contains(name) ? 4 : 48, full: 48))
             for count in stride(from: 0, through: seed.count, by: step) {
                 Self.run(target, Array(seed[..<count]))
             }
@@ -47,6 +49,9 @@ import Testing
         }
         #expect(total < 1 << 20, "all kept inputs together are below a mebibyte")
     }
+
+    /// Each of their inputs runs a whole chain or cluster.
+    private static let slowTargets: Set = ["ledger", "api", "cluster"]
 
     private static let corpus =
         Bundle.module.resourceURL?.appendingPathComponent("Corpus")

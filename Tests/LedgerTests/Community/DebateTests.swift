@@ -1,6 +1,7 @@
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -20,7 +21,7 @@ import Testing
     }
 
     /// The model is a list of bodies and a list of comments.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: 1...scaled(2, full: 6) as ClosedRange<UInt64>)
     func `a random debate matches its model, and any tampering fails verification`(seed: UInt64)
         throws
     {

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -32,7 +33,7 @@ import Testing
     }
 
     /// The budget uses nearly all of the 10 % outflow limit, which must not block its payments.
-    @Test(arguments: 1...4 as ClosedRange<UInt64>)
+    @Test(arguments: 1...scaled(1, full: 4) as ClosedRange<UInt64>)
     func `random payments and gifts agree with a naive model`(seed: UInt64) throws {
         let (net, dice) = (try Mainnet(), Dice(seed: seed))
         let id = try net.fund(budget(90_000, days: 30))

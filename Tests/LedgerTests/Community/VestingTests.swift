@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -44,7 +45,7 @@ import Testing
     }
 
     /// The model knows only that whatever has not vested must still be in the stream or at stake.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: 1...scaled(1, full: 6) as ClosedRange<UInt64>)
     func `no sequence of staking moves releases tokens early`(seed: UInt64) throws {
         let (net, dice) = (try launch(days: 120), Dice(seed: seed))
         let (start, total) = (net.chain.genesis.time.value, 100_000 * Community.token)
@@ -85,7 +86,7 @@ import Testing
     }
 
     /// A slash may take locked tokens, but no later move may release what remains of them.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: 1...scaled(1, full: 6) as ClosedRange<UInt64>)
     func `random slashes release nothing early`(seed: UInt64) throws {
         let (net, dice) = (try launch(days: 3_000), Dice(seed: seed))
         let (total, slashStep) = (100_000 * Community.token, dice.below(30))

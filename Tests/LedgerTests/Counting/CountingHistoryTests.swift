@@ -1,27 +1,16 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// Random histories of stake, representatives and votes, in the ledger and counted by hand
 /// (<doc:Governance#Vote-delegation>). A failure prints its seed.
 @Suite struct CountingHistoryTests {
-    /// How many histories under each revision: `ALTHING_COUNTING_HISTORIES`, or few.
-    private static var count: UInt64 {
-        #if canImport(Glibc)
-            // Safe because the environment is not changed while tests run.
-            if let text = unsafe getenv("ALTHING_COUNTING_HISTORIES") {
-                return UInt64(unsafe String(cString: text)) ?? 30
-            }
-        #endif
-        return 30
-    }
+    /// The number of histories in each part.
+    private static let count = scaled(8, full: 30, variable: "ALTHING_COUNTING_HISTORIES")
 
     @Test(arguments: Revision.allCases, 0..<4 as Range<UInt64>)
     func `random histories count each share once, to the unit`(
@@ -60,7 +49,7 @@ import Testing
             if problem != nil { return }
             waiting += history.seen.waiting
         }
-        #expect(waiting > 50)
+        #expect(waiting > min(50, Self.count * 5 / 3))
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.

@@ -1,28 +1,16 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// Lives of proposals at random, in the ledger and in a model that recomputes everything from the
 /// whole history and shares no code with it.
 @Suite struct GovernanceModelTests {
-    /// How many lives in each of the ten parts under each revision: a tenth of
-    /// `ALTHING_GOVERNANCE_LIVES`, or few enough for every run of the suite.
-    static var livesPerPart: UInt64 {
-        #if canImport(Glibc)
-            // Safe because the environment is not changed while tests run.
-            if let text = unsafe getenv("ALTHING_GOVERNANCE_LIVES") {
-                return max(1, (UInt64(unsafe String(cString: text)) ?? 0) / 10)
-            }
-        #endif
-        return 30
-    }
+    static let livesPerPart = max(
+        1, scaled(100, full: 300, variable: "ALTHING_GOVERNANCE_LIVES") / 10)
 
     @Test(arguments: Revision.allCases, 0..<10 as Range<UInt64>)
     func `random lives agree with the model`(revision: Revision, part: UInt64) {

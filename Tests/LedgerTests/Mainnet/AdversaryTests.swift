@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -10,7 +11,7 @@ import Testing
 /// A seeded adversary owns the six member accounts of the young chain and draws from all actions.
 /// It votes for every proposal, while the honest validators never vote.
 @Suite struct AdversaryTests {
-    private static let seeds = 1...(AttackPrices.isFullScale ? 40 : 1) as ClosedRange<UInt64>
+    private static let seeds = 1...scaled(1, full: 40) as ClosedRange<UInt64>
 
     /// The budgets are below the price of any vote, and below that of a constitution vote.
     @Test(arguments: [28_000, 85_000] as [UInt64], seeds)

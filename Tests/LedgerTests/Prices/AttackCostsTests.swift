@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -119,7 +120,7 @@ import Testing
             return .transfer(to: recipient, asset: .native, amount: Amount(amount))
         }
         #expect(try net.attempt(payment(0, each - 1)) == "bank.balance_too_small")
-        for block in 0..<(AttackPrices.isFullScale ? 400 : 1) {
+        for block in 0..<scaled(1, full: 400) {
             let batch = (0..<50).map { index in
                 let payments = (0..<50).map { payment(2_500 * block + 50 * index + $0, each) }
                 var transaction = net.chain.transaction(payments, from: Mainnet.alice)

@@ -3,9 +3,6 @@ import Testing
 
 /// The prices in `AttackCosts.md`. Tests attack with the manual's own figures.
 enum AttackPrices {
-    /// Set by `.ci/run long-attacks`.
-    static let isFullScale = ProcessInfo.processInfo.environment["ALTHING_FULL_SCALE"] != nil
-
     /// The numbers after the first cell of the table row that starts with these words.
     static func figures(_ attack: String) throws -> [UInt64] {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()

@@ -1,13 +1,10 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
-
-#if canImport(Glibc)
-    import Glibc
-#endif
 
 /// Random histories of stake, in the ledger and counted by hand (<doc:Staking#Invariants>). A
 /// failure prints its seed.
@@ -251,16 +248,7 @@ import Testing
 
     private static let partCount: UInt64 = 8
 
-    /// How many histories: `ALTHING_STAKE_HISTORIES`, or few.
-    private static var count: UInt64 {
-        #if canImport(Glibc)
-            // Safe because the environment is not changed while tests run.
-            if let text = unsafe getenv("ALTHING_STAKE_HISTORIES") {
-                return UInt64(unsafe String(cString: text)) ?? 0
-            }
-        #endif
-        return 200
-    }
+    private static let count = scaled(96, full: 200, variable: "ALTHING_STAKE_HISTORIES")
 
     /// Every fourth history is longer and has bonds that are large beside what an epoch pays, so
     /// that every epoch pays. The revisions take turns.
