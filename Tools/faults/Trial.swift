@@ -52,7 +52,7 @@ final class Trial {
     /// Below the ports that the system gives to outgoing connections: one of those could take the
     /// port of a node that is down. No two scenarios have the same, nor two runs as a rule.
     private var ports: Int {
-        20_000 + Int(getpid()) % 60 * 200 + setup.number * TestNetwork.validatorCount
+        27_000 + Int(getpid()) % 15 * 200 + setup.number * TestNetwork.validatorCount
     }
 
     /// The same as `network` with all four at work.

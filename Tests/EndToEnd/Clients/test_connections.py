@@ -125,6 +125,7 @@ class ConnectionTests(ProxyTestCase):
         try:
             plain = self.serve(relay, ip="[::1]")
         except OSError:
+            print("\nSKIPPED: the CLI over IPv6: needs IPv6", flush=True)
             self.skipTest("this machine has no IPv6 loopback")
         quiet(*SEND, plain)
         self.check_private_ca("[::1]")

@@ -73,6 +73,12 @@ def send_and_stream(cluster, proxy):
     assert sent in proxy.text(f"/v1/txs/{sent}")
 
 
+def assert_build_is_named(cluster, node):
+    is_development = cluster.output("--version").endswith(" (development build)")
+    equal("development build may be too slow for a mainnet" in node.log(), is_development)
+    equal("this is a development build" in node.attempt("doctor").stdout, is_development)
+
+
 @trial(gate=True)
 def production(cluster):
     # The chain needs v1, so every block proves that its signer works.
@@ -88,6 +94,7 @@ def production(cluster):
     prometheus = Prometheus(cluster, listeners)
     cluster.start()
     proxy = Nginx(cluster, followers)
+    assert_build_is_named(cluster, validator)
 
     # nginx alone protects a follower whose operator forgot metrics.listen.
     forwarded = {"X-Forwarded-For": "127.0.0.2"}

@@ -271,7 +271,7 @@ async function replay(accounts, recording) {
     seconds <= DEADLINE_SECONDS || units <= UNITS_MAX || !wasLimited,
     `The room needs ${units} work units, but a minute allows ${UNITS_MAX}.`,
   );
-  if (seconds > DEADLINE_SECONDS) console.log('skipped: the deadline; this machine is too slow');
+  if (seconds > DEADLINE_SECONDS) console.log('SKIPPED: the deadline; this machine is too slow');
 }
 
 useNode(node);

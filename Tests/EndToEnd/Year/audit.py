@@ -7,14 +7,7 @@ from community import Community, native_balance
 from elections import BIDS, SLATES
 from harness import postgres
 from harness.api import Json
-from harness.dao import (
-    ARCHIVE,
-    JOINING,
-    MODULES,
-    NODES,
-    books,
-    records,
-)
+from harness.dao import ARCHIVE, JOINING, MODULES, NODES, books, records
 from harness.devnet import home
 from harness.expect import equal
 

@@ -4,9 +4,7 @@ from dataclasses import dataclass
 
 from harness.api import Json
 from harness.browser import Browser
-from harness.dao import (
-    DAO,
-)
+from harness.dao import DAO
 from harness.devnet import DAY_MS
 
 

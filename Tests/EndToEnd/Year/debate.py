@@ -3,12 +3,7 @@
 import web
 from community import Community, Member
 from elections import BIDS, bids_proposal
-from harness.dao import (
-    CRASHING,
-    JOINING,
-    NODES,
-    PRUNED,
-)
+from harness.dao import CRASHING, JOINING, NODES, PRUNED
 from harness.expect import equal, wait_for
 from staking import recover_after
 

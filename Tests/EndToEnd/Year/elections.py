@@ -3,10 +3,7 @@
 import web
 from community import Community, Member
 from harness.api import Json
-from harness.dao import (
-    ALT,
-    in_parallel,
-)
+from harness.dao import ALT, in_parallel
 from harness.expect import equal
 
 BIDS = {"oak": 900, "pine": 700, "steel": 800}

@@ -9,14 +9,7 @@ from contextlib import ExitStack
 
 from community import Community, Member
 from harness.api import Json
-from harness.dao import (
-    ALT,
-    ARCHIVE,
-    NODES,
-    PRUNED,
-    in_parallel,
-    records,
-)
+from harness.dao import ALT, ARCHIVE, NODES, PRUNED, in_parallel, records
 from harness.devnet import DEVNET, home
 from harness.expect import equal
 

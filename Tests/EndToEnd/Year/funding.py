@@ -5,10 +5,7 @@ from urllib.parse import urlsplit
 
 from community import Community
 from elections import COMMITTEE_BUDGET, COMMITTEE_EXPENSE
-from harness.dao import (
-    ALT,
-    PRUNED,
-)
+from harness.dao import ALT, PRUNED
 from harness.expect import equal, wait_for
 from harness.proxy import Request, serve
 

@@ -2,10 +2,7 @@
 
 import web
 from community import Community
-from harness.dao import (
-    ALT,
-    records,
-)
+from harness.dao import ALT, records
 from harness.devnet import DAY_MS
 from harness.expect import equal, wait_for
 

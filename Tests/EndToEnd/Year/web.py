@@ -7,9 +7,7 @@ from contextlib import contextmanager
 from community import Community
 from founding import COMMUNITY
 from harness.browser import Browser
-from harness.dao import (
-    PRUNED,
-)
+from harness.dao import PRUNED
 
 COMMENTS_PER_PAGE = 25
 

@@ -18,9 +18,7 @@ import operations
 import staking
 from community import Community
 from harness.browser import Browser
-from harness.dao import (
-    NODES,
-)
+from harness.dao import NODES
 from harness.expect import equal
 from harness.steps import play
 

@@ -30,6 +30,7 @@ wait_for() {
 # in $work end with the script. A failure prints the end of $log.
 sandbox() {
     [ -x "$ALTHING" ] || fail "no binary at $ALTHING. Run Tools/build, or set ALTHING."
+    command -v curl >/dev/null || "$repository/Tools/requirements" curl
     coproc lease { exec python3 -m harness.ports; }
     disown # The lease must outlast the jobs.
     read -r ports <&"${lease[0]}"
