@@ -75,6 +75,23 @@ public struct LightClient: Hashable, Sendable {
         epochs = []
     }
 
+    /// Also verifies blocks of the checkpoint's epoch, whose last block may still be the newest.
+    ///
+    /// - Parameter base: the last block of the epoch before, or nil for a chain's first epoch. It
+    ///   needs no trust: with a wrong one, no signature of that epoch is valid.
+    public init(_ checkpoint: Checkpoint, _ proof: EpochProof, base: Digest?, of chainID: ChainID)
+        throws(LightClientError)
+    {
+        try self.init(checkpoint, proof, of: chainID)
+        let set = proof.validators.set
+        guard set.hash == proof.end?.header.setHash else {
+            throw .otherValidators(checkpoint.epoch)
+        }
+        let start = EpochBeginning(
+            epoch: checkpoint.epoch, base: base ?? genesisHash, validators: set.hash)
+        epochs = [FollowedEpoch(start, set, of: chainID)]
+    }
+
     /// The first epoch whose proof the client needs to go on.
     public var nextEpoch: Epoch { beginning.epoch }
 

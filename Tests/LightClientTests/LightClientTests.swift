@@ -26,4 +26,19 @@ import Testing
         #expect(chain.instance.validators.isQuorum(block.power))
         #expect(block.totalPower == 4_006_000_000 + 77_000_000)
     }
+
+    @Test(arguments: [0, 1])
+    func `a checkpoint's own block is verified, under the right chain ID only`(epoch: Int) throws {
+        let end = try #require(chain.ended[epoch].end?.header)
+        let block = try #require(chain.blocks.first { $0.header == end })
+        func check(on chainID: ChainID) throws -> Header {
+            var client = try LightClient(
+                Checkpoint(epoch: end.epoch, hash: end.hash), chain.epochs[epoch],
+                base: chain.ended[..<epoch].last?.end?.header.hash, of: chainID)
+            return try client.check(block, at: chain.head.timestamp).header
+        }
+        #expect(try check(on: chain.genesis.chainID) == end)
+        let other = try #require(ChainID("other"))
+        #expect(throws: LightClientError.self) { try check(on: other) }
+    }
 }

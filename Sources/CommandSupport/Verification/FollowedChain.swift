@@ -34,8 +34,14 @@ struct FollowedChain {
         if let checkpoint {
             let proof = try await proofs(from: checkpoint.epoch, limit: 1, through: node).first
             guard let proof else { throw LightClientError.otherCheckpoint(found: nil) }
+            let earlier =
+                checkpoint.epoch == .zero
+                ? nil
+                : try? await proofs(from: checkpoint.epoch.lowered(by: 1), limit: 1, through: node)
+            let base = earlier?.first?.end?.header.hash
             return FollowedChain(
-                home: home, file: file, client: try LightClient(checkpoint, proof, of: chainID))
+                home: home, file: file,
+                client: try LightClient(checkpoint, proof, base: base, of: chainID))
         }
         if let kept = FileManager.default.contents(atPath: file) {
             guard let client = try? LightClient(decoding: Array(kept)) else {
