@@ -74,6 +74,31 @@ import Testing
         #expect(shelf.read(0, of: set) == nil)
     }
 
+    @Test func `an earlier run's documents outlast a resync by a week`() {
+        fill(bench.shelf())
+        bench.name([])
+        bench.isSynced.withLock { $0 = false }
+        let shelf = bench.shelf()
+        // The replay passes through states that name the document and drop it.
+        for (documents, isSynced) in [([document], false), ([], false), ([], true)] {
+            bench.isSynced.withLock { $0 = isSynced }
+            bench.name(documents)
+            shelf.review()
+            #expect(bench.folders.count == 1)
+            bench.pass(InheritedDocuments.graceMilliseconds)
+        }
+        shelf.review()
+        #expect(bench.folders.isEmpty)
+    }
+
+    @Test func `the current state decides about an earlier run's documents`() {
+        fill(bench.shelf())
+        let shelf = bench.shelf()
+        bench.name([])
+        shelf.review()
+        #expect(bench.folders.isEmpty)
+    }
+
     @Test func `a refused root is deleted, and neither fetched, taken nor served`() throws {
         let shelf = bench.shelf()
         fill(shelf)

@@ -14,6 +14,7 @@ final class ShelfBench: Sendable {
     let state = Mutex(MemoryState())
     let now = Mutex(Timestamp(1_000_000))
     let hasDisk = Mutex(true)
+    let isSynced = Mutex(true)
 
     init() throws {
         try FileManager.default.createDirectory(
@@ -25,7 +26,7 @@ final class ShelfBench: Sendable {
     func shelf(room: UInt64 = 1 << 30) -> DocumentShelf {
         let sources = DocumentShelf.Sources(
             state: { self.state.withLock { $0 } }, now: { self.now.withLock { $0 } },
-            hasDisk: { self.hasDisk.withLock { $0 } })
+            hasDisk: { self.hasDisk.withLock { $0 } }, isSynced: { self.isSynced.withLock { $0 } })
         let shelf = DocumentShelf(
             home: home, settings: DocumentSettings(room: room), sources: sources,
             logger: Logger(label: "shelf") { _ in SwiftLogNoOpLogHandler() })

@@ -31,6 +31,8 @@ final class DocumentShelf: Sendable {
         let now: @Sendable () -> Timestamp
         /// Agreement needs the disk more than any document does.
         var hasDisk: @Sendable () -> Bool = { true }
+        /// Whether the state is the chain's current one.
+        var isSynced: @Sendable () -> Bool = { true }
         /// Read after the state, so that a document on its way into the archive is never missed.
         var archived: @Sendable () -> [(document: Document, isKept: Bool)] = { [] }
     }
@@ -54,6 +56,7 @@ final class DocumentShelf: Sendable {
         /// What changes whenever the named or the refused documents do.
         var marks: [UInt64] = []
         var reviewed = Timestamp(0)
+        var inherited = InheritedDocuments(folders: [])
     }
 
     private let files: DocumentFiles
@@ -69,6 +72,7 @@ final class DocumentShelf: Sendable {
         self.settings = settings
         self.sources = sources
         self.logger = logger
+        content.withLock { $0.inherited = InheritedDocuments(folders: Set(files.folders)) }
     }
 
     // MARK: Following the chain and the operator
@@ -139,7 +143,13 @@ final class DocumentShelf: Sendable {
         }
         content.entries = entries
         let folders = Set(entries.values.map { files.folder(of: $0.document) })
-        for folder in files.folders where !folders.contains(folder) { files.remove(folder: folder) }
+        content.inherited.release(refused: refused)
+        if sources.isSynced() { content.inherited.release(named: all.map(files.folder), at: now) }
+        for folder in files.folders where !folders.contains(folder) { remove(folder, content) }
+    }
+
+    private func remove(_ folder: String, _ content: Content) {
+        if !content.inherited.folders.contains(folder) { files.remove(folder: folder) }
     }
 
     private func entry(of document: Document) -> Entry {
@@ -231,7 +241,7 @@ final class DocumentShelf: Sendable {
                 content.guests[old] = nil
                 guard !content.kept.contains(old) else { continue }
                 content.entries[old] = nil
-                files.remove(folder: files.folder(of: guest.document))
+                remove(files.folder(of: guest.document), content)
             }
             content.guests[set] = (document, now)
             content.entries[set] = entry(of: document)

@@ -52,7 +52,11 @@ extension NodeDocuments {
             state: { view.current.snapshot.forOthers() }, now: { clock.now() },
             hasDisk: {
                 DataFolder.diskBytes(at: home.data)?.free ?? .max >= 2 * AccessParts.diskBytesMin
-            }, archived: { GovernanceArchive(blocks.forOthers()).documents() })
+            },
+            isSynced: {
+                clock.now() < view.current.head.timestamp.advanced(by: 2 * Milliseconds.minute)
+            },
+            archived: { GovernanceArchive(blocks.forOthers()).documents() })
         shelf = DocumentShelf(
             home: home, settings: settings, sources: sources, logger: machinery.logger)
     }
