@@ -334,10 +334,14 @@ actor ReplicaLoop {
         noteBeginning(facts.beginsAt)
         if facts.isWatching != isWatching {
             isWatching = facts.isWatching
+            let result =
+                facts.isWatchConclusive
+                ? "Found no other host with this validator's key"
+                : "Saw too few blocks to rule out another host with this key"
             machinery.logger.notice(
                 isWatching
                     ? "Checking whether another host is voting with this validator's key."
-                    : "No other host is using this validator's key; starting to vote.")
+                    : "\(result); starting to vote.")
         }
         let isLong =
             viewBegan.advanced(byMilliseconds: ReplicaLoop.longViewMilliseconds)

@@ -11,6 +11,8 @@ public struct ReplicaFacts: Hashable, Sendable {
     public let isSyncing: Bool
     /// Whether it withholds its votes until it shows that nobody else casts them.
     public let isWatching: Bool
+    /// Whether the startup watch saw enough blocks to notice another host.
+    public let isWatchConclusive: Bool
     /// When the chain begins, if that is ahead: nobody makes a block before.
     public let beginsAt: Timestamp?
     /// The highest height that is proven final.
@@ -55,6 +57,7 @@ extension Replica {
             finalizedView: tenure.engine.lastFinalizedView,
             isSyncing: range.isActive,
             isWatching: tenure.engine.isWatching && restraint.beginsAt == nil,
+            isWatchConclusive: restraint.watch?.isConclusive ?? false,
             beginsAt: restraint.beginsAt,
             targetHeight: range.target?.header.height ?? finalized.height,
             mempoolCount: mempool.count, mempoolByteCount: mempool.byteCount,

@@ -75,8 +75,10 @@ extension Replica {
     ) {
         // P22: a new epoch begins from its own base.
         guard let last = blocks.last, last.header.epoch == instance.epoch else { return }
+        restraint.watch?.observeBlock(isEvidence: false)
         restraint.blockCame()
         for block in blocks {
+            look(at: block.body, into: &effects)
             settle(block.body, of: block.header, isWritten: true)
         }
         if tip.replay(through: last.header) { isWorkStale = true }

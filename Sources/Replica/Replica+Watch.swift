@@ -5,52 +5,67 @@ import Cryptography
 // Somebody else may vote with this node's key: an operator who starts a second host, or puts back
 // an old copy of the signer's record. A validator therefore listens for a while before it votes,
 // and as long as it runs it looks for votes under its key that its own record does not have. One is
-// enough: it votes no more, before there are two votes that convict it
-// (<doc:VoteDurability#Duplicate-key-detection>).
+// enough: it stops voting (<doc:VoteDurability#Duplicate-key-detection>).
 //
-// Others' votes are not relayed, so that its own key shows in two places: among the signers of a
-// certificate, and as the proposer of final blocks, in its turns.
+// Votes are not relayed, so the key appears in three places, none of them complete: certificates,
+// the proposers of finalized blocks, and the participation that those blocks record.
 extension Replica {
     /// The first epoch of a process begins, or a later one.
     mutating func watch(at now: Moment, into effects: inout [ReplicaEffect]) {
-        let beginning = awaitBeginning(at: now, into: &effects)
-        guard roster.own != nil else { return }
-        guard !restraint.isKeyInUse else {
+        if roster.own != nil, restraint.isKeyInUse {
             step(.stopVoting, at: now, into: &effects)
-            return
+        } else if roster.own != nil, restraint.watch == nil {
+            restraint.watch = StartupWatch(
+                milliseconds: configuration.watchMilliseconds ?? 0, at: now.monotonic)
         }
-        restraint.watch(from: now.monotonic, milliseconds: configuration.watchMilliseconds)
-        let end = restraint.listens(atLeastUntil: beginning)
-        guard now.monotonic < end else { return }
-        step(.watch(until: end), at: now, into: &effects)
+        checkBeginning(at: now, into: &effects)
     }
 
-    /// The chain's first moment lies ahead as long as nothing is final and this node's clock is
-    /// before the genesis time; until then a validator listens as well, so that no block is older
-    /// than its chain. Zero if that is over.
-    private mutating func awaitBeginning(
-        at now: Moment, into effects: inout [ReplicaEffect]
-    ) -> Instant {
-        guard finalized.height == .genesis, now.wall < finalized.timestamp else {
-            restraint.beginsAt = nil
-            return .zero
-        }
-        restraint.beginsAt = finalized.timestamp
-        let wait = finalized.timestamp.value - now.wall.value
-        // An operator may set the wall clock meanwhile, and the other one stands still while a
-        // machine sleeps.
-        let check = min(wait, Replica.beginningCheckMilliseconds)
-        effects.append(.setTimer(.beginning, now.monotonic.advanced(byMilliseconds: check)))
-        return now.monotonic.advanced(byMilliseconds: wait)
-    }
+    /// A slow validator's vote is recorded one or two blocks later.
+    public static let watchedBlocksMin = 3
+    private static let watchCheckMilliseconds: UInt64 = 250
+    /// An operator may set the wall clock while the node waits for the genesis time.
+    private static let genesisCheckMilliseconds: UInt64 = 60_000
 
-    private static let beginningCheckMilliseconds: UInt64 = 60_000
-
+    /// Withholds votes until the startup watch is over and the genesis time has come.
     mutating func checkBeginning(at now: Moment, into effects: inout [ReplicaEffect]) {
-        let beginning = awaitBeginning(at: now, into: &effects)
-        guard tenure.engine.isWatching else { return }
-        let end = max(now.monotonic, restraint.listens(atLeastUntil: beginning))
-        step(.watch(until: end), at: now, into: &effects)
+        let isEarly = finalized.height == .genesis && now.wall < finalized.timestamp
+        restraint.beginsAt = isEarly ? finalized.timestamp : nil
+        var waits = continueWatch(at: now.monotonic) ? [Replica.watchCheckMilliseconds] : []
+        if isEarly {
+            waits += [finalized.timestamp.value - now.wall.value, Replica.genesisCheckMilliseconds]
+        }
+        if let wait = waits.min() {
+            let check = now.monotonic.advanced(byMilliseconds: wait)
+            effects.append(.setTimer(.beginning, check))
+            // Each check renews the engine's deadline well before it expires.
+            step(
+                .watch(until: check.advanced(byMilliseconds: Milliseconds.minute)), at: now,
+                into: &effects)
+        } else if tenure.engine.isWatching {
+            step(.watch(until: now.monotonic), at: now, into: &effects)
+        }
+    }
+
+    /// - Returns: false once the startup watch is over, and without a seat.
+    private mutating func continueWatch(at now: Instant) -> Bool {
+        guard var watch = restraint.watch, !watch.isOver, let own = roster.own else { return false }
+        let set = instance.validators
+        watch.update(
+            at: now, isListening: !range.isActive && roster.others.contains { peers.contains($0) },
+            isAlone: !range.isActive && set.isQuorum(set.validator(at: own)?.power ?? 0),
+            tenure.timing)
+        restraint.watch = watch
+        return !watch.isOver
+    }
+
+    /// Looks for this validator's key in the participation record of a finalized block.
+    mutating func look(at body: BlockBody, into effects: inout [ReplicaEffect]) {
+        guard configuration.watchMilliseconds != nil, let own = roster.own else { return }
+        for votes in body.participation.map(\.notarizations)
+        where votes.epoch == instance.epoch && votes.bitmap.contains(own) {
+            look(at: votes.statement, in: votes.view, into: &effects)
+        }
     }
 
     /// Looks for the own key among the signers of certificates that were checked.

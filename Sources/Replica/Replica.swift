@@ -17,7 +17,7 @@ import OrderedCollections
 public struct Replica: Sendable {
     public struct Configuration: Sendable {
         public let mempool: Mempool.Limits
-        /// How long a validator listens after its start whether somebody else votes with its key,
+        /// The least time that a starting validator listens for another host with its key,
         /// before it votes itself; it goes on to look for that. nil: it does neither, for twins of
         /// a test.
         public let watchMilliseconds: UInt64?
@@ -406,7 +406,9 @@ public struct Replica: Sendable {
         _ headers: [Header], _ certificate: Verified<Certificate>,
         into effects: inout [ReplicaEffect]
     ) {
-        guard !headers.isEmpty else { return }
+        guard let last = headers.last else { return }
+        let isEvidence = last.parentView > tenure.forgotten
+        restraint.watch?.observeBlock(isEvidence: isEvidence)
         look(at: headers, into: &effects)
         compact.removeAll(through: certificate.value.view)
         isWorkStale = true
@@ -417,6 +419,7 @@ public struct Replica: Sendable {
         where header.height > finalized.height || Mutant.isActive(.takesFinalityTwice) {
             tip.finalize(header, intervalMilliseconds: tenure.blockIntervalMilliseconds)
             let body = tree[header.hash]?.block.body ?? BlockBody(transactions: [])
+            look(at: body, into: &effects)
             settle(body, of: header)
         }
     }

@@ -112,6 +112,6 @@ public enum ReplicaTimer: Hashable, Sendable {
     case compact
     /// Peers that are in a later epoch are asked how this one ended.
     case catchUp
-    /// The chain's first moment may have come.
+    /// The genesis time may have come, or the startup watch may be over.
     case beginning
 }

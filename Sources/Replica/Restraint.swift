@@ -5,23 +5,12 @@ import Consensus
 struct Restraint: Sendable {
     /// The chain's first moment, as long as it is ahead.
     var beginsAt: Timestamp?
-    /// When listening for the own key is over.
-    private var watchEnd = Instant.zero
-    private var hasWatched = false
-    /// Whether somebody else was heard to vote with it.
+    /// Nil until the node first holds a seat.
+    var watch: StartupWatch?
+    /// Whether somebody else was heard to vote with this validator's key.
     private(set) var isKeyInUse = false
     /// Until then, or the next block, nothing is proposed.
     private var proposesFrom = Instant.zero
-
-    /// Listens once in the life of a process.
-    mutating func watch(from now: Instant, milliseconds: UInt64?) {
-        guard !hasWatched, let milliseconds else { return }
-        hasWatched = true
-        watchEnd = now.advanced(byMilliseconds: milliseconds)
-    }
-
-    /// Until when the validator listens.
-    func listens(atLeastUntil beginning: Instant) -> Instant { max(watchEnd, beginning) }
 
     mutating func hearOwnKey() { isKeyInUse = true }
 

@@ -8,7 +8,10 @@ import Cryptography
 struct Tenure: Sendable {
     let instance: Instance
     let roster: Roster
-    let blockIntervalMilliseconds: UInt64
+    let timing: Timing
+    var blockIntervalMilliseconds: UInt64 { timing.blockInterval }
+    /// The signing record may lack votes up to this view.
+    let forgotten: View
     var engine: Engine
     /// What made the last block of the epoch before final.
     let previous: FinalizedHead?
@@ -56,7 +59,8 @@ struct Tenure: Sendable {
     ) {
         instance = start.instance
         roster = Roster(seats: start.seats, own: start.ownIndex)
-        blockIntervalMilliseconds = start.timing.blockInterval
+        timing = start.timing
+        forgotten = start.recovery.forgotten
         engine = Engine(
             Engine.Configuration(
                 instance: start.instance, own: start.ownIndex, timing: start.timing))

@@ -91,6 +91,7 @@ import Testing
         network.run(milliseconds: 4_900)
         #expect(network.nodes[0].height <= height + 1)
         #expect(network.run(milliseconds: 5_000) { network.nodes[0].height >= height + 4 })
+        #expect(network.nodes[0].facts?.isWatchConclusive == false)
         EpochTests.check(network)
     }
 
@@ -109,5 +110,61 @@ import Testing
         network.run(milliseconds: 2_000)
         #expect(Self.votes(network.nodes[3], after: before) > 0)
         EpochTests.check(network)
+    }
+
+    /// Node 1 leads no block, and its votes arrive after every quorum.
+    private static func slowNetwork(recordsParticipation: Bool = true) -> ReplicaNetwork {
+        let network = network()
+        network.recordsParticipation = recordsParticipation
+        network.delay = { from, _, message in
+            guard from == 1 else { return 10 }
+            if case .vote = message { return 25 }
+            if case .certificate = message { return nil }
+            if case .proposal = message { return nil }
+            return 10
+        }
+        network.run(milliseconds: 2_000)
+        return network
+    }
+
+    @Test(arguments: [true, false])
+    func `only the participation record reveals a slow host`(isRecorded: Bool) {
+        let network = Self.slowNetwork(recordsParticipation: isRecorded)
+        Self.startCopy(network, watch: 2_000)
+        network.run(milliseconds: 1_990)
+        #expect(network.nodes[4].usedElsewhere.isEmpty != isRecorded)
+    }
+
+    @Test func `a slow validator's own late votes are not duplicates`() {
+        let network = Self.slowNetwork()
+        network.nodes[1].watch = 100
+        for pause in stride(from: UInt64(10), to: 200, by: 23) {
+            network.stop(1)
+            network.start([1])
+            #expect(network.run { network.nodes[1].facts?.isWatching == false })
+            network.run(milliseconds: 300 + pause)
+        }
+        #expect(network.nodes[1].usedElsewhere.isEmpty)
+    }
+
+    @Test func `a host without peers keeps waiting, and then finds the other one`() {
+        let network = Self.network()
+        network.partition([4], [0, 1, 2, 3])
+        Self.startCopy(network, watch: 1_000)
+        network.run(milliseconds: 6_000)
+        #expect(network.nodes[4].facts?.isWatching == true)
+        network.heal()
+        #expect(network.run { !network.nodes[4].usedElsewhere.isEmpty })
+        #expect(network.nodes[4].signed.isEmpty)
+    }
+
+    @Test func `on an idle chain the watch outlasts its time to see three blocks`() {
+        let network = ReplicaNetwork(count: 4, length: 400) { _ in [0, 1, 2, 3] }
+        network.timing.idleInterval = 3_000
+        network.nodes[3].watch = 1_000
+        network.start([0, 1, 2, 3])
+        #expect(network.run { network.nodes[3].facts?.isWatching == false })
+        #expect(network.nodes[3].height >= 3)
+        #expect(network.nodes[3].facts?.isWatchConclusive == true)
     }
 }

@@ -360,8 +360,12 @@ final class TestNode {
     // MARK: Blocks
 
     private func block(for job: BlockDraft) -> Block {
+        let votes = network.recordsParticipation ? job.participation.prefix(3) : []
         let body = BlockBody(
-            transactions: job.candidates.map(\.value), evidence: job.evidence)
+            transactions: job.candidates.map(\.value), evidence: job.evidence,
+            participation: votes.compactMap { $0.value.part { _ in true } }.map {
+                Participation(notarizations: $0)
+            })
         return Block(
             header: Header(
                 genesisHash: ReplicaNetwork.genesis.hash, epoch: job.epoch,
