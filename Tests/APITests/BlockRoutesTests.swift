@@ -84,7 +84,7 @@ struct BlockRoutesTests {
                     answer.keys
                         == BlockRoutesTests.headKeys.union([
                             "finalization", "gasLimit", "parentHash", "parentView",
-                            "receiptsRoot", "txRoot", "txs",
+                            "participation", "receiptsRoot", "txRoot", "txs",
                         ]))
                 #expect(answer.string("hash") == block.block.hash.hex)
                 #expect(answer["txs"] as? [String] == [transaction.id.hex])

@@ -43,6 +43,19 @@ import Testing
         (#"{"proposer":0,"finalization":{"view":1,"signers":[0,1,3]}}"#, false),
     ])
     func `a new block shows that the key votes elsewhere`(block: String, isInUse: Bool) throws {
-        #expect(Self.check.isInUse(in: try Sample.value(block)) == isInUse)
+        #expect(Self.check.isInUse(in: [try Sample.value(block)]) == isInUse)
+    }
+
+    @Test(arguments: [(3, 10, true), (3, 9, false), (2, 10, false)])
+    func `a late vote counts only if it is for a new block`(epoch: Int, view: Int, isInUse: Bool)
+        throws
+    {
+        func block(_ view: Int, _ votes: String) throws -> BlockJSON {
+            try Sample.value(
+                #"{"epoch":3,"view":\#(view),"proposer":0,"finalization":null,"#
+                    + #""participation":[\#(votes)]}"#)
+        }
+        let late = #"{"epoch":\#(epoch),"view":\#(view),"signers":[2]}"#
+        #expect(Self.check.isInUse(in: [try block(11, late), try block(10, "")]) == isInUse)
     }
 }

@@ -20,7 +20,8 @@ import Testing
     ) throws -> String {
         let epoch = min(request.count, 1)
         if request.line.hasPrefix("GET /v1/validators/") {
-            let seat = try Sample.text(ValidatorJSON.Seat.self, #"{"index": \#(epoch)}"#)
+            let seat = try Sample.text(
+                ValidatorJSON.Seat.self, #"{"index": \#(epoch), "epoch": \#(epoch)}"#)
             return try Sample.text(
                 ValidatorJSON.self, #"{"publicKey": "\#(key)", "seat": \#(seat)}"#)
         }
@@ -28,11 +29,13 @@ import Testing
             let time = epoch == 0 ? 1 : Timestamp.now.value + 60_000
             return try Sample.text(
                 StatusJSON.self,
-                #"{"genesisHash": "\#(chain)", "epoch": \#(epoch), "view": 5, "timeMs": \#(time)}"#)
+                #"{"genesisHash": "\#(chain)", "epoch": \#(epoch), "view": 5, "#
+                    + #""height": \#(9 * epoch), "timeMs": \#(time)}"#)
         }
         return try Sample.text(
             BlockJSON.self,
-            #"{"epoch": 1, "proposer": 3, "finalization": {"view": 4, "signers": \#(signers)}}"#)
+            #"{"epoch": 1, "proposer": 3, "timeMs": \#(Timestamp.now.value + 60_000), "#
+                + #""finalization": {"view": 4, "signers": \#(signers)}}"#)
     }
 
     @Test(arguments: [("[0, 2, 3]", nil), ("[1, 2, 3]", "validator.key_in_use")])

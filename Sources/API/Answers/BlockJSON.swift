@@ -42,6 +42,14 @@ public struct BlockBodyJSON: Codable, Sendable {
         public let signers: [UInt16]
     }
 
+    /// Notarize votes for the earlier block of this epoch and view.
+    public struct RecordedVotes: Codable, Sendable {
+        public let epoch: Epoch
+        public let view: View
+        /// By index in that epoch's set.
+        public let signers: [UInt16]
+    }
+
     public let parentHash: Digest
     public let parentView: View
     public let txRoot: Digest
@@ -49,6 +57,8 @@ public struct BlockBodyJSON: Codable, Sendable {
     public let gasLimit: Digits<UInt64>
     public let txs: [Digest]
     @Nullable public var finalization: Finalization?
+    /// Includes votes that came too late for a certificate. Release 0.3 omits it.
+    public let participation: [RecordedVotes]?
 }
 
 extension BlockJSON {
@@ -65,6 +75,10 @@ extension BlockJSON {
                     BlockBodyJSON.Finalization(
                         view: certificate.view, power: power.map { Amount($0) },
                         signers: certificate.bitmap.signers)
+                },
+                participation: block.block.body.participation.map(\.notarizations).map {
+                    BlockBodyJSON.RecordedVotes(
+                        epoch: $0.epoch, view: $0.view, signers: $0.bitmap.signers)
                 }))
     }
 }

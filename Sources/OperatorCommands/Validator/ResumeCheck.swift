@@ -47,11 +47,28 @@ struct ResumeCheck {
         return seat != nil && missing.isEmpty ? .inUse : .standing
     }
 
-    /// Whether a block shows that the key votes on another host.
+    /// Whether the key's node had stopped before the block was made.
+    func isNew(_ block: BlockJSON) -> Bool {
+        block.timeMs >= stoppedBy.advanced(by: Self.clockMilliseconds)
+    }
+
+    /// Whether another host votes with the key. A vote for an earlier block may be the stopped
+    /// node's own, recorded late.
     ///
-    /// - Parameter block: one that was made after the key's node had stopped.
-    func isInUse(in block: BlockJSON) -> Bool {
-        guard let seat else { return false }
-        return block.proposer == seat || block.finalization?.signers.contains(seat) == true
+    /// - Parameter blocks: new blocks of the seat's epoch.
+    func isInUse(in blocks: [BlockJSON]) -> Bool {
+        guard let seat, let first = blocks.map(\.view).min() else { return false }
+        return blocks.compactMap { $0.latestVote(of: seat) }.contains { $0 >= first }
+    }
+}
+
+extension BlockJSON {
+    /// The latest view of this block's epoch in which the block shows a vote of the seat.
+    func latestVote(of seat: UInt16) -> View? {
+        if self.proposer == seat || self.finalization?.signers.contains(seat) == true {
+            return self.view
+        }
+        return self.participation?.last { $0.epoch == self.epoch && $0.signers.contains(seat) }?
+            .view
     }
 }

@@ -12,6 +12,11 @@ struct Resumer {
     /// Others may be a little further than the node that is asked, and the key one view more.
     private static let marginViews: UInt64 = 8
 
+    /// A slow validator's vote for the first of them is recorded by the last.
+    private static let blocksMin = 4
+    /// An idle chain makes a block each minute at least.
+    private static let patienceSeconds = 90
+
     let client: Client
     /// Oldest first.
     let keys: [PublicKey]
@@ -23,9 +28,10 @@ struct Resumer {
 
     func find(isConfirmed: Bool) async throws -> ResumePoint {
         let stoppedBy = Timestamp.now
-        try check(try await client.get(Routes.status).value)
+        let first = try await client.get(Routes.status).value
+        try check(first)
         let key = try votingKey(of: try await validator())
-        let mark = try await mark(stoppedBy: stoppedBy)
+        let mark = try await mark(stoppedBy: stoppedBy, at: first.height)
         let question = "Are you sure that no other host uses, or will use, this validator's keys?"
         guard isConfirmed || Console.confirm(question) else {
             throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
@@ -59,11 +65,10 @@ struct Resumer {
         return key
     }
 
-    private func mark(stoppedBy: Timestamp) async throws -> ResumeMark {
+    private func mark(stoppedBy: Timestamp, at height: Height) async throws -> ResumeMark {
         var last: StatusJSON?
         var verdict = ResumeCheck.Verdict.waiting
-        // An idle chain makes a block each minute at least.
-        for second in 0..<90 {
+        for second in 0..<Self.patienceSeconds {
             let before = verdict
             // Each epoch deals the seats anew, so an old index may be another validator's.
             let seat = try await validator()?.seat
@@ -73,25 +78,71 @@ struct Resumer {
             let status = try await client.get(Routes.status).value
             try self.check(status)
             verdict = check.judge(status)
-            if !isQuiet, verdict != before || second == 3 { Self.note(verdict) }
-            if verdict == .moving {
-                let block = try await client.get(Routes.block, "\(status.height)").value
-                if block.epoch == status.epoch, check.isInUse(in: block),
-                    try await validator()?.seat?.index == check.seat
-                {
-                    throw Self.keyInUse
-                }
+            if !isQuiet, verdict != before || second == 3 && verdict == .waiting {
+                Self.note(verdict)
             }
+            let blocks =
+                verdict == .moving
+                ? try await newBlocks(check, status, in: seat?.epoch, above: height) : []
+            if check.isInUse(in: blocks) { throw Self.keyInUse }
+            let expectsMore =
+                seat != nil && blocks.count < Self.blocksMin && status.standstill == nil
+                && second < Self.patienceSeconds - 5
             // The numbers of two epochs can stand in one answer as an epoch begins.
-            if [.moving, .standing].contains(verdict), let last, last.epoch == status.epoch,
+            if [.moving, .standing].contains(verdict), !expectsMore, let last,
+                last.epoch == status.epoch,
                 last.view <= status.view
             {
+                if check.isAlone { try await requireLastBlock(status) }
+                if seat != nil { warnOfBlindSpots(blocks) }
                 return mark(at: status, isAlone: check.isAlone)
             }
             last = status
             try await Task.sleep(for: .seconds(1))
         }
         try refuse(verdict)
+    }
+
+    /// The latest blocks of an epoch that were made after the key's node had stopped.
+    private func newBlocks(
+        _ check: ResumeCheck, _ status: StatusJSON, in epoch: Epoch?, above old: Height
+    )
+        async throws -> [BlockJSON]
+    {
+        var blocks: [BlockJSON] = []
+        // Times alone would make old blocks look new if this machine's clock is slow.
+        let heights = stride(from: status.height.value, to: old.value, by: -1)
+        for height in heights.prefix(2 * Self.blocksMin) {
+            let block = try await client.get(Routes.block, "\(height)").value
+            guard block.epoch == epoch, check.isNew(block) else { break }
+            blocks.append(block)
+        }
+        return blocks
+    }
+
+    /// A follower learns of a finalization before it fetches the block. If the only validator lost
+    /// its disk in between, nobody can build on that block.
+    private func requireLastBlock(_ status: StatusJSON) async throws {
+        guard status.height > .genesis else { return }
+        let head = try await client.get(Routes.block, "\(status.height)").value
+        guard status.finalizedView > (head.epoch == status.epoch ? head.view : .zero) else {
+            return
+        }
+        throw CommandError(
+            "validator.node_behind",
+            "that node lacks the finalized block after block \(status.height)",
+            hint: "pass a follower that has it. If none does, restart the chain from a snapshot: "
+                + "see `althing genesis continue --help`", exit: .refused)
+    }
+
+    private func warnOfBlindSpots(_ blocks: [BlockJSON]) {
+        let consequence = "so another host with this key may have gone unnoticed"
+        if blocks.count < Self.blocksMin {
+            Console.note(
+                "warning: saw \(blocks.count) of \(Self.blocksMin) new blocks, \(consequence)")
+        } else if blocks.contains(where: { $0.participation == nil }) {
+            Console.note("warning: that node's release does not list late votes, \(consequence)")
+        }
     }
 
     private func mark(at status: StatusJSON, isAlone: Bool) -> ResumeMark {
@@ -138,7 +189,8 @@ struct Resumer {
             Console.note(standstill(without: monikers) + "; waiting for them ...")
         case .waiting:
             Console.note("waiting for a block or a report of the online validators ...")
-        case .moving, .standing, .inUse: break
+        case .moving: Console.note("checking \(blocksMin) new blocks for votes by this key ...")
+        case .standing, .inUse: break
         }
     }
 
