@@ -19,6 +19,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-http-types", from: "1.8.0", traits: []),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
+        .package(url: "https://github.com/apple/swift-nio-extras", from: "1.35.2"),
         // The node reads its own configuration, so Hummingbird's reader need not be compiled.
         .package(
             url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1", traits: []),
@@ -110,6 +111,7 @@ let package = Package(
                 "Codec", "Cryptography", "Discovery", "Sockets",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
+                .product(name: "NIOSOCKS", package: "swift-nio-extras"),
                 log,
             ]),
         .target(
@@ -170,7 +172,7 @@ let package = Package(
             name: "OperatorCommands",
             dependencies: forCommands + [
                 "CommandSupport", "StateTree", "LightClient", "Host", "Storage", "Node",
-                "SettingsFormat", "Simulator", log, lifecycle,
+                "APIServer", "SettingsFormat", "Simulator", log, lifecycle,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ]),
         .executableTarget(
@@ -280,7 +282,8 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
-                "Sockets", "AlthingClient", "LightClient", "SettingsFormat", log,
+                "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator",
+                "TestScale", log,
             ]),
         .testTarget(
             name: "SimulatorTests",

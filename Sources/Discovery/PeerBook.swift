@@ -143,6 +143,12 @@ public struct PeerBook: Sendable {
 
     public var heardCount: Int { heard.entries.count }
 
+    /// Where a peer may be listening, the most reliable address first.
+    public func endpoints(of key: PublicKey) -> [IPEndpoint] {
+        (reached.entry(of: key).map { [$0.endpoint] } ?? [])
+            + heard.entries.filter { $0.key == key }.suffix(2).map(\.endpoint)
+    }
+
     public mutating func handle(
         _ input: Input, at now: UInt64, using chance: inout some RandomNumberGenerator,
         into effects: inout [Effect]

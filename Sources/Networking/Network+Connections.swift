@@ -25,7 +25,7 @@ extension Network {
         identity: IdentityPayload, remote: SocketAddress?
     ) -> PeerTable.Verdict {
         let now = NIODeadline.now()
-        let host = HostKey(remote)
+        let host = hostKey(of: remote)
         let (verdict, other) = state.withLock { state in
             if let attempt { state.dialing.identified(attempt, as: peer) }
             // No answer would have come.

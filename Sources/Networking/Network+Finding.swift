@@ -9,15 +9,37 @@ extension Network {
     /// The validators of this epoch and the next, who always have a slot. A node that is among them
     /// keeps a connection to each; to all others their addresses are a way into the network.
     public func setValidators(_ ids: Set<PeerID>, at addresses: [PeerAddress]) {
+        updateValidators { $0.validators = (ids, addresses.filter { $0.id != localID }) }
+    }
+
+    /// Makes a node without a seat connect to every validator too, as a standby must.
+    public func setDialsValidators(_ isOn: Bool) {
+        guard state.withLock({ $0.dialsValidators != isOn }) else { return }
+        updateValidators { $0.dialsValidators = isOn }
+    }
+
+    private func updateValidators(_ change: (inout State) -> Void) {
         let configured = Set(configuration.peers.compactMap(\.id))
-        let others = addresses.filter { $0.id != localID }
-        let called = ids.contains(localID) ? others : []
-        state.withLock { state in
+        let (ids, others, called) = state.withLock { state in
+            change(&state)
+            let (ids, others) = state.validators
+            let dialsAll =
+                ids.contains(localID) || state.dialsValidators || !configuration.relays.isEmpty
+            let called = dialsAll ? others : []
             state.table.setReserved(ids.union(configured).subtracting([localID]))
             state.dialing.setValidators(called, at: .now())
+            return (ids, others, called)
         }
         let kept = configured.union(called.compactMap(\.id))
         perform(finder?.setValidators(ids, at: others, kept: kept) ?? [])
+    }
+
+    /// The IP address to dial instead of the attempt's host, if any. A validator's endpoint may
+    /// lead to its standby or a broken relay, so every second retry takes another address.
+    func endpoint(for attempt: DialPlan.Attempt) -> IPEndpoint? {
+        guard attempt.origin == .validator, let finder else { return attempt.origin.endpoint }
+        let others = attempt.turn % 2 == 0 ? [] : finder.alternatives(to: attempt.address)
+        return others.isEmpty ? nil : others[attempt.turn / 2 % others.count]
     }
 
     /// What the next run should begin with: `DiscoveryConfiguration.remembered`.

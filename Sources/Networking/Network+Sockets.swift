@@ -3,6 +3,7 @@ import Glibc
 import Logging
 import NIOCore
 import NIOPosix
+import NIOSOCKS
 import Sockets
 import Synchronization
 
@@ -54,7 +55,8 @@ extension Network {
     private func accept(
         _ channel: any NIOCore.Channel, _ handler: @escaping @Sendable (NetworkEvent) -> Void
     ) throws {
-        let host = HostKey(channel.remoteAddress)
+        guard !bypassesRelays(channel.remoteAddress) else { throw Refused() }
+        let host = hostKey(of: channel.remoteAddress)
         let id = nextConnectionID()
         let (isAdmitted, rival) = state.withLock { state in
             guard case .running = state.phase else { return (false, PeerConnection?.none) }
@@ -151,18 +153,22 @@ extension Network {
         _ attempt: DialPlan.Attempt, on group: MultiThreadedEventLoopGroup,
         _ handler: @escaping @Sendable (NetworkEvent) -> Void
     ) {
+        let relay = relay(for: attempt)
         let bootstrap = ClientBootstrap(group: group)
             .connectTimeout(.milliseconds(limits.connectTimeoutMilliseconds))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelOption(.recvAllocator, value: Self.receiveBuffers)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
+                    if relay != nil {
+                        try channel.pipeline.syncOperations.addHandler(self.tunnel(for: attempt))
+                    }
                     try self.install(
                         self.nextConnectionID(), on: channel, attempt: attempt, handler)
                 }
             }
         let connecting =
-            attempt.origin.endpoint.map { bootstrap.connect(to: $0.socketAddress()) }
+            (relay ?? endpoint(for: attempt)).map { bootstrap.connect(to: $0.socketAddress()) }
             ?? bootstrap.connect(host: attempt.address.host, port: attempt.address.port)
         connecting.whenFailure { _ in self.dialEnded(attempt, .failed) }
     }

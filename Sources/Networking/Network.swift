@@ -41,6 +41,8 @@ public final class Network: Sendable {
         var peers: [PeerID: PeerInfo] = [:]
         /// Ways that are not as they are by themselves.
         var links: [PeerID: Link] = [:]
+        var validators: (ids: Set<PeerID>, addresses: [PeerAddress]) = ([], [])
+        var dialsValidators = false
         var lastPrune = NIODeadline.now()
     }
 
@@ -77,7 +79,9 @@ public final class Network: Sendable {
         identity = LocalIdentity(
             networkID: configuration.networkID, nodeKey: publicKey, role: configuration.role,
             staticKey: NoiseKey(AgreementKey.random()), sign: sign)
-        finder = configuration.discovery.map { [identity] in
+        let isRelayed = !configuration.relays.isEmpty
+        let seeds = isRelayed ? configuration.discovery?.known ?? [] : []
+        finder = (isRelayed ? nil : configuration.discovery).map { [identity] in
             PeerFinder(
                 $0, places: configuration.limits.inboundPeersMax, identity: identity, logger: logger
             )
@@ -90,9 +94,10 @@ public final class Network: Sendable {
             State(
                 table: PeerTable(
                     ownID: PeerID(publicKey), reserved: reserved, limits: configuration.limits,
-                    takesGuests: configuration.discovery != nil),
+                    takesGuests: finder != nil),
                 dialing: DialPlan(
-                    addresses: configuration.peers, limits: configuration.limits, at: .now())))
+                    addresses: configuration.peers + seeds, limits: configuration.limits, at: .now()
+                )))
     }
 
     var limits: NetworkLimits { configuration.limits }

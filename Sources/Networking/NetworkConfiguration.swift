@@ -1,4 +1,5 @@
 import Cryptography
+import Discovery
 
 /// What one node's network needs to know at its start.
 public struct NetworkConfiguration: Sendable {
@@ -11,6 +12,9 @@ public struct NetworkConfiguration: Sendable {
     public var peers: [PeerAddress]
     /// Nil for a node that looks for nobody.
     public var discovery: DiscoveryConfiguration?
+    /// SOCKS5 proxies for all outbound connections. They turn discovery off, except for its seed
+    /// nodes and address rules.
+    public var relays: [IPEndpoint] = []
     public var role: PeerRole
     public var limits: NetworkLimits
     /// Whether `Network.setLinks` has an effect.

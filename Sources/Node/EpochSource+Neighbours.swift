@@ -43,6 +43,7 @@ extension NodeConfiguration {
             role: isValidator ? .validator : .full, limits: networkLimits)
         network.discovery = discovery.configuration(for: genesis)
         network.discovery?.remembered = file.read()
+        network.relays = operations.relays
         network.hasChangingLinks = !conditions.isEmpty
         return network
     }

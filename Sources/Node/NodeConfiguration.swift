@@ -351,10 +351,10 @@ extension NodeConfiguration {
     }
 
     /// The keys whose values are lists.
-    private static let lists = [
+    static let lists = [
         "p2p.peers", DiscoverySettings.knownKey, DiscoverySettings.privateKey, "api.hosts",
         "api.corsOrigins",
-        "api.proxies", knownKey, ClientLimits.exemptKey,
+        "api.proxies", knownKey, ClientLimits.exemptKey, OperationsSettings.relaysKey,
     ]
 
     /// The text of `althing.toml` with one value changed, and with all else as the operator wrote
@@ -451,8 +451,8 @@ extension NodeConfiguration {
             format = \(quoted(logFormat.rawValue))
 
             [signer]
-            # Double-signing protection: how long to watch for another host with the same key
-            # before voting. auto is ten seconds, or 0 on a development chain.
+            # Double-signing protection: the least time to watch for another host with the same
+            # key before voting. auto is ten seconds, or 0 on a development chain.
             watchMilliseconds = \(quoted(value(of: NodeConfiguration.watchKey) ?? "auto"))
 
             [upgrade]

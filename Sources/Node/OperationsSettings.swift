@@ -1,6 +1,9 @@
 import APIServer
 import Chain
+import Discovery
+import Networking
 import SettingsFormat
+import Sockets
 import Texts
 
 /// The optional parts of a production setup, within `NodeConfiguration`. They are written to the
@@ -8,20 +11,25 @@ import Texts
 public struct OperationsSettings: Equatable, Sendable {
     public static let signerKey = "signer.remote"
     public static let metricsKey = "metrics.listen"
-    static let haltKey = "node.haltHeight"
-    static let keys = [haltKey, metricsKey, signerKey] + ClientLimits.keys
+    public static let haltKey = "node.haltHeight"
+    static let relaysKey = "p2p.relays"
+    static let keys = [haltKey, metricsKey, signerKey, relaysKey] + ClientLimits.keys
 
     public var signer: NodeConfiguration.Peer?
     public var metrics: NodeConfiguration.Endpoint?
     /// The last block that the node executes.
     public var haltHeight: Height?
     public var limits = ClientLimits()
+    private(set) var relays: [IPEndpoint] = []
 
     func value(of key: String) -> String? {
         switch key {
         case Self.signerKey: signer?.description ?? ""
         case Self.metricsKey: metrics?.description ?? ""
         case Self.haltKey: haltHeight?.description ?? "0"
+        case Self.relaysKey:
+            relays.map { "\(PeerAddress(host: $0.address.text, port: Int($0.port)))" }.joined(
+                separator: ",")
         default: limits.value(of: key)
         }
     }
@@ -45,9 +53,22 @@ public struct OperationsSettings: Equatable, Sendable {
                 return "\(key): expected a block height, or 0 for none, not \(text)"
             }
             haltHeight = height == 0 ? nil : Height(height)
+        case Self.relaysKey: return setRelays(text)
         case _ where ClientLimits.keys.contains(key): return limits.set(key, to: text)
         default: return "\(key): unknown key"
         }
+        return nil
+    }
+
+    private mutating func setRelays(_ text: String) -> String? {
+        var parsed: [IPEndpoint] = []
+        for item in text.split(whereSeparator: { $0 == "," || $0.isWhitespace }).map(String.init) {
+            guard EndpointText.problem(item) == nil, let relay = NodeConfiguration.Endpoint(item),
+                let address = IPAddress(text: relay.host)
+            else { return "\(Self.relaysKey): expected the IP:PORT of a SOCKS5 proxy, not \(item)" }
+            parsed.append(IPEndpoint(address, port: UInt16(clamping: relay.port)))
+        }
+        relays = parsed
         return nil
     }
 
@@ -55,7 +76,9 @@ public struct OperationsSettings: Equatable, Sendable {
         Self.keys.reduce(toml) { toml, key in
             guard let value = value(of: key), value != Self().value(of: key) else { return toml }
             return SettingsFile.changing(toml, key) { old in
-                guard key == ClientLimits.exemptKey else { return SettingsFile.quoted(value) }
+                guard NodeConfiguration.lists.contains(key) else {
+                    return SettingsFile.quoted(value)
+                }
                 return SettingsFile.list(value.split(separator: ",").map(String.init), after: old)
             }
         }

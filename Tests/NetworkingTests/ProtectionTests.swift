@@ -142,4 +142,13 @@ private let start = NIODeadline.uptimeNanoseconds(1_000_000_000_000)
             #expect(keepalive.tick(at: start + .seconds(second)) == .none)
         }
     }
+
+    @Test(arguments: [true, false])
+    func `a challenged peer must reply within three seconds`(replies: Bool) {
+        var keepalive = Keepalive(pingAfter: .seconds(5), deadAfter: .seconds(15), now: start)
+        _ = keepalive.challenge(at: start)
+        _ = keepalive.challenge(at: start + .seconds(2))
+        if replies { keepalive.received(at: start + .seconds(2)) }
+        #expect(keepalive.tick(at: start + .seconds(3)) == (replies ? .none : .giveUp))
+    }
 }

@@ -37,7 +37,7 @@ enum Imports {
         "Sources/Metering": ["Synchronization"],
         "Sources/Sockets": system.union(["Discovery", "Logging", "NIOCore"]),
         "Sources/Networking": pure.union(system).union([
-            "Discovery", "Logging", "NIOCore", "NIOPosix", "Sockets",
+            "Discovery", "Logging", "NIOCore", "NIOPosix", "NIOSOCKS", "Sockets",
         ]),
         "Sources/Storage": pure.union(system).union([
             "Chain", "CRocksDB", "Host", "Metering", "StateTree",
@@ -67,7 +67,8 @@ enum Imports {
             "APIServer", "CommandSupport", "ContractKit", "Machine",
         ]),
         "Sources/OperatorCommands": commands.union([
-            "CommandSupport", "Host", "LightClient", "Logging", "Node", "ServiceLifecycle",
+            "APIServer", "CommandSupport", "Host", "LightClient", "Logging", "Node",
+            "ServiceLifecycle",
             "SettingsFormat", "Simulator", "StateTree", "Storage", "UnixSignals",
         ]),
         "Sources/althing": [

@@ -61,6 +61,16 @@ final class PeerFinder: Sendable {
     /// Whether the operator or the chain names an address.
     func isKnown(_ endpoint: IPEndpoint) -> Bool { state.withLock { $0.known.contains(endpoint) } }
 
+    /// Each address of a validator's host name, and any other where it was discovered.
+    func alternatives(to validator: PeerAddress) -> [IPEndpoint] {
+        state.withLock { state in
+            let resolved = validator.endpoints(by: state.names)
+            let discovered = validator.id.map { state.book.endpoints(of: $0.publicKey) } ?? []
+            return discovered.filter { !resolved.contains($0) }
+                + (resolved.count > 1 ? resolved : [])
+        }
+    }
+
     // MARK: Running
 
     /// Opens the UDP port beside the listener. A node that cannot goes on without it.

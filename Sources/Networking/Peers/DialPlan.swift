@@ -18,6 +18,8 @@ struct DialPlan: Sendable {
         let address: PeerAddress
         let origin: Origin
         let number: UInt64
+        /// How often the target was dialed before; retries take another route.
+        var turn = 0
     }
 
     enum Outcome: Equatable, Sendable {
@@ -41,6 +43,7 @@ struct DialPlan: Sendable {
         /// Who answered there last, where the configuration does not say.
         var lastID: PeerID?
         var failures = 0
+        var turn = 0
         var state: State
         var id: PeerID? { address.id ?? lastID }
     }
@@ -89,7 +92,11 @@ struct DialPlan: Sendable {
             if target.origin.endpoint == nil, let id = target.id, isExcused(id) { continue }
             attempts += 1
             targets[index].state = .attempting(attempts)
-            due.append(Attempt(address: target.address, origin: target.origin, number: attempts))
+            due.append(
+                Attempt(
+                    address: target.address, origin: target.origin, number: attempts,
+                    turn: target.turn))
+            targets[index].turn += 1
         }
         return due
     }
@@ -126,6 +133,8 @@ struct DialPlan: Sendable {
             targets[index].failures = lasted >= Self.settled ? 1 : targets[index].failures + 1
         case .failed: targets[index].failures += 1
         case .duplicate: targets[index].failures = max(1, targets[index].failures)
+        // A standby's validator may be registered at a name that also leads to other nodes.
+        case .ownAddress where attempt.origin == .validator: targets[index].failures += 1
         case .ownAddress:
             targets[index].state = .never
             return

@@ -198,6 +198,6 @@ struct Session: Sendable {
 
     /// Asks the peer at once whether it lives.
     mutating func nudge(at now: NIODeadline) {
-        pingDue = keepalive.nextPing(at: now)
+        pingDue = keepalive.challenge(at: now)
     }
 }
