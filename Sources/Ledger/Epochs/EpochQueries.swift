@@ -72,6 +72,22 @@ extension Queries {
         }.map { UInt16($0) }
     }
 
+    /// The latest blocks of an epoch for which the state still records a seat's vote, newest first.
+    public static func votedBlocks(
+        of seat: UInt16, in epoch: Epoch, through head: Height, limit: Int,
+        over reader: some StateReader
+    ) -> [RecentBlock] {
+        let state = State(over: reader)
+        var found: [RecentBlock] = []
+        for distance in 0..<UInt64(Limits.recentBlocksMax) where found.count < limit {
+            guard let block = Participations.block(at: head.lowered(by: distance), in: state),
+                block.epoch == epoch
+            else { break }
+            if block.named.contains(seat) { found.append(block) }
+        }
+        return found
+    }
+
     /// The rate of inflation, in 10⁻¹² of the supply a year.
     public static func inflationRate(over reader: some StateReader) -> UInt64 {
         Inflation.rate(in: State(over: reader))

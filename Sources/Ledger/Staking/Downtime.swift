@@ -41,13 +41,10 @@ enum Downtime {
                 .flatMap { state.read(.validator($0), as: ValidatorRecord.self) }
             let isJailed = record.map { $0.jail != nil } ?? true
             let couldLead = couldLead(record, in: clock.epoch, state)
-            let isDown =
-                Participations.expectsVotes(of: seat, in: set, rules.revision)
-                && isDown(seat, counts)
-                || rules.revision >= .two && missesTurns(seat, counts) && couldLead
-            if isDown {
+            let rule = DowntimeRule(seat: seat, in: set, rules.revision, couldLead: couldLead)
+            if rule.isDown(counts) {
                 down.insert(UInt16(seat))
-                if let record, !isJailed, couldLead || rules.revision == .one {
+                if let record, !isJailed, rule.canJail {
                     offenders.append(record)
                 }
             } else if !isJailed {
@@ -75,7 +72,7 @@ enum Downtime {
     /// Whether the others let a validator lead: they pass over in the whole epoch who was in jail
     /// as it began (<doc:Leaders#Skipping-leaders>), even if its operator has fetched it out
     /// since.
-    private static func couldLead(
+    static func couldLead(
         _ record: ValidatorRecord?, in epoch: Epoch, _ state: State
     ) -> Bool {
         guard let record, record.jail == nil else { return false }
