@@ -18,6 +18,10 @@ public struct HomeFolder: Equatable, Sendable {
     public var signer: String { path + "/signer" }
     public var consensusKey: String { signer + "/consensus.json" }
     public var signedVotes: String { signer + "/signed-votes" }
+    /// The key by which a remote signer knows the node.
+    var signerClientKey: String { signer + "/client.json" }
+    /// The public consensus key of the validator that this node last served.
+    public var validator: String { path + "/validator" }
     /// The key by which peers know the node.
     public var networkKey: String { path + "/network.json" }
     /// The peers that the node has reached.

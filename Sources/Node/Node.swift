@@ -71,6 +71,7 @@ public final class Node: Service {
         let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)
         let (current, keys, history) = (data.view, signing.keys, signing.history)
         let trust = HistoryTrust(home, genesis, configuration.disk, signing, at: current, clock)
+        let identity = ValidatorIdentity(home, networkKey: ownKey.publicKey)
         let networkKey = signing.networkKey(or: ownKey)
         let epochs = EpochSource(
             blocks: data.blocks, keys: keys.map { OwnKeys($0) }, networkKey: networkKey.publicKey,
@@ -111,7 +112,7 @@ public final class Node: Service {
             machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
             anchor: trust.anchor, signing: signing,
             documents: NodeDocuments(configuration.documents, home, view, data.blocks, machinery))
-        health = HealthMonitor(parts, trust)
+        health = HealthMonitor(parts, trust, identity)
         access = NodeAccess(parts, health)
         desk = ChunkDesk(parts, configuration.disk, home: home)
         housekeeper = Housekeeper(parts, configuration.disk, home: home, desk: desk.inputs)

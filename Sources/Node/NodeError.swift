@@ -14,6 +14,7 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
     case signerRecordMissing(path: String)
     /// The record is there, but its bytes are not what was written.
     case signerRecordDamaged(StorageError)
+    case signerClientInUse
     case inconsistentData(path: String, detail: String)
     /// The genesis continues another chain, and the home has no state of it yet.
     case noState
@@ -34,6 +35,7 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
             "the signing record \(path) is missing, so signing could cause double-signing"
         case .signerRecordDamaged(let error):
             "signing record: \(error)"
+        case .signerClientInUse: "another node uses this node's client ID at the signer"
         case .inconsistentData(let path, let detail): "\(path): \(detail)"
         case .noState: "the genesis continues an earlier chain, whose state is missing"
         case .developmentOnly(let setting):

@@ -93,4 +93,25 @@ import Testing
         #expect(try open(first).rows.map(\.vote.epoch) == [Epoch(3)])
         #expect(try send(vote(.finalize(block(2)), view: 5)) == .refused)
     }
+
+    @Test func `a recorded vote is unknown only where the record is complete`() throws {
+        func seen(_ number: UInt8, view: UInt64) -> NodeReport.RecordedVote {
+            .init(
+                instance: genesis.instance(of: 0).id, epoch: .zero, view: View(view),
+                candidate: block(number))
+        }
+        _ = try send(vote(.notarize(block(1))))
+        var history = try open(first)
+        #expect(
+            [seen(1, view: 1), seen(2, view: 1), seen(1, view: 2)].map(history.lacks) == [
+                false, true, true,
+            ])
+        history.resumed = ResumeMark(epoch: .zero, first: View(2), last: View(9))
+        #expect([seen(1, view: 9), seen(1, view: 10)].map(history.lacks) == [false, true])
+        #expect(!history.endsWithNullify)
+        _ = try send(vote(.nullify, epoch: 1))
+        history = try open(first)
+        #expect(!history.lacks(seen(1, view: 1)), "its epoch has been pruned")
+        #expect(history.endsWithNullify)
+    }
 }

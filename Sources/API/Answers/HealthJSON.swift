@@ -2,7 +2,7 @@
 /// metrics and the operator's commands all show this one model.
 public struct HealthJSON: Codable, Hashable, Sendable {
     public struct Issue: Codable, Hashable, Sendable {
-        /// The raw value of a `HealthCause`; newer nodes may report others.
+        /// Often the raw value of a `HealthCause`, but nodes and signers also report others.
         public let cause: String
         /// `critical`, `warning` or `info`.
         public let severity: String
@@ -16,12 +16,17 @@ public struct HealthJSON: Codable, Hashable, Sendable {
             self.advice = advice ?? cause.advice
         }
 
+        package init(cause: String, isCritical: Bool, _ message: String, advice: String) {
+            (self.cause, self.message, self.advice) = (cause, message, advice)
+            severity = isCritical ? "critical" : "warning"
+        }
+
         public var isCritical: Bool { severity == "critical" }
     }
 
     /// Whether no problem is critical.
     public let healthy: Bool
-    /// `validator`, `standby` or `follower`.
+    /// `validator`, `standby`, `follower` or `signer`.
     public let role: String
     /// Whether the validator has a seat in the current epoch.
     public let shouldVote: Bool

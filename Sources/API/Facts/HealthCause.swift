@@ -58,8 +58,8 @@ public enum HealthCause: String, CaseIterable, Sendable {
             "To vote sooner and avoid jail, stop the node and run: althing validator resume "
                 + "--node-home HOME --node URL"
         case .validatorsUnreachable:
-            "Allow direct connections to and from all validators. Votes are not relayed, so a "
-                + "validator cannot run behind sentries."
+            "Allow connections to and from all validators, and check any relays. Votes are not "
+                + "gossiped, so a validator cannot run behind sentries."
         case .missingVotes: "Check the node's peers, clock, disk and CPU load."
         case .checkpointMissing, .historyUnverified:
             "Take the checkpoint from `althing node status` on a trusted node, set it, and "

@@ -21,19 +21,13 @@ extension Handlers {
         }
         table.respond(Routes.health) { request, context in
             if !isPrivate { try requireOperator(request, context) }
-            let health = node.health()
-            return jsonResponse(health, status: health.healthy ? .ok : .serviceUnavailable)
+            return healthResponse(node.health())
         }
         table.respond(Routes.metrics) { request, context in
             if !isPrivate { try requireOperator(request, context) }
-            var text = PrometheusText(namespace: metricsNamespace)
-            for family in await node.metrics() + gate.metrics + connections.metrics
-                + process.families
-            {
-                text.append(family)
-            }
-            return textResponse(
-                text.text, type: "text/plain; version=0.0.4; charset=utf-8")
+            return metricsResponse(
+                await node.metrics() + gate.metrics + connections.metrics + process.families,
+                namespace: metricsNamespace)
         }
     }
 

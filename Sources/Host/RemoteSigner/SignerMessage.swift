@@ -5,12 +5,14 @@ import Cryptography
 /// A node's request to its remote signer (<doc:VoteDurability#Remote-signer>). A session is a
 /// random ID that the node chooses.
 public enum SignerRequest: CanonicalCodable, Hashable, Sendable {
-    /// The heartbeat. With a session, the reply is `fenced` once that session has ended.
+    /// With a session, the reply is `fenced` once that session has ended.
     case status(session: Digest?)
     case open(session: Digest)
     case sign(session: Digest, VoteRequest)
     /// Proves possession of the newest key, which is generated first for a rotation.
     case prove(operator: Address, rotates: Bool)
+    /// The heartbeat. Release 0.3 denies it, and uses `status` instead.
+    case report(session: Digest?, NodeReport)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -18,6 +20,7 @@ public enum SignerRequest: CanonicalCodable, Hashable, Sendable {
         case 1: self = .open(session: try reader.read())
         case 2: self = .sign(session: try reader.read(), try reader.read())
         case 3: self = .prove(operator: try reader.read(), rotates: try reader.read())
+        case 4: self = .report(session: try reader.read(), try reader.read())
         case let tag: throw .unknownTag(type: "SignerRequest", tag: UInt64(tag))
         }
     }
@@ -28,6 +31,7 @@ public enum SignerRequest: CanonicalCodable, Hashable, Sendable {
         case .open(let session): writer.write(Tag(1), session)
         case .sign(let session, let vote): writer.write(Tag(2), session, vote)
         case .prove(let account, let rotates): writer.write(Tag(3), account, rotates)
+        case .report(let session, let report): writer.write(Tag(4), session, report)
         }
     }
 }
@@ -44,6 +48,8 @@ public enum SignerReply: CanonicalCodable, Hashable, Sendable {
     case fenced
     /// The node is not on the signer's allow list.
     case denied
+    /// `isKeyInUse` says that a node reported a vote which the signing record lacks.
+    case reported(SignerStatus, isKeyInUse: Bool, failsOver: Bool)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -54,6 +60,9 @@ public enum SignerReply: CanonicalCodable, Hashable, Sendable {
         case 4: self = .refused
         case 5: self = .fenced
         case 6: self = .denied
+        case 7:
+            self = .reported(
+                try reader.read(), isKeyInUse: try reader.read(), failsOver: try reader.read())
         case let tag: throw .unknownTag(type: "SignerReply", tag: UInt64(tag))
         }
     }
@@ -70,6 +79,8 @@ public enum SignerReply: CanonicalCodable, Hashable, Sendable {
         case .refused: writer.write(Tag(4))
         case .fenced: writer.write(Tag(5))
         case .denied: writer.write(Tag(6))
+        case .reported(let status, let isKeyInUse, let failsOver):
+            writer.write(Tag(7), status, isKeyInUse, failsOver)
         }
     }
 }

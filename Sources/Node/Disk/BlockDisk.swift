@@ -142,6 +142,8 @@ actor BlockDisk {
     private func begin(_ epoch: BlockKeeper<NodeTables>.NextEpoch) {
         let instance = epoch.start.instance
         guard holdsAnchor(at: instance) else { return }
+        let previous = view.current.instance.validators
+        metrics.update { $0.attendance.moveStreaks(from: previous, to: instance.validators) }
         view.begin(instance)
         let state = view.current.snapshot
         if let key = epochs.recordedNetworkKey(over: state) { loop.send(.misnamed(key)) }

@@ -31,10 +31,10 @@ struct HealthLog {
         var (lines, previous) = ([Line](), entries)
         entries = [:]
         for problem in problems {
-            guard let cause = HealthCause(rawValue: problem.cause), !Self.ignored.contains(cause)
-            else { continue }
+            let cause = HealthCause(rawValue: problem.cause)
+            guard !Self.ignored.contains(where: { $0 == cause }) else { continue }
             // Each upgrade and stage is news, while the numbers in other messages keep changing.
-            let isImmediate = Self.immediate.contains(cause)
+            let isImmediate = Self.immediate.contains { $0 == cause }
             let key = isImmediate ? problem.message : problem.cause
             var entry =
                 previous.removeValue(forKey: key)

@@ -6,6 +6,7 @@ import Host
 import Ledger
 import Logging
 import Networking
+import Replica
 import ServiceLifecycle
 import Storage
 import Synchronization
@@ -27,29 +28,39 @@ final class HealthMonitor: Sendable {
 
     private let parts: AccessParts
     private let trust: HistoryTrust
+    private let identity: ValidatorIdentity
     private let survey = Mutex(Survey())
 
-    init(_ parts: AccessParts, _ trust: HistoryTrust) {
+    init(_ parts: AccessParts, _ trust: HistoryTrust, _ identity: ValidatorIdentity) {
+        self.identity = identity
         self.parts = parts
         self.trust = trust
     }
 
     var current: HealthJSON {
         let (status, survey) = (parts.status(), survey.withLock { $0 })
-        let validator = ValidatorHealth(parts)
+        let validator = ValidatorHealth(parts, identity)
         var problems = signingProblems(status) + nodeProblems(status, survey)
         // An old state says nothing about today's keys, jails or proposals.
         if !problems.has(.behind) {
-            problems += validator?.problems ?? ValidatorHealth.problems(seenByStandby: parts)
+            problems += validator?.problems ?? [unregistered].compactMap(\.self)
             problems += survey.absence.map { [$0.problem] } ?? []
             problems += survey.upgrades.flatMap(\.problems)
         }
-        let isStandby = parts.signing.remote.map { $0.session == nil } ?? false
         return HealthJSON(
-            role: validator != nil ? "validator" : isStandby ? "standby" : "follower",
+            role: parts.signing.isStandby ? "standby" : validator != nil ? "validator" : "follower",
             shouldVote: validator?.shouldVote ?? false,
             voting: status.validatorIndex != nil && !Self.obstacles.contains(where: problems.has),
             problems: problems)
+    }
+
+    /// A node that is paired with a signer is meant to be more than a follower.
+    private var unregistered: HealthJSON.Issue? {
+        guard let signer = parts.signing.remote?.connection else { return identity.lostSigner }
+        guard signer.lastStatus != nil else { return nil }
+        return .init(
+            .notElected, "No validator is registered with the remote signer's keys.",
+            advice: "Check signer.remote, or register with `validator create`.")
     }
 
     private func signingProblems(_ status: NodeStatus) -> [HealthJSON.Issue] {
@@ -57,6 +68,12 @@ final class HealthMonitor: Sendable {
         if let failure = parts.signing.remote?.connection.failure {
             problems.append(
                 .init(.signerDown, "The remote signer \(failure.message).", advice: failure.advice))
+        }
+        if parts.signing.remote?.connection.isKeyInUse == true {
+            problems.append(
+                SafeguardCause.keyInUse.issue(
+                    "The chain has a vote that is not in the signer's record: another host uses "
+                        + "the key, or the signer runs on an old copy of its directory."))
         }
         if let problem = parts.signing.keys?.problem {
             problems.append(.init(.keyUnreadable, "Cannot load a consensus key: \(problem)."))
@@ -118,12 +135,32 @@ final class HealthMonitor: Sendable {
                     isUnverified: trust.isUnverified)
                 survey.withLock { $0 = next }
                 announce(Queries.protocolVersion(over: state), after: &version)
-                for line in log.note(current.problems, at: MonotonicClock.now()) {
+                let (problems, validator) = (current.problems, ValidatorHealth(parts, identity))
+                if let validator { identity.remember(validator.record.consensusKey) }
+                reportToSigner(status, problems, validator)
+                for line in log.note(problems, at: MonotonicClock.now()) {
                     parts.machinery.logger.log(
                         level: line.level, "\(line.message)", metadata: line.metadata)
                 }
             } while (try? await Task.sleep(for: .seconds(1))) != nil
         }
+    }
+
+    private func reportToSigner(
+        _ status: NodeStatus, _ problems: [HealthJSON.Issue], _ validator: ValidatorHealth?
+    ) {
+        guard let signer = parts.signing.remote else { return }
+        parts.network.setDialsValidators(signer.connection.failsOver)
+        var report = NodeReport()
+        report.height = status.height
+        report.isSynced = ![.started, .behind, .version, .halt].contains(where: problems.has)
+        report.isWatching = status.isWatching
+        report.hasQuorum = true
+        validator?.add(to: &report, status)
+        let isObserving =
+            report.isSynced && status.peerCount > 0
+            && parts.metrics.current.liveBlocks >= Replica.watchedBlocksMin
+        signer.report.withLock { [report] in $0 = (report, isObserving) }
     }
 
     private func announce(_ version: ProtocolVersion, after previous: inout ProtocolVersion) {
@@ -136,9 +173,7 @@ final class HealthMonitor: Sendable {
 
     var metrics: [MetricFamily] {
         let health = current
-        let problems = HealthCause.allCases.map {
-            MetricSample(.init(health.problems.has($0) ? 1 : 0), labels: [("cause", $0.rawValue)])
-        }
+        let causes = HealthCause.allCases.map(\.rawValue) + SafeguardCause.allCases.map(\.rawValue)
         let upgrades = survey.withLock { $0.upgrades }.map {
             MetricSample(
                 .init(1),
@@ -152,7 +187,7 @@ final class HealthMonitor: Sendable {
             .flag("health_voting", "1 while the validator is voting.", health.voting),
             MetricFamily(
                 name: "health_problem", help: "1 while /healthz reports this cause.",
-                content: .gauge(problems)),
+                content: .gauge(health.samples(of: causes))),
             MetricFamily(
                 name: "upgrade_pending", help: "1 for each proposed or scheduled upgrade.",
                 content: .gauge(upgrades)),
@@ -162,6 +197,16 @@ final class HealthMonitor: Sendable {
 
 extension [HealthJSON.Issue] {
     fileprivate func has(_ cause: HealthCause) -> Bool { contains { $0.cause == cause.rawValue } }
+}
+
+extension HealthJSON {
+    /// One sample per cause: 1 if it is among the problems, otherwise 0.
+    package func samples(of causes: [String]) -> [MetricSample] {
+        causes.map { cause in
+            MetricSample(
+                .init(problems.contains { $0.cause == cause } ? 1 : 0), labels: [("cause", cause)])
+        }
+    }
 }
 
 extension AbsenceNotice {

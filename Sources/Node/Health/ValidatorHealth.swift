@@ -1,59 +1,138 @@
 import API
 import Chain
 import Cryptography
+import Discovery
 import Host
 import Ledger
 import Networking
+import Sockets
 import Storage
 
 /// Compares what the chain expects of a node's validator with what the node has and does.
 struct ValidatorHealth {
+    /// Long enough for a failover.
+    private static let standbyMissedBlocksMax = 100
+    /// Consecutive missed blocks that justify a failover.
+    private static let failoverMissedBlocks = 4
+
     private let parts: AccessParts
+    private let identity: ValidatorIdentity
     private let current: StateView.Published
     private let keys: [PublicKey]
-    private let record: ValidatorRecord
+    let record: ValidatorRecord
     private let seats: [SeatView]
     private let seat: SeatView?
 
-    /// Nil for a follower or a standby. Even a retired key identifies a validator.
-    init?(_ parts: AccessParts) {
+    /// Nil for a follower.
+    init?(_ parts: AccessParts, _ identity: ValidatorIdentity) {
         let current = parts.view.current
-        // A node that has lost its signer is still the one that should vote.
-        let remote = parts.signing.remote?.connection.lastStatus.flatMap { $0.isActive ? $0 : nil }
-        let keys = remote?.keys.reversed() ?? parts.signing.keys?.publicKeys ?? []
-        guard
-            let record = keys.lazy.compactMap({ Queries.validator(key: $0, over: current.snapshot) }
-            )
-            .first
-                ?? Queries.validator(networkKey: parts.epochs.networkKey, over: current.snapshot)
-        else { return nil }
-        (self.parts, self.current, self.keys, self.record) = (parts, current, keys, record)
+        guard let record = identity.record(parts, over: current.snapshot) else { return nil }
+        (self.parts, self.identity, self.current, self.record) = (parts, identity, current, record)
+        keys = parts.signing.publicKeys
         seats = Queries.seats(of: current.instance.epoch, over: current.snapshot)
         seat = seats.first { $0.record.operatorAddress == record.operatorAddress }
     }
 
-    var shouldVote: Bool { seat != nil }
+    var shouldVote: Bool { seat != nil && !parts.signing.isStandby }
 
     var problems: [HealthJSON.Issue] {
-        guard parts.signing.remote == nil || parts.signing.remote?.session != nil else { return [] }
-        let causes = [keyProblem, deletedKey, networkKeyProblem, silence, isolation].compactMap(
-            \.self)
-        let missed = parts.metrics.current.attendance.recentMisses.nonzeroBitCount
-        let window = NodeMetrics.Attendance.window
-        // Missing half is what gets a validator jailed.
-        guard shouldVote, 2 * missed >= window else { return causes }
-        return causes
-            + [.init(.missingVotes, "The validator missed \(missed) of the last \(window) blocks.")]
+        let hasSession = parts.signing.remote.map { $0.session != nil } ?? true
+        let own =
+            hasSession
+            ? [
+                lateKey, deletedKey, networkKeyProblem, silence, isolation, missedVotes,
+                staleEndpoint,
+            ] : [activeNodeProblem]
+        return ([missingKey] + own + [jailRisk]).compactMap(\.self)
     }
 
-    private var keyProblem: HealthJSON.Issue? {
-        guard keys.contains(record.consensusKey) || hasJustRotated else {
-            return .init(
-                .keyMissing,
-                "The chain expects the consensus key \(record.consensusKey), which this node "
-                    + "lacks; its own key was retired by a rotation or never registered.")
+    /// Completes what the remote signer is told.
+    func add(to report: inout NodeReport, _ status: NodeStatus) {
+        report.hasQuorum = isolation == nil
+        report.isMissingVotes = missedStreak >= Self.failoverMissedBlocks || missedVotes != nil
+        report.isStalled = seat != nil && status.standsStill != nil
+        guard let seat, keys.contains(seat.key) else { return }
+        let instance = current.instance
+        let blocks = Queries.votedBlocks(
+            of: seat.index, in: instance.epoch, through: current.head.height,
+            limit: NodeReport.votesMax, over: current.snapshot)
+        report.votes = blocks.compactMap { block in
+            block.candidate.map {
+                .init(instance: instance.id, epoch: block.epoch, view: block.view, candidate: $0)
+            }
         }
-        guard let seat, parts.signing.keys?.key(in: current.instance.id) == nil else { return nil }
+    }
+
+    // MARK: Participation
+
+    private var missedStreak: Int {
+        seat.flatMap { parts.metrics.current.attendance.streaks[$0.index] } ?? 0
+    }
+
+    private var missedVotes: HealthJSON.Issue? {
+        let missed = parts.metrics.current.attendance.recentMisses.nonzeroBitCount
+        let window = NodeMetrics.Attendance.window
+        // A signer that is down already explains it.
+        guard shouldVote, 2 * missed >= window, parts.signing.remote?.connection.failure == nil
+        else { return nil }
+        return .init(.missingVotes, "The validator missed \(missed) of the last \(window) blocks.")
+    }
+
+    /// What a standby can tell from the chain, since the active node may no longer be monitored.
+    private var activeNodeProblem: HealthJSON.Issue? {
+        if record.jail != nil { return .init(.jailed, "This node's validator is jailed.") }
+        guard missedStreak >= Self.standbyMissedBlocksMax,
+            parts.signing.remote?.connection.failure == nil
+        else { return nil }
+        return .init(
+            .missingVotes, "The active node missed the last \(missedStreak) blocks.",
+            advice: "Repair it, or fail over with `althing signer promote NAME --home HOME`.")
+    }
+
+    private var jailRisk: HealthJSON.Issue? {
+        let (instance, state) = (current.instance, current.snapshot)
+        guard let seat, record.jail == nil,
+            let counts = Queries.participation(in: instance.epoch, over: state),
+            counts.seats.count == instance.validators.count
+        else { return nil }
+        let forecast = JailForecast(
+            rule: DowntimeRule(seat, in: instance, over: state), counts: counts,
+            blocksLeft: UInt32(
+                clamping: instance.boundary.lowered(by: current.head.height.value).value))
+        guard forecast.isAtRisk else { return nil }
+        return SafeguardCause.jailRisk.issue(
+            "The validator risks jail at block \(instance.boundary): in this epoch it missed "
+                + "\(forecast.missedVotes) of \(counts.blocks) votes and \(forecast.missedTurns) "
+                + "of \(counts.seats[Int(seat.index)].slots) leader turns.")
+    }
+
+    // MARK: Keys
+
+    private var missingKey: HealthJSON.Issue? {
+        guard !keys.contains(record.consensusKey), !hasJustRotated else { return nil }
+        let expected = "The chain expects the consensus key \(record.consensusKey), which"
+        if let signer = parts.signing.remote?.connection {
+            guard signer.lastStatus != nil else { return nil }
+            return .init(
+                .keyMissing, "\(expected) the remote signer lacks.",
+                advice:
+                    "Check signer.remote, restore the signer from a newer backup, or run on the "
+                    + "active node: althing validator rotate-key --node-home HOME --from NAME")
+        }
+        let isKnown =
+            record.networkKey == parts.epochs.networkKey
+            || keys.contains { Queries.validator(key: $0, over: current.snapshot) != nil }
+        return identity.lostSigner
+            ?? .init(
+                .keyMissing,
+                "\(expected) this node lacks; its own key was retired by a rotation or never "
+                    + "registered.", advice: isKnown ? nil : identity.advice)
+    }
+
+    private var lateKey: HealthJSON.Issue? {
+        guard let seat, keys.contains(record.consensusKey),
+            parts.signing.keys?.key(in: current.instance.id) == nil
+        else { return nil }
         guard !keys.contains(seat.key) else {
             return .init(
                 .keyMissing, "The consensus key was not available when this epoch started.",
@@ -79,7 +158,10 @@ struct ValidatorHealth {
     }
 
     private var networkKeyProblem: HealthJSON.Issue? {
-        guard record.networkKey != parts.epochs.networkKey else { return nil }
+        // With a lost or wrong signer, registering the present network key would be wrong too.
+        let isPaired = parts.signing.remote != nil || identity.lostSigner != nil
+        let lacksSigner = isPaired && !keys.contains(record.consensusKey)
+        guard record.networkKey != parts.epochs.networkKey, !lacksSigner else { return nil }
         return .init(
             .networkKey,
             "The node's network key is not the registered one, so peers reject its votes now or "
@@ -92,6 +174,21 @@ struct ValidatorHealth {
             .recordLost,
             "The signing record was lost, so the validator sits out epoch "
                 + "\(current.instance.epoch), until block \(current.instance.boundary).")
+    }
+
+    // MARK: Connections
+
+    /// After a failover, the registered address may still be the other node's.
+    private var staleEndpoint: HealthJSON.Issue? {
+        guard parts.signing.remote != nil,
+            let endpoint = NodeConfiguration.Endpoint(record.endpoint),
+            let address = IPAddress(text: endpoint.host),
+            case .told(let own) = parts.network.ownAddress,
+            !own.contains("\(PeerAddress(host: address.text, port: endpoint.port))")
+        else { return nil }
+        return SafeguardCause.endpointStale.issue(
+            "The validator is registered at \(endpoint), but this node is at "
+                + "\(own.joined(separator: ", ")).")
     }
 
     private var isolation: HealthJSON.Issue? {
@@ -110,28 +207,5 @@ struct ValidatorHealth {
             .validatorsUnreachable,
             "No direct connection to \(100 * power / total) % of the voting power: "
                 + "\(names.joined(separator: ", ")).")
-    }
-}
-
-extension ValidatorHealth {
-    /// Long enough for a failover.
-    private static let standbyMissedBlocksMax = 100
-
-    /// What a standby can tell from the chain, since the active node may no longer be monitored.
-    static func problems(seenByStandby parts: AccessParts) -> [HealthJSON.Issue] {
-        let current = parts.view.current
-        let keys = parts.signing.remote?.connection.lastStatus?.keys ?? []
-        let record = keys.lazy.compactMap { Queries.validator(key: $0, over: current.snapshot) }
-            .first
-        if record?.jail != nil { return [.init(.jailed, "This standby's validator is jailed.")] }
-        guard let seat = keys.compactMap({ current.instance.validators.index(of: $0) }).first,
-            let missed = parts.metrics.current.attendance.streaks[seat],
-            missed >= standbyMissedBlocksMax
-        else { return [] }
-        return [
-            .init(
-                .missingVotes, "The active node missed the last \(missed) blocks.",
-                advice: "Repair it, or fail over with `althing signer promote NAME --home HOME`.")
-        ]
     }
 }

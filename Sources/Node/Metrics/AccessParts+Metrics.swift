@@ -153,6 +153,12 @@ extension AccessParts {
                 "consensus_validator_done",
                 "Votes and blocks delivered in this epoch; ending below half means jail.",
                 .init(counts.map { $0.done(by: $1) } ?? 0)),
+            gauge(
+                "consensus_validator_turns", "This validator's leader turns in this epoch.",
+                .init(counts.map { Int($0.seats[$1].slots) } ?? 0)),
+            gauge(
+                "consensus_validator_turns_led", "Leader turns in which it produced a block.",
+                .init(counts.map { Int($0.seats[$1].led) } ?? 0)),
         ]
     }
 

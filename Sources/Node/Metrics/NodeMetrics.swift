@@ -7,6 +7,8 @@ import Synchronization
 final class NodeMetrics: Sendable {
     struct Values: Sendable {
         var blocks: UInt64 = 0
+        /// Those that did not come from a range sync.
+        var liveBlocks: UInt64 = 0
         var transactions: UInt64 = 0
         var timeouts: UInt64 = 0
         var skippedLeaders: UInt64 = 0
@@ -107,6 +109,7 @@ final class NodeMetrics: Sendable {
             values.networkHeight = max(values.networkHeight, header.height)
             // What others had long ago says nothing of the chain's pace now.
             if !values.isSyncing {
+                values.liveBlocks += 1
                 if let last = values.lastBlock.timestamp {
                     values.blockIntervals.add(
                         milliseconds: header.timestamp.milliseconds(after: last))
@@ -137,6 +140,16 @@ struct MissingVotes: Sendable {
 }
 
 extension NodeMetrics.Attendance {
+    /// Each epoch assigns the seats again, and nobody may inherit another validator's streak.
+    mutating func moveStreaks(from old: ValidatorSet, to new: ValidatorSet) {
+        streaks = streaks.reduce(into: [:]) { moved, streak in
+            guard let key = old.validator(at: streak.key)?.key, let seat = new.index(of: key) else {
+                return
+            }
+            moved[seat] = streak.value
+        }
+    }
+
     fileprivate mutating func note(_ votes: MissingVotes, seat: UInt16?) {
         missing = votes.seats
         streaks = missing.reduce(into: [:]) { [streaks] in $0[$1] = streaks[$1, default: 0] + 1 }

@@ -2,6 +2,7 @@ import Chain
 import Consensus
 import Cryptography
 import Host
+import Synchronization
 
 /// Ends a node's run, so that it reloads as the active node or as a standby. The network identity
 /// and the signer's votes thus always enter through the ordinary startup recovery.
@@ -14,7 +15,7 @@ public enum RoleChange: String, Error, Sendable {
 /// The thread that talks to the remote signer (<doc:VoteDurability#Remote-signer>).
 actor RemoteSigner {
     /// A node that is cut off cannot hear that it was fenced. It gives up the validator's network
-    /// identity after this time, which is shorter than its successor's startup watch.
+    /// identity after this time, so that its successor can connect to peers.
     private static let outageMillisecondsMax: UInt64 = 8_000
     private static let heartbeatMilliseconds: UInt64 = 500
     private static let retryMilliseconds: UInt64 = 100
@@ -27,6 +28,8 @@ actor RemoteSigner {
     nonisolated let connection: SignerConnection
     /// Nil on a standby.
     nonisolated let session: Digest?
+    /// Refreshed by the health monitor, so that a heartbeat never reads the database.
+    nonisolated let report = Mutex((value: NodeReport(), isObserving: false))
     private var waiting: [RemoteVote] = []
     private var nextHeartbeat = Instant.zero
 
@@ -65,7 +68,11 @@ actor RemoteSigner {
     /// Learns of new keys and of a promotion. Returns false if the signer does not reply.
     private func heartbeat() throws(RoleChange) -> Bool {
         guard MonotonicClock.now() >= nextHeartbeat else { return true }
-        guard let reply = try send(.status(session: session)) else { return false }
+        let (value, isObserving) = report.withLock { $0 }
+        guard
+            let reply = try? connection.heartbeat(session: session, value, isObserving: isObserving)
+        else { return false }
+        guard reply != .fenced else { throw .fenced }
         if session == nil, case .status(let status) = reply, status.isActive { throw .promoted }
         nextHeartbeat = MonotonicClock.now().advanced(byMilliseconds: Self.heartbeatMilliseconds)
         return true
@@ -76,7 +83,10 @@ actor RemoteSigner {
     ) throws(RoleChange) -> Bool {
         guard let session, let vote = waiting.first else { return true }
         let start = MonotonicClock.now()
-        guard let reply = try send(.sign(session: session, vote.request)) else { return false }
+        guard let reply = try? connection.send(.sign(session: session, vote.request)) else {
+            return false
+        }
+        guard reply != .fenced else { throw .fenced }
         let time = MonotonicClock.now().nanoseconds - start.nanoseconds
         loop.send(.replica(vote.outcome(of: reply, signatures: signatures)))
         metrics.update { $0.signerRequests.add(microseconds: Int64(time / 1_000)) }
@@ -84,9 +94,4 @@ actor RemoteSigner {
         return true
     }
 
-    private func send(_ request: SignerRequest) throws(RoleChange) -> SignerReply? {
-        let reply = try? connection.send(request)
-        guard reply != .fenced else { throw .fenced }
-        return reply
-    }
 }

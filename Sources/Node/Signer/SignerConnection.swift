@@ -1,6 +1,7 @@
 import API
 import Chain
 import Codec
+import Consensus
 import Cryptography
 import Host
 import Logging
@@ -12,11 +13,27 @@ public final class SignerConnection: Sendable {
     public struct Failure: Error, Sendable {
         public let message: String
         public var advice = HealthCause.signerDown.advice
+        var isDenied = false
     }
+
+    /// What the signer last said.
+    private struct Last {
+        var status: SignerStatus?
+        var failure: Failure?
+        var isKeyInUse = false
+        var failsOver = false
+        /// When the signer found every reported vote in its record, without interruption.
+        var checked: ClosedRange<Instant>?
+        /// A signer of release 0.3 gets no reports until then.
+        var legacyUntil = Instant.zero
+    }
+
+    /// A longer pause interrupts the duplicate-key check. It leaves time for a reload.
+    private static let checkGapMilliseconds: UInt64 = 10_000
 
     private let client: RequestClient
     private let clientID: PublicKey
-    private let last = Mutex<(status: SignerStatus?, failure: Failure?)>((nil, nil))
+    private let last = Mutex(Last())
 
     public init(to signer: NodeConfiguration.Peer, chain: ChainID, key: consuming SigningKey) {
         clientID = key.publicKey
@@ -30,6 +47,54 @@ public final class SignerConnection: Sendable {
     /// Nil if the latest request succeeded.
     var failure: Failure? { last.withLock { $0.failure } }
 
+    var isKeyInUse: Bool { last.withLock { $0.isKeyInUse } }
+
+    var failsOver: Bool { last.withLock { $0.failsOver } }
+
+    /// For how long the continuous duplicate-key check has been passing.
+    var checkedMilliseconds: UInt64 {
+        last.withLock { Self.current($0.checked) }.map {
+            $0.upperBound.milliseconds - $0.lowerBound.milliseconds
+        } ?? 0
+    }
+
+    private static func current(_ check: ClosedRange<Instant>?) -> ClosedRange<Instant>? {
+        check.flatMap {
+            MonotonicClock.now() < $0.upperBound.advanced(byMilliseconds: checkGapMilliseconds)
+                ? $0 : nil
+        }
+    }
+
+    /// - Parameter isObserving: whether the node sees the votes in new blocks.
+    /// - Returns: `status` or `fenced`.
+    func heartbeat(session: Digest?, _ report: NodeReport, isObserving: Bool) throws(Failure)
+        -> SignerReply
+    {
+        let now = MonotonicClock.now()
+        guard now >= last.withLock({ $0.legacyUntil }) else {
+            return try send(.status(session: session))
+        }
+        let reply: SignerReply
+        do {
+            reply = try send(.report(session: session, report))
+        } catch {
+            guard error.isDenied else { throw error }
+            client.disconnect()
+            let status = try send(.status(session: session))
+            last.withLock { $0.legacyUntil = now.advanced(byMilliseconds: 10_000) }
+            return status
+        }
+        guard case .reported(let status, let isKeyInUse, let failsOver) = reply else {
+            return reply
+        }
+        last.withLock { last in
+            (last.status, last.isKeyInUse, last.failsOver) = (status, isKeyInUse, failsOver)
+            let since = Self.current(last.checked)?.lowerBound ?? now
+            last.checked = isObserving && !isKeyInUse ? since...now : nil
+        }
+        return .status(status)
+    }
+
     /// Blocks until the signer replies.
     public func send(
         _ request: SignerRequest, timeoutMilliseconds: Int64 = 2_000
@@ -42,6 +107,8 @@ public final class SignerConnection: Sendable {
             }
             return reply
         } catch {
+            // `heartbeat` finds out whether only the report was denied.
+            if case .report = request, error.isDenied { throw error }
             last.withLock { $0.failure = error }
             throw error
         }
@@ -69,7 +136,8 @@ public final class SignerConnection: Sendable {
         guard reply != .denied else {
             throw Failure(
                 message: "does not allow this node",
-                advice: "On the signer, run: althing signer allow NAME \(clientID.hex) --home HOME")
+                advice: "On the signer, run: althing signer allow NAME \(clientID.hex) --home HOME",
+                isDenied: true)
         }
         return reply
     }

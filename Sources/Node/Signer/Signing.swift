@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import Glibc
 import Host
 import Ledger
 import Logging
@@ -11,7 +12,8 @@ public enum Signing: Sendable {
     case none
     /// With `isRecordLost`, the operator confirms that nothing else uses the keys.
     case local(ConsensusKeys, isRecordLost: Bool = false)
-    case remote(SignerConnection)
+    /// The unused `localKeys` reveal a signer that lacks the keys of this home's validator.
+    case remote(SignerConnection, localKeys: [PublicKey] = [])
 }
 
 /// What a starting node knows about its signer.
@@ -23,6 +25,7 @@ struct OpenedSigning: Sendable {
     private(set) var keys: ConsensusKeys?
     private(set) var history: SigningHistory?
     private(set) var remote: RemoteSigner?
+    private(set) var unusedKeys: [PublicKey] = []
     /// The validator's network key, which a remote signer gives to the active node.
     private(set) var networkSeed: [UInt8]?
     /// Whether the only validator takes its own data for the end of the chain.
@@ -47,8 +50,9 @@ struct OpenedSigning: Sendable {
     ) throws(NodeError) {
         switch signing {
         case .none: return
-        case .remote(let connection):
-            remote = RemoteSigner(connection, session: openSession(connection))
+        case .remote(let connection, let localKeys):
+            unusedKeys = localKeys
+            remote = RemoteSigner(connection, session: try openSession(connection))
         case .local(let keys, let isLost):
             keys.begin(chain.instance)
             let key = keys.key(in: chain.instance.id)
@@ -68,18 +72,30 @@ struct OpenedSigning: Sendable {
     }
 
     /// Nil if the signer is down or serves another node.
-    private mutating func openSession(_ connection: SignerConnection) -> Digest? {
+    private mutating func openSession(_ connection: SignerConnection) throws(NodeError) -> Digest? {
         let session = Digest(SecureRandom.bytes(count: 32))
         guard case .status(let status) = try? connection.send(.status(session: nil)),
             status.isActive,
-            case .opened(let seed, let history) = try? connection.send(
-                .open(session: session), timeoutMilliseconds: 10_000)
+            case .opened(let seed, let history) = try Self.open(session, at: connection)
         else { return nil }
         (networkSeed, self.history) = (seed, history)
         keys = ConsensusKeys {
             ((connection.lastStatus?.keys ?? []).map(ConsensusKey.init(remote:)), nil)
         }
         return session
+    }
+
+    /// The signer refuses while this client's previous session is in use. After a restart that ends
+    /// within seconds; otherwise a copy of this home is running.
+    private static func open(_ session: Digest, at connection: SignerConnection) throws(NodeError)
+        -> SignerReply?
+    {
+        for _ in 0..<50 {
+            let reply = try? connection.send(.open(session: session), timeoutMilliseconds: 10_000)
+            guard reply == .refused else { return reply }
+            usleep(200_000)
+        }
+        throw .signerClientInUse
     }
 
     private static func open(
@@ -97,6 +113,16 @@ struct OpenedSigning: Sendable {
         }
     }
 
+    /// The consensus keys that the node can vote with, or could if it were promoted; newest first.
+    var publicKeys: [PublicKey] {
+        remote?.connection.lastStatus?.keys.reversed() ?? keys?.publicKeys ?? []
+    }
+
+    /// A node that has lost its signer is still the one that should vote.
+    var isStandby: Bool {
+        remote.map { $0.session == nil && $0.connection.lastStatus?.isActive != true } ?? false
+    }
+
     var remoteHistory: SigningHistory? { remote == nil ? nil : history }
 
     func networkKey(or own: consuming SigningKey) -> SigningKey {
@@ -107,7 +133,9 @@ struct OpenedSigning: Sendable {
     /// the votes that peers hold, which they repeat in each retry interval of a stall.
     func watch(_ configured: UInt64, at view: StateView.Published, _ logger: Logger) -> UInt64 {
         guard let resumption = history?.resumption, view.instance.epoch <= resumption.epoch else {
-            return configured
+            // A standby has been checking all along.
+            let isChecked = remote.map { $0.connection.checkedMilliseconds >= configured } ?? false
+            return isChecked ? 0 : configured
         }
         let parameters = view.rules.parameters
         let watch = max(configured, 4 * parameters.retryInterval)

@@ -286,6 +286,12 @@ package struct BackupCommand: ParsableCommand {
                     ]
                     : ["Restored: " + restored.joined(separator: ", ")]
             }
+            if restored.contains("signer/client.json") {
+                Console.note(
+                    "warning: this home has the original node's identity at the remote signer. "
+                        + "If that node still exists, delete \(home.file(of: .signerClient)) "
+                        + "and pair this one with `signer connect` and `signer allow`")
+            }
             guard lacksRecord else {
                 return options.output.note(["start: " + Shell.command(start)])
             }

@@ -43,8 +43,7 @@ struct ChainCheck {
     }
 
     private var consensusKeys: [PublicKey] {
-        guard !home.usesRemoteSigner else { return signer?.keys ?? [] }
-        return home.consensusKeys.compactMap { try? home.readKey($0).publicKey }
+        home.usesRemoteSigner ? signer?.keys ?? [] : home.localPublicKeys
     }
 
     private var checkpoint: Checkpoint? {
@@ -104,6 +103,8 @@ struct ChainCheck {
             return checkup.unknown("ready", "not reported by the node")
         }
         for problem in health.problems { checkup.add(problem) }
+        // The node's own report replaces the finding from its files.
+        if checkup.has(.signerDown) { checkup.removeFault("signer") }
         if (try? await client.readiness())?.ready == true {
             checkup.fine("ready", "the node is in sync")
         }
@@ -141,7 +142,8 @@ struct ChainCheck {
         if process == nil {
             await checkUse(client, hasSeat: status.validator.index != nil, &checkup)
         }
-        for key in consensusKeys.reversed() {
+        // A local key shows which validator a wrong signer should have served.
+        for key in consensusKeys.reversed() + (signer == nil ? [] : home.localPublicKeys) {
             guard let validator = try? await client.validator(withKey: key) else { continue }
             checkRegistration(validator, &checkup)
             if !home.usesRemoteSigner { await checkRecord(client, validator, &checkup) }
@@ -152,7 +154,8 @@ struct ChainCheck {
     /// What a stopped or lagging node cannot report itself.
     private func checkRegistration(_ validator: ValidatorJSON, _ checkup: inout Checkup) {
         if !consensusKeys.contains(validator.publicKey), !checkup.has(.keyMissing) {
-            let message = "The key here is retired: the chain expects \(validator.publicKey)."
+            let message =
+                "The chain expects the key \(validator.publicKey), which is not in use here."
             checkup.add(.init(.keyMissing, message))
         }
         if validator.jail != nil, !checkup.has(.jailed) {
@@ -242,11 +245,11 @@ struct ChainCheck {
         else { return }
         for head in heads where head.epoch == seat.epoch {
             guard let block = try? await client.get(Routes.block, head.hash.hex),
-                block.finalization?.signers.contains(seat.index) ?? false
+                let view = block.value.latestVote(of: seat.index)
             else { continue }
             // Read after the vote was seen, so that a record that goes on has it.
             guard let last = SignerRecord.lastVote(in: home.signedVotes) else { return }
-            guard last >= (head.epoch, head.view) else {
+            guard last >= (head.epoch, view) else {
                 return checkup.wrong(
                     "record",
                     "the chain has votes by this key that are not in the signing record: the "

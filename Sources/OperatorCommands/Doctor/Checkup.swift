@@ -49,6 +49,10 @@ struct Checkup {
                 message: printable(problem.message), cure: printable(problem.advice)))
     }
 
+    mutating func removeFault(_ check: String) {
+        findings.removeAll { $0.check == check && $0.state == .wrong }
+    }
+
     func has(_ cause: HealthCause) -> Bool { findings.contains { $0.check == cause.rawValue } }
 
     /// What another command would say of it.

@@ -118,6 +118,15 @@ struct HomeCheck {
         do {
             _ = try home.readKey(.network)
             guard !home.usesRemoteSigner else { return }
+            guard !home.exists(home.file(of: .signerClient)) else {
+                return checkup.wrong(
+                    "signer",
+                    "signer.remote is not set, but \(home.file(of: .signerClient)) pairs "
+                        + "this node with a signer; delete that file if it is obsolete",
+                    cure: Shell.command([
+                        "signer", "connect", "SIGNER-ADDRESS", "--node-home", home.path,
+                    ]))
+            }
             try home.checkPresent()
             for key in home.consensusKeys { _ = try home.readKey(key) }
             let key = try home.readKey(.consensus).publicKey

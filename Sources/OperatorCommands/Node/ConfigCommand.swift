@@ -1,10 +1,12 @@
 import ArgumentParser
+import Chain
 import CommandSupport
 import Foundation
 import GenesisTool
 import KeyTool
 import Node
 import SettingsFormat
+import Storage
 import Terminal
 
 extension NodeCommand {
@@ -84,10 +86,21 @@ extension NodeCommand.Config {
 
         func run() throws {
             let home = NodeHome(Home.nodePath(options.home))
+            if key == OperationsSettings.haltKey { try checkHaltHeight(in: home) }
             try NodeSettings.change(key, to: value, in: home)
             if DatabaseHolder.find(in: home) != nil {
                 Console.note("the node is running; restart it to apply the change")
             }
+        }
+
+        private func checkHaltHeight(in home: NodeHome) throws {
+            guard let halt = UInt64(value), halt > 0,
+                let height = try? StoredHome(home).read({ $1.height }), halt < height.value
+            else { return }
+            throw CommandError(
+                "config.invalid",
+                "\(key): the node is already at block \(height); nothing was changed",
+                hint: "choose a later height, or first go back with `db rollback`", exit: .usage)
         }
     }
 

@@ -81,7 +81,9 @@ struct NodeRun {
             } catch let change as RoleChange {
                 // Fenced repeatedly while it stays the active node.
                 fencings = change != .fenced ? 0 : .now < patience ? fencings + 1 : 1
-                guard fencings < 4 else { throw duplicateClient }
+                guard fencings < 4 else {
+                    throw StartCommandError.of(.signerClientInUse, home: home)
+                }
                 logger.notice("\(change.rawValue)")
                 patience = .now + .seconds(60)
             } catch NodeError.storage(.locked) where ContinuousClock.now < patience {
@@ -91,14 +93,6 @@ struct NodeRun {
                 throw StartCommandError.of(error, home: home)
             }
         }
-    }
-
-    private var duplicateClient: CommandError {
-        CommandError(
-            "signer.client_in_use", "another node uses this node's client ID at the signer",
-            hint: "stop that copy, or make this node a standby: delete "
-                + "\(home.file(of: .signerClient)), then run `signer connect` and `signer allow`",
-            exit: .halted)
     }
 
     /// Nobody listens for signals while a database is made, which may take a minute and which no
@@ -168,7 +162,7 @@ struct NodeRun {
     }
 
     private func signing(lostState: Bool) throws -> Signing {
-        if let signer { return .remote(signer) }
+        if let signer { return .remote(signer, localKeys: home.localPublicKeys) }
         guard !home.consensusKeys.isEmpty else { return .none }
         // Report a damaged key now, rather than through missed votes later.
         for key in home.consensusKeys { _ = try home.readKey(key) }

@@ -110,6 +110,13 @@ enum StartCommandError {
                     + "an epoch, or run this to vote immediately (URL is another validator's API, "
                     + "or a follower's if yours is the only validator): " + resume(home.path),
                 exit: .refused)
+        case .signerClientInUse:
+            CommandError(
+                "signer.client_in_use", error.description,
+                hint: "to make this node a standby, delete \(home.file(of: .signerClient)), then "
+                    + "run `signer connect` and `signer allow`. To replace the other node, "
+                    + "stop it first",
+                exit: .halted)
         case .signerRecordDamaged:
             CommandError(
                 "signer.record_damaged", error.description,

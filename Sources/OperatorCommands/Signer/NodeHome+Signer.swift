@@ -9,6 +9,9 @@ import Terminal
 extension NodeHome {
     var usesRemoteSigner: Bool { (try? settings())?.operations.signer != nil }
 
+    /// Of the readable consensus key files.
+    var localPublicKeys: [PublicKey] { consensusKeys.compactMap { try? readKey($0).publicKey } }
+
     func checkIsNoSignerHome() throws {
         guard exists(path + "/keys.sealed") else { return }
         throw CommandError(

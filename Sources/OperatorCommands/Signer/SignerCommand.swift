@@ -7,13 +7,10 @@ import Foundation
 import GenesisTool
 import Host
 import KeyTool
-import Logging
 import Node
 import Storage
-import Synchronization
 import Terminal
 import Texts
-import UnixSignals
 
 /// `althing signer`: keeps a validator's keys and signing record on another machine.
 package struct SignerCommand: ParsableCommand {
@@ -21,15 +18,17 @@ package struct SignerCommand: ParsableCommand {
         commandName: "signer", abstract: "Run a remote signer and fail over between nodes.",
         subcommands: [
             Init.self, Connect.self, Allow.self, Start.self, Status.self, Promote.self,
-            Revoke.self, Resume.self, RotateIdentity.self,
+            Configure.self, Revoke.self, Resume.self, RotateIdentity.self,
         ])
 
     package init() {}
 
-    private static func listener(_ text: String) throws -> NodeConfiguration.Endpoint {
+    static func listener(_ text: String, flag: String = "--listen") throws
+        -> NodeConfiguration.Endpoint
+    {
         let problem = EndpointText.problem(text, isListener: true)
         guard problem == nil, let endpoint = NodeConfiguration.Endpoint(text) else {
-            throw ValidationError("--listen `\(text)`: \(problem ?? "expected HOST:PORT")")
+            throw ValidationError("\(flag) `\(text)`: \(problem ?? "expected HOST:PORT")")
         }
         return endpoint
     }
@@ -121,77 +120,46 @@ package struct SignerCommand: ParsableCommand {
         }
     }
 
-    struct Start: AsyncParsableCommand {
+    struct Configure: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "start", abstract: "Run the signer until SIGTERM or SIGINT.",
-            discussion: "Example:\n  althing signer start --home ~/signer")
+            commandName: "configure", abstract: "Set up automatic failover and monitoring.",
+            discussion: "Example:\n  althing signer configure --failover automatic --home ~/signer")
 
-        @Option(help: "Listen on this address instead of the one from `signer init`.")
-        var listen: String?
+        enum Failover: String, CaseIterable, ExpressibleByArgument {
+            case automatic, manual
+        }
+
+        @Option(help: "Whether the signer promotes a standby when the active node fails.")
+        var failover: Failover?
+
+        @Option(help: "A private HOST:PORT for /metrics, /healthz and /livez, or none.")
+        var metricsListen: String?
+
+        @Option(help: "The metric prefix, if your nodes' metrics.namespace is not althing.")
+        var metricsNamespace: String?
 
         @OptionGroup var home: SignerHome
-        @OptionGroup var password: PasswordOptions
 
-        private final class Running: Sendable {
-            let lock: DirectoryLock
-            let service: Mutex<SignerService>
-
-            init(_ lock: consuming DirectoryLock, _ service: consuming sending SignerService) {
-                self.lock = lock
-                self.service = Mutex(service)
+        func run() throws {
+            guard metricsNamespace.map(SignerSettings.isNamespace) ?? true else {
+                throw ValidationError("--metrics-namespace takes letters, digits and _")
             }
-        }
-
-        func run() async throws {
-            var settings = try home.settings()
-            settings.listen = try listen.map(listener) ?? settings.listen
-            // A core dump would put the decrypted keys on disk.
-            var limit = rlimit(rlim_cur: 0, rlim_max: 0)
-            setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &limit)
-            let lock = try home.lock()
-            let (keys, secret) = try home.unlock(password)
-            guard SigningKey(seed: keys.identity).publicKey == settings.id else {
-                throw CommandError(
-                    "signer.settings", "\(home.settingsFile) belongs to other keys",
-                    hint: "restore both files from the same backup", exit: .usage)
-            }
-            let logger = Logger(label: "althing") {
-                LogOutput(label: $0, format: .text, logLevel: .info)
-            }
-            let running = Running(
-                lock, try SignerService(home, keys: keys, password: secret, logger: logger))
-            signal(SIGHUP, SIG_IGN)
-            let signals = await UnixSignalsSequence(trapping: .sigterm, .sigint)
-            try await withThrowingTaskGroup(of: Void.self) { [settings] group in
-                group.addTask { try await Self.serve(running, settings, keys.identity, logger) }
-                group.addTask { for await _ in signals { return } }
-                defer { group.cancelAll() }
-                try await group.next()
-            }
-        }
-
-        private static func serve(
-            _ running: Running, _ settings: SignerSettings, _ identity: [UInt8], _ logger: Logger
-        ) async throws {
-            let manager = ServiceManager(
-                socket: ProcessInfo.processInfo.environment["NOTIFY_SOCKET"])
-            do {
-                try await SignerConnection.serve(
-                    at: settings.listen, chain: settings.chainID, key: SigningKey(seed: identity),
-                    logger: logger
-                ) { port in
-                    var bound = settings
-                    bound.listen.port = port
-                    let line = "Signer listening at \(bound.address)."
-                    logger.info("\(line)", metadata: ["active": "\(settings.active ?? "none")"])
-                    _ = manager?.sayReady(line)
-                } respond: { request, client in
-                    running.service.withLock { $0.respond(to: request, from: client) }
+            let settings = try home.edit { settings in
+                if let failover { settings.failsOver = failover == .automatic }
+                if let text = metricsListen {
+                    settings.metrics =
+                        text == "none" ? nil : try listener(text, flag: "--metrics-listen")
                 }
-            } catch {
-                throw CommandError(
-                    "signer.listen", "cannot listen on \(settings.listen): \(error)",
-                    hint: "pass --listen, or change `listen` in the signer's settings file")
+                guard settings.metrics?.port != settings.listen.port else {
+                    throw ValidationError("--metrics-listen must not use the signing port")
+                }
+                settings.metricsNamespace = metricsNamespace ?? settings.metricsNamespace
+                return settings
+            }
+            Console.write("failover  \(settings.failover)")
+            Console.write("metrics   \(settings.metrics?.description ?? "none")")
+            if metricsListen ?? metricsNamespace != nil, home.isLocked {
+                Console.note("restart the signer to apply the metrics settings")
             }
         }
     }
@@ -223,7 +191,8 @@ package struct SignerCommand: ParsableCommand {
             }
             Console.note(
                 "allowed nodes: \(printable(nodes.joined(separator: ", "))). After a restore, "
-                    + "repeat any later `signer revoke` and `signer promote` before the start")
+                    + "repeat any later `signer revoke`, `promote` and `configure` before the start"
+            )
             let keys = try home.whileLocked { try home.unlock(password).keys }
             let resumer = Resumer(
                 client: try Client(base: node, patience: 30), keys: keys.consensusKeys,

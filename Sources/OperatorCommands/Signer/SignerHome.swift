@@ -79,13 +79,14 @@ struct SignerHome: ParsableArguments {
                     : command("init", "--genesis", "FILE"), exit: .notFound)
         }
         let text = try GivenText.read(file: settingsFile)
-        guard let settings = (try? JSON(parsing: text)).flatMap(SignerSettings.init) else {
+        do {
+            return try SignerSettings(JSON(parsing: text))
+        } catch {
+            let cause = (error as? SignerSettings.Invalid)?.cause ?? "\(error)"
             throw CommandError(
-                "signer.settings", "\(settingsFile) is invalid",
-                hint: "it needs chainID, id, listen (HOST:PORT), nodes and active; correct it or "
-                    + "restore it from a backup", exit: .usage)
+                "signer.settings", "\(settingsFile) is invalid: \(printable(cause))",
+                hint: "correct it, or restore it from a backup", exit: .usage)
         }
-        return settings
     }
 
     func save(_ settings: SignerSettings) throws {
@@ -124,6 +125,13 @@ struct SignerHome: ParsableArguments {
         throw CommandError(
             "keys.wrong_password", "wrong password for \(keysFile)",
             hint: "use the password that you chose with `signer init`", exit: .refused)
+    }
+
+    func check(_ keys: SignerKeys, match settings: SignerSettings) throws {
+        guard SigningKey(seed: keys.identity).publicKey != settings.id else { return }
+        throw CommandError(
+            "signer.settings", "the id in \(settingsFile) does not match keys.sealed",
+            hint: "restore both files from the same backup", exit: .usage)
     }
 
     func save(_ keys: SignerKeys, password: [UInt8]) throws {

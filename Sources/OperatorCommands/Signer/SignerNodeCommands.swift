@@ -1,6 +1,8 @@
+import API
 import ArgumentParser
 import Chain
 import Cryptography
+import Foundation
 import GenesisTool
 import KeyTool
 import Node
@@ -44,6 +46,16 @@ extension SignerCommand {
                     + Shell.command(["signer", "allow", "NAME", id, "--home", "HOME"]))
         }
 
+        /// A founder has not voted yet, and a jailed validator's votes may have been pruned.
+        private func hasRegisteredKey(_ home: NodeHome) -> Bool {
+            let founders = try? GenesisFile.read(home.genesis).validatorSet()
+            let remembered = try? GivenText.read(file: HomeFolder(path: home.path).validator)
+            return SignerRecord.lastVote(in: home.signedVotes) != nil
+                || home.localPublicKeys.contains {
+                    founders?.index(of: $0) != nil || remembered?.contains($0.hex) == true
+                }
+        }
+
         private func prepare(_ home: NodeHome) throws {
             try home.makeFolders()
             // A home without a record was restored from a backup, possibly the validator's.
@@ -53,10 +65,10 @@ extension SignerCommand {
                 try home.writeKey(.network, seed: SignerKeys.newSeed())
                 Console.note(
                     "once the validator votes again, `doctor` lists the plaintext keys to delete")
-            } else if SignerRecord.lastVote(in: home.signedVotes) != nil {
+            } else if hasRegisteredKey(home) {
                 throw CommandError(
                     "signer.local_key",
-                    "this node votes with a local key, which it would stop using",
+                    "this node has a validator's local key, which it would stop using",
                     hint: "export the key, and pass the file to `signer init --import`: "
                         + Shell.command(["validator", "export", "FILE", "--node-home", home.path]),
                     exit: .refused)
@@ -88,12 +100,17 @@ extension SignerCommand {
             }
             let client = SignerSettings.Client(name: name, id: key)
             let active = try home.edit { settings in
+                guard key != settings.id else {
+                    throw ValidationError(
+                        "that is the signer's ID; pass the one from `signer connect`")
+                }
                 guard !settings.nodes.contains(client) else { return settings.active }
                 if let other = settings.nodes.first(where: { $0.name == name || $0.id == key }) {
                     throw CommandError(
                         "signer.node_exists",
                         "the node \(printable(other.name)) has this name or ID",
-                        hint: "to replace it, first run: " + home.command("revoke", other.name),
+                        hint: "choose another name or, to replace that node, first run: "
+                            + home.command("revoke", other.name),
                         exit: .refused)
                 }
                 if settings.nodes.isEmpty { settings.active = name }
@@ -118,9 +135,15 @@ extension SignerCommand {
         @Argument(help: "The node's name from `signer allow`.")
         var name: String
 
+        @Flag(help: "Promote the node even if it is unreachable or behind.")
+        var force = false
+
         @OptionGroup var home: SignerHome
 
         func run() throws {
+            let current = try home.settings()
+            try current.require(name)
+            if !force, current.active != name { try checkReady() }
             let previous = try home.edit { settings in
                 try settings.require(name)
                 defer { settings.active = name }
@@ -130,11 +153,34 @@ extension SignerCommand {
                 return Console.write("\(name) is the active node already; nothing changed")
             }
             Console.write("\(name) is the active node")
-            Console.note(
-                "announce its address, then check that `node status` shows it voting: "
-                    + Shell.command([
-                        "validator", "edit", "--endpoint", "HOST:PORT", "--from", "NAME",
-                    ]))
+            Console.note("check that `node status` on that node shows it voting")
+        }
+
+        private func checkReady() throws {
+            guard home.isLocked else {
+                return Console.note("warning: the signer is stopped, so the node was not checked")
+            }
+            let duplicate = SignerMonitor.Cause.keyInUse.rawValue
+            if let problem = home.snapshot?.problems.first(where: { $0.cause == duplicate }) {
+                throw CommandError(
+                    "validator.key_in_use", problem.message, hint: problem.advice, exit: .refused)
+            }
+            var state: NodeContact.State?
+            // A node that has just changed its role needs a moment to reload.
+            for _ in 0..<25 {
+                state = home.snapshot?[name]?.state
+                if state == .ready { return }
+                usleep(200_000)
+            }
+            guard state != .connected else {
+                return Console.note("warning: \(name) does not report whether it is synced")
+            }
+            throw CommandError(
+                "signer.node_not_ready",
+                (state.map { "\(name) \($0.explanation)" }
+                    ?? "the signer does not report on \(name)") + "; nothing was changed",
+                hint: "check the node with `doctor`, or fence the active node anyway: "
+                    + home.command("promote", name, "--force"), exit: .refused)
         }
     }
 
@@ -161,41 +207,6 @@ extension SignerCommand {
             Console.note(
                 "warning: no node is active, so the validator does not vote: "
                     + home.command("promote", "NAME"))
-        }
-    }
-
-    struct Status: ParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "status", abstract: "Show a signer's address, nodes and latest vote.",
-            discussion: "Example:\n  althing signer status --home ~/signer")
-
-        @OptionGroup var home: SignerHome
-        @OptionGroup var output: OutputOptions
-
-        func run() throws {
-            let settings = try home.settings()
-            let isRunning = home.isLocked
-            let last = SignerRecord.lastVote(in: home.record)
-            let json = JSON.object([
-                "address": .string(settings.address), "chainID": .string(settings.chainID.text),
-                "running": .bool(isRunning),
-                "nodes": settings.json["nodes"], "active": settings.json["active"],
-                "lastVote": last.map {
-                    .object(["epoch": .number($0.value), "view": .number($1.value)])
-                }
-                    ?? .null,
-            ])
-            output.show(json, id: settings.address) {
-                [
-                    "address    \(settings.address)", "chain      \(settings.chainID)",
-                    "running    " + (isRunning ? "yes" : "no"),
-                    "last vote  " + (last.map { "view \($1) of epoch \($0)" } ?? "none"),
-                ]
-                    + settings.nodes.map {
-                        ($0.name == settings.active ? "active     " : "standby    ")
-                            + "\(printable($0.name))  \($0.id.hex)"
-                    }
-            }
         }
     }
 }

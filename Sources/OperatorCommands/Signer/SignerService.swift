@@ -1,5 +1,7 @@
+import API
 import Chain
 import Cryptography
+import Foundation
 import Host
 import Logging
 import Node
@@ -19,8 +21,19 @@ struct SignerService: ~Copyable {
     private var keys: [ConsensusKey]
     private var signer: FencedSigner<SystemFiles>
     private var settings: SignerSettings
+    private var areSettingsValid = true
     private var settingsReadAt = ContinuousClock.now
     private var quietUntil: [String: ContinuousClock.Instant] = [:]
+    private let start = ContinuousClock.now
+    private var policy = FailoverPolicy()
+    private var monitor = SignerMonitor()
+    /// Who last used the current session.
+    private var lease: (node: String?, at: Duration)?
+    private var refusedAt: Duration?
+    /// Describes a reported vote that the signing record lacks, by the node that reported it.
+    private var unknownVotes: [String: String] = [:]
+
+    private var now: Duration { start.duration(to: .now) }
 
     /// - Precondition: the caller holds the home's lock.
     init(_ home: SignerHome, keys: SignerKeys, password: [UInt8], logger: Logger) throws {
@@ -33,6 +46,8 @@ struct SignerService: ~Copyable {
         self.keys = keys.consensus.map { ConsensusKey(SigningKey(seed: $0)) }
         seeds = keys
         networkKey = keys.networkKey
+        // The node that had the session before a restart comes first.
+        if signer.session != nil { lease = (settings.active, .zero) }
     }
 
     private static func openRecord(
@@ -70,20 +85,33 @@ struct SignerService: ~Copyable {
             return .denied
         }
         let isActive = name == settings.active
+        policy.hear(name, nil, at: now)
+        let status = SignerStatus(
+            isActive: isActive, networkKey: networkKey, keys: keys.map(\.publicKey))
         switch request {
         case .status(let session):
-            guard session == nil || isActive && session == signer.session else { return .fenced }
-            return .status(
-                SignerStatus(
-                    isActive: isActive, networkKey: networkKey, keys: keys.map(\.publicKey)))
+            return session == nil || renew(session, for: name) ? .status(status) : .fenced
+        case .report(let session, let report):
+            guard session == nil || renew(session, for: name) else { return .fenced }
+            take(report, from: name)
+            return .reported(status, isKeyInUse: unknownVote != nil, failsOver: settings.failsOver)
         case .open(let session): return isActive ? open(session, for: name) : .fenced
-        case .sign(let session, let vote): return isActive ? sign(vote, in: session) : .fenced
+        case .sign(let session, let vote):
+            return renew(session, for: name) ? sign(vote, in: session) : .fenced
         case .prove(let account, let rotates):
             return isActive ? prove(for: account, rotates: rotates) : .fenced
         }
     }
 
+    private mutating func renew(_ session: Digest?, for name: String) -> Bool {
+        guard name == settings.active, session == signer.session else { return false }
+        lease = (name, now)
+        return true
+    }
+
     private mutating func open(_ session: Digest, for name: String) -> SignerReply {
+        // A restored backup has the same client ID, and must not evict the node that works.
+        if let lease, lease.node == name, now < lease.at + NodeContact.timeout { return .refused }
         do {
             let history = try signer.open(session)
             logger.notice(
@@ -95,9 +123,19 @@ struct SignerService: ~Copyable {
     }
 
     private mutating func sign(_ vote: VoteRequest, in session: Digest) -> SignerReply {
-        let key = keys.last { $0.publicKey == vote.key }
+        // Only the active node's claim stops the signing, since it could withhold votes anyway.
+        let isUnsafe = settings.active.flatMap { unknownVotes[$0] } != nil
+        let key = isUnsafe ? nil : keys.last { $0.publicKey == vote.key }
+        let before = now
         let reply = signer.sign(vote, in: session) { key?.sign($0) }
-        if reply == .refused { warn("Refused a vote.", ["vote": "\(vote)"]) }
+        let time = now - before
+        if case .signed = reply { policy.signedAt = now }
+        monitor.signTimes.add(microseconds: Int64(time / .microseconds(1)))
+        if reply == .refused {
+            monitor.refusals += 1
+            refusedAt = now
+            warn("Refused a vote.", ["vote": "\(vote)"])
+        }
         return reply
     }
 
@@ -130,7 +168,9 @@ struct SignerService: ~Copyable {
 
     private mutating func reloadSettings() {
         settingsReadAt = .now
-        guard let new = try? home.settings() else {
+        let stored = try? home.settings()
+        areSettingsValid = stored != nil
+        guard let new = stored else {
             return warn("Cannot read \(home.settingsFile); keeping the previous nodes.", [:])
         }
         if new.active != settings.active {
@@ -138,12 +178,113 @@ struct SignerService: ~Copyable {
                 "The active node has changed.", metadata: ["node": "\(new.active ?? "none")"])
         }
         (settings.nodes, settings.active) = (new.nodes, new.active)
+        settings.failsOver = new.failsOver
     }
 
     /// Logs each message at most every ten seconds, since clients can provoke it.
-    private mutating func warn(_ message: String, _ metadata: Logger.Metadata) {
+    private mutating func warn(
+        _ message: String, _ metadata: Logger.Metadata, level: Logger.Level = .warning
+    ) {
         if let time = quietUntil[message], .now < time { return }
         quietUntil[message] = .now + .seconds(10)
-        logger.warning("\(message)", metadata: metadata)
+        logger.log(level: level, "\(message)", metadata: metadata)
+    }
+}
+
+// MARK: Supervising the nodes
+
+extension SignerService {
+    /// Revoking a node also discards its claim.
+    private var unknownVote: String? { settings.nodes.compactMap { unknownVotes[$0.name] }.first }
+
+    private mutating func take(_ report: NodeReport, from name: String) {
+        policy.hear(name, report, at: now)
+        guard let vote = report.votes.first(where: signer.history.lacks) else { return }
+        unknownVotes[name] =
+            "The node \(name) saw a vote in view \(vote.view) of epoch \(vote.epoch) that is not "
+            + "in the signing record: another host uses the key, or this directory is an old copy."
+    }
+
+    /// Fails over if necessary, and assesses the signer's health.
+    mutating func supervise() -> SignerMonitor {
+        reloadSettings()
+        let (history, now) = (signer.history, now)
+        let standbys = settings.nodes.map(\.name).filter { $0 != settings.active }
+        let successor = policy.update(
+            active: settings.active, standbys: standbys, hasNullified: history.endsWithNullify,
+            at: now)
+        if let unknownVote {
+            warn(
+                "Found a vote that is not in the signing record.", ["detail": "\(unknownVote)"],
+                level: .error)
+        }
+        monitor.snapshot = SignerSnapshot(
+            networkKey: networkKey.hex, keys: keys.map(\.publicKey.hex),
+            nodes: settings.nodes.map { describe($0.name) }, problems: problems(standbys))
+        // With a duplicate key, the active node may have stopped to avoid double-signing.
+        if let successor, settings.failsOver, unknownVote == nil, areSettingsValid {
+            promote(successor)
+        }
+        return monitor
+    }
+
+    private mutating func promote(_ name: String) {
+        let known = settings
+        do {
+            let isPromoted = try home.edit { stored in
+                // The operator's change comes first.
+                guard stored.active == known.active, stored.nodes == known.nodes else {
+                    return false
+                }
+                stored.active = name
+                return true
+            }
+            guard isPromoted else { return }
+        } catch {
+            return warn("Cannot fail over.", ["error": "\(error)"])
+        }
+        let reason = "\(known.active ?? "") \(policy.fault(at: now)?.explanation ?? "")"
+        logger.warning("Failing over.", metadata: ["to": "\(name)", "reason": "\(reason)"])
+        monitor.failovers += 1
+        reloadSettings()
+    }
+
+    private func describe(_ name: String) -> SignerSnapshot.Node {
+        let (contact, now) = (policy.contacts[name], now)
+        return .init(
+            name: name, isActive: name == settings.active, state: state(of: name),
+            lastContact: contact.map {
+                Timestamp.now.lowered(by: UInt64((now - $0.seenAt) / .milliseconds(1)))
+            }, height: contact?.report?.value.height.value)
+    }
+
+    private func state(of name: String) -> NodeContact.State {
+        let state = policy.state(of: name, at: now)
+        // Only automatic failover makes a standby connect to every validator.
+        return state == .isolated && name != settings.active && !settings.failsOver ? .ready : state
+    }
+
+    private func problems(_ standbys: [String]) -> [HealthJSON.Issue] {
+        var found: [(cause: SignerMonitor.Cause, message: String)] = []
+        if let unknownVote { found.append((.keyInUse, unknownVote)) }
+        if !areSettingsValid {
+            found.append(
+                (.settings, "Cannot read \(home.settingsFile), so no node can be promoted."))
+        }
+        if settings.active == nil { found.append((.activeNode, "No node is active.")) }
+        if let active = settings.active, let fault = policy.fault(at: now) {
+            found.append((.activeNode, "The active node `\(active)` \(fault.explanation)."))
+        }
+        for name in standbys where state(of: name) != .ready {
+            found.append((.standby, "The standby `\(name)` \(state(of: name).explanation)."))
+        }
+        if settings.failsOver, standbys.isEmpty {
+            found.append(
+                (.standby, "Automatic failover needs a standby; add one with `signer allow`."))
+        }
+        if let refusedAt, now < refusedAt + .seconds(60) {
+            found.append((.refusals, "The signer refused a vote in the last minute."))
+        }
+        return found.map { $0.cause.issue($0.message) }
     }
 }

@@ -16,6 +16,15 @@ struct SignerSettings: Equatable, JSONConvertible {
     var nodes: [Client] = []
     /// The name of the only node that may vote.
     var active: String?
+    var failsOver = false
+    var metrics: NodeConfiguration.Endpoint?
+    var metricsNamespace: String?
+
+    static func isNamespace(_ text: String) -> Bool {
+        text.wholeMatch(of: /[a-zA-Z_][a-zA-Z0-9_]{0,63}/) != nil
+    }
+
+    var failover: String { failsOver ? "automatic" : "manual" }
 
     var address: String { "\(id.hex)@\(listen)" }
 
@@ -35,24 +44,66 @@ struct SignerSettings: Equatable, JSONConvertible {
             "nodes": .array(
                 nodes.map { .object(["name": .string($0.name), "id": .string($0.id.hex)]) }),
             "active": active.map(JSON.string) ?? .null,
+            "failover": .string(failover), "metricsListen": metrics.map { .string($0.description) },
+            "metricsNamespace": metricsNamespace.map(JSON.string),
         ])
     }
 }
 
 extension SignerSettings {
-    init?(_ json: JSON) {
-        func key(_ json: JSON) -> PublicKey? { json["id"]?.text.flatMap { PublicKey(hex: $0) } }
-        guard let chainID = json["chainID"]?.text.flatMap({ ChainID($0) }), let id = key(json),
-            let listen = json["listen"]?.text.flatMap({ NodeConfiguration.Endpoint($0) }),
-            let items = json["nodes"]?.items, let active = json["active"]
-        else { return nil }
-        self.init(chainID: chainID, id: id, listen: listen, active: active.text)
-        for item in items {
-            guard let name = item["name"]?.text, let id = key(item),
-                !nodes.contains(where: { $0.name == name || $0.id == id })
-            else { return nil }
-            nodes.append(Client(name: name, id: id))
+    struct Invalid: Error {
+        let cause: String
+    }
+
+    init(_ json: JSON) throws {
+        func field<Value>(
+            _ name: String, of object: JSON? = nil, _ form: String, _ parse: (String) -> Value?
+        ) throws -> Value {
+            guard let value = (object ?? json)[name]?.text.flatMap(parse) else {
+                throw Invalid(cause: "`\(name)` must be \(form)")
+            }
+            return value
         }
-        guard active.isNull || nodes.contains(where: { $0.name == active.text }) else { return nil }
+        func id(of object: JSON) throws -> PublicKey {
+            try field("id", of: object, "64 hexadecimal digits") { PublicKey(hex: $0) }
+        }
+        func isSet(_ name: String) -> Bool { json[name]?.isNull == false }
+
+        self.init(
+            chainID: try field("chainID", "a chain ID") { ChainID($0) }, id: try id(of: json),
+            listen: try field("listen", "HOST:PORT") { NodeConfiguration.Endpoint($0) })
+        guard let items = json["nodes"]?.items else {
+            throw Invalid(cause: "`nodes` must be a list")
+        }
+        for item in items {
+            let node = Client(
+                name: try field("name", of: item, "text") { $0 }, id: try id(of: item))
+            guard !nodes.contains(where: { $0.name == node.name || $0.id == node.id }) else {
+                throw Invalid(cause: "the name or ID of the node `\(node.name)` appears twice")
+            }
+            nodes.append(node)
+        }
+        if json["active"]?.isNull != true {
+            let names = nodes.map(\.name)
+            active =
+                try field("active", "a listed node or null") { names.contains($0) ? $0 : nil }
+                as String
+        }
+        if isSet("failover") {
+            failsOver = try field("failover", "automatic or manual") {
+                ["automatic": true, "manual": false][$0]
+            }
+        }
+        if isSet("metricsListen") {
+            metrics =
+                try field("metricsListen", "HOST:PORT") { NodeConfiguration.Endpoint($0) }
+                as NodeConfiguration.Endpoint
+        }
+        if isSet("metricsNamespace") {
+            metricsNamespace =
+                try field("metricsNamespace", "letters, digits and _") {
+                    Self.isNamespace($0) ? $0 : nil
+                } as String
+        }
     }
 }

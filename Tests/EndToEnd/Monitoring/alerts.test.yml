@@ -15,8 +15,16 @@ tests:
       - {series: 'althing_consensus_height', values: '0+60x720'}
       - {series: 'althing_consensus_missing_validators', values: '0 1 0 2 0x716'}
       - {series: 'althing_health_problem{cause="jailed"}', values: '0x720'}
-      - {series: 'althing_consensus_validator_done{validator_address="ab"}', values: '0+74x720'}
-      - {series: 'althing_consensus_validator_expected{validator_address="ab"}', values: '0+75x720'}
+      - {series: 'althing_health_problem{cause="jail_risk"}', values: '0 1 0x718'}
+      - {series: 'althing_health_problem{cause="key_in_use"}', values: '0x720'}
+      - {series: 'althing_signer_problem{cause="key_in_use"}', values: '0x720'}
+      - {series: 'althing_signer_problem{cause="active_node"}', values: '1 0x719'}
+      - {series: 'althing_signer_problem{cause="standby"}', values: '1x4 0x715'}
+      - {series: 'althing_signer_request_seconds_sum', values: '0+36x720'}
+      - {series: 'althing_signer_request_seconds_count', values: '0+240x720'}
+      - {series: 'althing_signer_refusals_total', values: '2x720'}
+      - {series: 'althing_signer_failovers_total', values: '1x720'}
+      - {series: 'althing_signer_disk_free_bytes', values: '1.5e9x720'}
       - {series: 'althing_consensus_validator_missed_blocks{validator_address="ab"}', values: '0+1x720'}
       - {series: 'althing_health_should_vote', values: '1x720'}
       - {series: 'althing_health_voting', values: '0 1x719'}
@@ -50,8 +58,8 @@ tests:
       - {series: 'althing_consensus_blocks_behind', values: '0+50x30'}
       - {series: 'althing_consensus_height', values: '0+60x30'}
       - {series: 'althing_health_problem{cause="jailed"}', values: '1x30'}
-      - {series: 'althing_consensus_validator_done{validator_address="ab"}', values: '0+40x30'}
-      - {series: 'althing_consensus_validator_expected{validator_address="ab"}', values: '0+75x30'}
+      - {series: 'althing_health_problem{cause="jail_risk"}', values: '1x30'}
+      - {series: 'althing_health_problem{cause="key_in_use"}', values: '1x30'}
       - {series: 'althing_consensus_validator_missed_blocks{validator_address="ab"}', values: '0+30x30'}
       - {series: 'althing_health_should_vote', values: '1x30'}
       - {series: 'althing_health_voting', values: '0x30'}
@@ -70,10 +78,38 @@ tests:
           - {labels: '{alertname="AlthingBehind"}', value: 1}
           - {labels: '{alertname="AlthingJailed"}', value: 1}
           - {labels: '{alertname="AlthingJailNear"}', value: 1}
+          - {labels: '{alertname="AlthingKeyInUse"}', value: 1}
           - {labels: '{alertname="AlthingMissedVotes"}', value: 1}
           - {labels: '{alertname="AlthingNotVoting"}', value: 1}
           - {labels: '{alertname="AlthingSignerRefuses"}', value: 1}
           - {labels: '{alertname="AlthingInvalidProposals"}', value: 1}
+
+  - name: signer faults raise alerts
+    interval: 1m
+    input_series:
+      - {series: 'althing_signer_problem{cause="active_node"}', values: '1x30'}
+      - {series: 'althing_signer_problem{cause="disk"}', values: '1x30'}
+      - {series: 'althing_signer_problem{cause="stuck"}', values: '1x30'}
+      - {series: 'althing_signer_problem{cause="standby"}', values: '1x30'}
+      - {series: 'althing_signer_problem{cause="refusals"}', values: '1x30'}
+      - {series: 'althing_signer_problem{cause="key_in_use"}', values: '1x30'}
+      - {series: 'althing_signer_request_seconds_sum', values: '0+60x30'}
+      - {series: 'althing_signer_request_seconds_count', values: '0+240x30'}
+      - {series: 'althing_signer_refusals_total', values: '0+1x30'}
+      - {series: 'althing_signer_failovers_total', values: '0x14 1x15'}
+      - {series: 'althing_signer_disk_free_bytes', values: '0.9e9x30'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="AlthingSignerUnhealthy"}', value: 3}
+          - {labels: '{alertname="AlthingStandbyNotReady"}', value: 1}
+          - {labels: '{alertname="AlthingKeyInUse"}', value: 1}
+          - {labels: '{alertname="AlthingSignerSlow"}', value: 1}
+          - {labels: '{alertname="AlthingSignerRefuses"}', value: 1}
+          - {labels: '{alertname="AlthingFailedOver"}', value: 1}
+          - {labels: '{alertname="AlthingDiskAlmostFull"}', value: 1}
+      - {expr: 'ALERTS{alertname="AlthingFailedOver"}', eval_time: 30m}
 
   - name: machine and API faults raise alerts
     interval: 1m

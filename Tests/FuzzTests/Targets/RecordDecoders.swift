@@ -19,7 +19,8 @@ extension FuzzTarget {
 
     private static let signerRecords = [
         Decoder(SignerRequest.self), Decoder(SignerReply.self), Decoder(SignerStatus.self),
-        Decoder(VoteRequest.self), Decoder(SigningHistory.self),
+        Decoder(VoteRequest.self), Decoder(SigningHistory.self), Decoder(NodeReport.self),
+        Decoder(NodeReport.RecordedVote.self),
     ]
 
     private static let archiveRecords = [

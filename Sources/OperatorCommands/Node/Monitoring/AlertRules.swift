@@ -131,18 +131,26 @@ enum AlertRules {
                     Run `althing validator status` for the reason and jail term. After the term, run
                     `althing validator unjail`.
               - alert: AlthingJailNear
-                expr: >-
-                  althing_consensus_validator_done / althing_consensus_validator_expected < 0.7
-                  and althing_consensus_validator_expected >= 20
-                for: 5m
+                expr: althing_health_problem{cause="jail_risk"} == 1
+                for: 30s
                 labels: {severity: critical}
                 annotations:
                   summary: >-
-                    {{ $labels.instance }} has {{ $value | humanizePercentage }} uptime in this
-                    epoch.
+                    The validator on {{ $labels.instance }} risks jail at the end of this epoch.
                   description: >-
-                    A validator below 50% at the end of the epoch is jailed. Check its peers, clock
-                    and disk.
+                    It is missing votes or leader turns. Run `althing doctor`, and check the
+                    signer's latency.
+              - alert: AlthingKeyInUse
+                expr: >-
+                  althing_health_problem{cause="key_in_use"} == 1 or
+                  althing_signer_problem{cause="key_in_use"} == 1
+                labels: {severity: critical}
+                annotations:
+                  summary: >-
+                    {{ $labels.instance }} found a vote that is not in the signing record.
+                  description: >-
+                    The validator can be slashed. Stop every other host with its key, then run
+                    `althing signer status --home HOME`.
               - alert: AlthingMissedVotes
                 expr: >-
                   increase(althing_consensus_validator_missed_blocks[10m])
@@ -217,7 +225,9 @@ enum AlertRules {
                     Check that the signer is running and reachable, and that
                     `althing signer status --home HOME` lists this node.
               - alert: AlthingSignerRefuses
-                expr: increase(althing_consensus_refused_votes_total[10m]) > 0
+                expr: >-
+                  increase(althing_consensus_refused_votes_total[10m]) > 0
+                  or increase(althing_signer_refusals_total[10m]) > 0
                 labels: {severity: critical}
                 annotations:
                   summary: The signer on {{ $labels.instance }} is refusing to sign votes.
@@ -230,6 +240,42 @@ enum AlertRules {
                 annotations:
                   summary: "{{ $labels.instance }} is rejecting proposed blocks as invalid."
                   description: Check that it runs the same release as the other validators.
+
+              # The remote signer.
+              - alert: AlthingSignerSlow
+                expr: >-
+                  rate(althing_signer_request_seconds_sum[5m]) /
+                  rate(althing_signer_request_seconds_count[5m]) > 0.2
+                for: 2m
+                labels: {severity: warning}
+                annotations:
+                  summary: >-
+                    {{ $labels.instance }} waits {{ $value | humanizeDuration }} for each signature.
+                  description: >-
+                    A slow signer costs leader turns. Check its disk and its link to the node.
+              - alert: AlthingSignerUnhealthy
+                expr: althing_signer_problem{cause=~"active_node|disk|settings|stuck"} == 1
+                for: 1m
+                labels: {severity: critical}
+                annotations:
+                  summary: >-
+                    The signer {{ $labels.instance }} reports {{ $labels.cause }}.
+                  description: Run `althing signer status --home HOME` for details.
+              - alert: AlthingStandbyNotReady
+                expr: althing_signer_problem{cause="standby"} == 1
+                for: 5m
+                labels: {severity: warning}
+                annotations:
+                  summary: >-
+                    A standby of the signer {{ $labels.instance }} cannot take over.
+                  description: Run `althing signer status --home HOME` for details.
+              - alert: AlthingFailedOver
+                expr: increase(althing_signer_failovers_total[10m]) > 0
+                labels: {severity: warning}
+                annotations:
+                  summary: >-
+                    The signer {{ $labels.instance }} promoted a standby.
+                  description: Find the reason in the signer's log, and repair the other node.
 
               # The machine.
               - alert: AlthingFewPeers
@@ -250,13 +296,13 @@ enum AlertRules {
                   summary: The clock of {{ $labels.instance }} is {{ $value }} seconds off.
                   description: Check time synchronization with `timedatectl` or `chronyc tracking`.
               - alert: AlthingDiskAlmostFull
-                expr: althing_node_disk_free_bytes < 2e9
+                expr: althing_node_disk_free_bytes < 2e9 or althing_signer_disk_free_bytes < 1e9
                 for: 1m
                 labels: {severity: critical}
                 annotations:
                   summary: >-
                     {{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left.
-                  description: Free disk space. The node exits when the disk is full.
+                  description: Free disk space. The process exits when the disk is full.
               - alert: AlthingDiskFillsUp
                 expr: predict_linear(althing_node_disk_free_bytes[6h], 3 * 86400) < 0
                 for: 1h

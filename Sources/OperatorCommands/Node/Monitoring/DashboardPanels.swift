@@ -26,9 +26,11 @@ struct DashboardPanel {
     }
 
     /// Half of the values, and all but a twentieth, are below the lines.
-    static func durations(_ title: String, _ metric: String) -> DashboardPanel {
+    static func durations(_ title: String, _ metric: String, filter: String = "{$node}")
+        -> DashboardPanel
+    {
         func quantile(_ share: String) -> String {
-            "histogram_quantile(\(share), rate(\(metric)_bucket{$node}[5m]))"
+            "histogram_quantile(\(share), rate(\(metric)_bucket\(filter)[5m]))"
         }
         return DashboardPanel(
             title, .seconds, ("50 %", quantile("0.5")), ("95 %", quantile("0.95")))
@@ -36,7 +38,7 @@ struct DashboardPanel {
 }
 
 extension DashboardSection {
-    static let all = [health, chain, validators, node, machine]
+    static let all = [health, chain, validators, node, machine, signer]
 
     private static let health = DashboardSection(
         title: "Health",
@@ -49,6 +51,21 @@ extension DashboardSection {
                 "Pending upgrades", .count,
                 ("proposal {{proposal}}, {{stage}}", "althing_upgrade_pending{$node}")),
             .durations("Remote signer latency", "althing_signer_request_seconds"),
+        ])
+
+    /// Signers are scraped apart from the nodes, so the node filter does not apply.
+    private static let signer = DashboardSection(
+        title: "Remote signer",
+        panels: [
+            DashboardPanel(
+                "Signer problems", .count, ("{{cause}}", "althing_signer_problem == 1"),
+                ("refusals", "increase(althing_signer_refusals_total[10m])")),
+            DashboardPanel(
+                "Signer's nodes", .count, ("{{node}} active", "althing_signer_node_active"),
+                ("{{node}} ready", "althing_signer_node_ready")),
+            .durations("Signing time", "althing_signer_sign_seconds", filter: ""),
+            DashboardPanel(
+                "Signer's free disk space", .bytes, ("", "althing_signer_disk_free_bytes")),
         ])
 
     private static let chain = DashboardSection(
@@ -78,6 +95,11 @@ extension DashboardSection {
                     "",
                     "althing_consensus_validator_done{$node}"
                         + " / althing_consensus_validator_expected{$node}"
+                ),
+                (
+                    "leader turns",
+                    "althing_consensus_validator_turns_led{$node}"
+                        + " / althing_consensus_validator_turns{$node}"
                 )),
             DashboardPanel(
                 "Missed votes in 10 minutes", .count,
