@@ -13,7 +13,7 @@ struct DocumentedExample: Hashable {
 
     private static let guides: [String] = [
         "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
-        "RunADAO", "Records",
+        "RunADAO", "Records", "HideAValidator", "RunInAContainer",
         "RunANetwork", "RunInProduction", "Stake", "UseContracts",
     ].map { "Sources/althing/althing.docc/\($0).md" }
 
