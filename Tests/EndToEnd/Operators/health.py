@@ -2,7 +2,9 @@
 
 import json
 import re
+import shutil
 
+import health_jailing  # noqa: F401 (registers trials)
 from harness.api import fetch
 from harness.expect import equal
 from harness.ports import new_host
@@ -28,6 +30,9 @@ CAUSES = {
     "network_key": ("critical", "AlthingNetworkKeyWrong"),
     "record_lost": ("critical", "AlthingNotVoting"),
     "jailed": ("critical", "AlthingJailed"),
+    "jail_risk": ("critical", "AlthingJailNear"),
+    "key_in_use": ("critical", "AlthingKeyInUse"),
+    "endpoint_stale": ("warning", None),
     "not_elected": ("warning", "AlthingNotElected"),
     "clock": ("critical", "AlthingClockWrong"),
     "validators_unreachable": ("critical", "AlthingValidatorsUnreachable"),
@@ -101,6 +106,12 @@ def wait_reported(prometheus, node, cause):
         wait_probe(node, "healthz", 200)
 
 
+def faults(node, flags=""):
+    """Returns the checks that `doctor` fails."""
+    findings = map(json.loads, node.attempt(f"doctor {flags}").stdout.splitlines())
+    return [finding["check"] for finding in findings if finding.get("state") == "wrong"]
+
+
 def wait_probe(node, probe, status):
     node.wait(f"{status} from /{probe}", lambda: fetch(f"{node.api}/{probe}")[0] == status)
 
@@ -145,7 +156,6 @@ def sentry(cluster):
         wait_reported(prometheus, node, "validators_unreachable")
         wait_probe(node, "readyz", 200)
         prometheus.wait_alert(node, "AlthingNotVoting")
-        prometheus.wait_alert(node, "AlthingJailNear")
         prometheus.wait_alert(others[0], "AlthingValidatorsMissing")
     wait_resolved(prometheus, node, "validators_unreachable", "missing_votes")
 
@@ -229,6 +239,7 @@ def signer_down(cluster):
     node.wait("its own identity", lambda: node.status()["nodeID"] != identity)
     for client in (node, standby):
         wait_reported(prometheus, client, "signer_down")
+        equal([check for check in faults(client) if "signer" in check], ["signer_down"])
     signer.start()
     node.wait_voting()
     for client in (node, standby):
@@ -237,6 +248,94 @@ def signer_down(cluster):
     wait_reported(prometheus, standby, "missing_votes")
     signer.output("revoke standby")
     wait_reported(prometheus, standby, "signer_down")
+
+
+@trial
+def wrong_signer(cluster):
+    """A founder pairs with a signer that has other keys, and later loses `signer.remote`."""
+    first, *_, node = cluster.found(parameters=LONG_EPOCH)
+    wrong, candidate = Signer(cluster, name="wrong"), cluster.follower("candidate")
+    connect = f"signer connect {wrong.address} --node-home {node.home}"
+    cluster.expect_error(connect, "signer.local_key")
+    signer = Signer.migrate(node)
+    wrong.allow(candidate)
+    wrong.start()
+    prometheus = start(cluster)
+    wait_reported(prometheus, candidate, "not_elected")
+    candidate.stop()
+    node.wait_voting()
+
+    node.stop()
+    wrong.allow(node)
+    wait_reported(prometheus, node.start(), "key_missing")
+    equal(node.health()["role"], "standby")
+    wrong.output(f"promote {node.name} --force")
+    node.wait("the promotion", lambda: node.health()["role"] == "validator")
+    wait_reported(prometheus, node, "key_missing")
+    node.stop()
+
+    # Unlike the founder's home, this one has an unregistered local key to fall back on.
+    signer.output(f"revoke {node.name}")
+    signer.allow(candidate)
+    candidate.start().wait_voting(node.name)
+    wait_reported(prometheus, candidate, "endpoint_stale")
+    cluster.send(f"validator edit --endpoint {candidate.peer}", node.name)
+    wait_resolved(prometheus, candidate, "endpoint_stale")
+    candidate.stop()
+    candidate.configure({"signer.remote": ""})
+    assert "signer" in faults(candidate, f"--node {first.api}")
+    wait_reported(prometheus, candidate.start(), "key_missing")
+    assert "signer connect" in candidate.wait_problem("key_missing")["advice"]
+    candidate.stop()
+    signer.connect(candidate)
+    candidate.start().wait_voting(node.name)
+    wait_resolved(prometheus, candidate, "key_missing")
+
+
+@trial
+def lost_keys(cluster):
+    """With new consensus and network keys, the node still knows that it was a validator."""
+    *_, node = cluster.found(parameters={"consensus.epochLength": 300})
+    prometheus = start(cluster)
+    marker = node.home / "validator"
+    node.wait("the validator file", marker.exists)
+    node.stop()
+    other = cluster.follower("other")
+    for name in ("network.json", "signer/consensus.json", "signer/signed-votes"):
+        shutil.copy(other.home / name, node.home / name)
+    wait_reported(prometheus, node.start(), "key_missing")
+    wait_reported(prometheus, node, "jail_risk")
+    assert str(marker) in node.wait_problem("key_missing")["advice"]
+    marker.unlink()
+    node.restart()
+    wait_resolved(prometheus, node, "key_missing", "jail_risk")
+    equal(node.health()["role"], "follower")
+
+
+@trial
+def old_signer_copy(cluster):
+    """A standby notices that the signer runs on an old copy of its directory."""
+    first, *_, node = cluster.found(parameters=LONG_EPOCH)
+    signer, standby = Signer.migrate(node), cluster.follower("standby")
+    signer.allow(standby)
+    prometheus = start(cluster)
+    node.wait_voting()
+    signer.stop()
+    old = shutil.copytree(signer.home, cluster.directory / "old")
+    signer.start()
+    standby.wait_blocks(10)
+    standby.wait_voting(node.name)
+    node.stop()
+    signer.stop()
+    signer.home = old
+    signer.start()
+    wait_reported(prometheus, standby, "key_in_use")
+    signer.stop()
+    signer.output(f"resume --node {first.api} --yes")
+    signer.start()
+    node.start().wait_voting()
+    wait_resolved(prometheus, standby, "key_in_use")
+    cluster.assert_safe()
 
 
 @trial

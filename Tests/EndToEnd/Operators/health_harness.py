@@ -23,6 +23,7 @@ FAULTS = r"""
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <time.h>
@@ -48,6 +49,14 @@ int statvfs(const char *path, struct statvfs *disk) {
     return result;
 }
 
+int fdatasync(int file) {
+    char link[32], path[1024] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+    readlink(link, path, sizeof path - 1);
+    if (strstr(path, "signed-votes") && active("slow-votes")) usleep(60000);
+    return syscall(SYS_fdatasync, file);
+}
+
 int connect(int socket, const struct sockaddr *address, socklen_t length) {
     char fault[32];
     int port = ntohs(((const struct sockaddr_in *)address)->sin_port);
@@ -60,7 +69,7 @@ int connect(int socket, const struct sockaddr *address, socklen_t length) {
 
 
 class Machine:
-    """Gives a node its own clock, disk gauge and outbound firewall from its next start."""
+    """Gives a node its own clock, disk and outbound firewall from its next start."""
 
     def __init__(self, node):
         self.directory = node.cluster.directory / f"{node.name}-faults"

@@ -8,11 +8,14 @@ import random
 import shutil
 import signal
 
+import procedures_duplicates  # noqa: F401 (registers trials)
 from harness.expect import equal, wait_for
+from health_harness import Machine
 from procedures_operator import Operator, error_code
 from trials import trial
 
 NOBODY = 65534
+SHORT_WATCH = {"signer.watchMilliseconds": 1000}
 
 
 def essential_validator(cluster, **options):
@@ -27,6 +30,27 @@ def minor_validator(cluster, **options):
     first, *_, last = cluster.found(kind="rehearsal", **options)
     cluster.start()
     return Operator(last, trusted=first)
+
+
+def small_validator(cluster, **options):
+    """Rarely leads, and no quorum needs it."""
+    stakes = (100_000, 100_000, 100_000, 5_000)
+    first, *_, last = cluster.found(stakes, kind="rehearsal", settings=SHORT_WATCH, **options)
+    return Operator(last, trusted=first)
+
+
+def slow_validator(cluster, **options):
+    operator = small_validator(cluster, **options)
+    (Machine(operator.node).directory / "slow-votes").touch()
+    cluster.start()
+    return operator
+
+
+def distant_validator(cluster, **options):
+    operator = small_validator(cluster, **options)
+    cluster.start()
+    operator.keep_distance(80)
+    return operator
 
 
 def sole_validator(cluster):
@@ -50,6 +74,8 @@ def sole_validator(cluster):
 def wait_pruned(cluster):
     for node in cluster.running():
         node.wait_pruned()
+        # A continued chain starts without old blocks, and has no snapshot to serve at first.
+        node.wait("a snapshot", lambda node=node: "Snapshot created" in node.log_file.read_text())
 
 
 @trial(gate=True)
@@ -212,26 +238,51 @@ def killed_backup(cluster):
     equal(operator.recover(), ["signer.record_missing"])
 
 
+@trial
+def attachment_survives_lost_database(cluster):
+    """The node has the only copy, and no peer to sync from."""
+    (node,) = cluster.found((100_000,), kind="dev")
+    cluster.start()
+    attachment, text = cluster.directory / "budget.txt", os.urandom(10_000).hex()
+    attachment.write_text(text)
+    cluster.send("gov propose text Budget? --attach budget.txt", "alice")
+    node.stop()
+    database = node.home / "data/db"
+    saved = database.rename(cluster.directory / "db")
+    node.start()
+    node.wait("garbage collection", lambda: node.status()["uptimeSeconds"] > 10)
+    node.stop()
+    shutil.rmtree(database)
+    saved.rename(database)
+    cluster.start()
+    fetched = cluster.directory / cluster.run("gov fetch 1 budget.txt")["file"]
+    equal(fetched.read_text(), text)
+
+
 def random_sequence(cluster, seed):
-    """Runs every procedure twice in random order. The seed modulo 3 selects the chain."""
+    """Runs every procedure twice in random order. The seed modulo 5 selects the chain."""
     generator = random.Random(seed)
-    setup = [sole_validator, minor_validator, essential_validator][seed % 3]
+    late = [slow_validator, distant_validator]
+    setup = [sole_validator, minor_validator, essential_validator, *late][seed % 5]
     operator = setup(cluster) if setup is sole_validator else setup(cluster, age_days=30)
     operator.back_up()
     wait_pruned(cluster)
     steps = 2 * ["rotate", "back_up", "restore", "move", "prune", "lose_data"]
+    if setup in late:
+        operator.recover()
+        steps += 2 * ["resume_copy"]
     generator.shuffle(steps)
     for number, step in enumerate(steps, 1):
         cluster.record(f"# seed {seed}: {' '.join(steps[:number])}")
         getattr(operator, step)()
-        if step == "rotate" and setup is not minor_validator:
+        if step == "rotate" and setup in (sole_validator, essential_validator):
             operator.back_up()  # Losing this key would stall the chain permanently.
         if step == "rotate" and generator.random() < 0.5:
             operator.wait_switched()
-        operator.recover()
+        assert "node.keyInUse" not in operator.recover(), "it took its own vote for a duplicate"
     operator.wait_switched()
     operator.recover()
 
 
-for seed in map(int, os.environ.get("ALTHING_TEST_SEEDS", "1 2 3").split()):
+for seed in map(int, os.environ.get("ALTHING_TEST_SEEDS", "1 2 3 4 5").split()):
     trial(lambda cluster, seed=seed: random_sequence(cluster, seed), name=f"random_{seed}")

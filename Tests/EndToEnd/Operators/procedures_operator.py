@@ -4,6 +4,7 @@ import re
 import shutil
 
 from harness.expect import equal, wait_for
+from latency import has_recorded_vote, set_distance
 
 ADVICE_MAX = 12  # More than this in one recovery means that the advice goes in circles.
 
@@ -20,8 +21,14 @@ class Operator:
         self.node = node
         self.trusted = trusted  # Another node, for transactions, checkpoints and `resume`.
         self.previous = None  # The home that the validator last left.
+        self.has_lost_record = False  # Since then.
         self.backups = []
         self.followed = []  # Error codes and health causes since the last `recover`.
+        self.distance = 0
+
+    def keep_distance(self, milliseconds):
+        self.distance = milliseconds
+        set_distance(self.trusted, self.name, milliseconds)
 
     def validator(self):
         return self.trusted.validator(self.name)
@@ -29,6 +36,10 @@ class Operator:
     def has_switched(self):
         validator = self.validator()
         return (validator["seat"] or {}).get("publicKey") == validator["publicKey"]
+
+    def has_vote(self, after):
+        node = self.trusted
+        return node.has_vote(self.name, after) or has_recorded_vote(node, self.name, after)
 
     def wait_switched(self):
         self.node.wait("the new key's seat", self.has_switched)
@@ -54,6 +65,7 @@ class Operator:
         """Loses the whole disk and restores the latest backup."""
         self.node.kill()
         shutil.rmtree(self.node.home)
+        self.has_lost_record = True
         self.node.output(f"backup restore {self.backups[-1]}")
         # The backup may come from the machine before a move.
         self.node.configure({"p2p.listen": self.node.peer, "api.listen": self.node.host})
@@ -61,11 +73,22 @@ class Operator:
     def move(self):
         """Migrates to a new home first, and from then on back and forth."""
         old, new = self.node, self.previous or self.cluster.follower(f"{self.name}-moved")
+        new.env = old.env
         # A sole validator's genesis names no other node to sync from.
         new.configure({"p2p.known": self.trusted.peer})
         equal(old.stop(), 0)
         self.cluster.output(f"validator export moving.key --node-home {old.home}")
-        self.cluster.output(f"validator import moving.key --node-home {new.home}")
+        command = f"validator import moving.key --node-home {new.home}"
+        result = self.cluster.attempt(command, check=not self.has_lost_record)
+        if result.returncode:
+            # The new signing record lacks the votes that the previous home remembers.
+            equal(error_code(result.stderr), "validator.record_older")
+            assert "into a new home" in result.stderr, result.stderr
+            shutil.rmtree(new.home)
+            new.init()
+            new.configure({"p2p.known": self.trusted.peer})
+            self.cluster.output(command)
+        self.has_lost_record = False
         (self.cluster.directory / "moving.key").unlink()
         equal(error_code(old.attempt("node start").stderr), "validator.exported")
         self.previous, self.node = old, new
@@ -78,6 +101,15 @@ class Operator:
     def lose_data(self):
         self.node.kill()
         shutil.rmtree(self.node.home / "data")
+
+    def resume_copy(self):
+        """Tries to resume a backup while the validator still votes."""
+        self.wait_switched()
+        self.back_up()
+        self.cluster.output(f"backup restore {self.backups[-1]} --home copy")
+        command = f"validator resume --node-home copy --node {self.trusted.api} --yes"
+        self.cluster.expect_error(command, "validator.key_in_use")
+        shutil.rmtree(self.cluster.directory / "copy")
 
     # Recovery
 
@@ -113,7 +145,7 @@ class Operator:
             # The node may be one block behind the rotation that repairs this.
             is_current = key in str(health["problems"])
             return ("key_missing", advice["key_missing"]) if is_current else None
-        if not health["voting"] or not self.trusted.has_vote(self.name, after=start):
+        if not health["voting"] or not self.has_vote(after=start):
             return None
         # Four validators are the minimum, so a jailed one keeps its seat and still votes.
         if self.validator()["jail"]:
@@ -141,6 +173,7 @@ class Operator:
             case "jailed":
                 term = self.validator()["jail"]["untilMs"] - self.trusted.status()["timeMs"]
                 self.cluster.warp(max(0, term / 1000) + 1)
+                self.keep_distance(self.distance)
                 self.trusted.wait_blocks(5)
                 self.follow(advice, "validator unjail", f"--from {self.name} --yes")
             case _:
@@ -149,7 +182,7 @@ class Operator:
     def resume(self, advice):
         if self.cluster.clock_offset:
             # `resume` reads the system clock, so it takes any warped block for a new one.
-            self.trusted.wait_blocks(4)
+            self.trusted.wait_blocks(10)
         result = self.follow(advice, "validator resume", "--yes", check=False)
         if result.returncode == 0:
             self.node.start(wait=False)

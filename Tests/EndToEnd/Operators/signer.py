@@ -12,15 +12,21 @@ from http.client import HTTPException
 from pathlib import Path
 
 from harness.api import fetch
-from harness.expect import equal, wait_for
+from harness.expect import equal
 from harness.ports import new_host
-from signer_harness import Link, Signer
+from signer_harness import (
+    NEEDED,
+    SPARE,
+    Link,
+    Signer,
+    add_standby,
+    assert_refused,
+    assert_unharmed,
+    wait_active,
+    wait_own_identity,
+    wait_standby,
+)
 from trials import trial
-
-# The chain stalls without v1, so v1 resumes in the very view in which it was interrupted.
-NEEDED = {"stakes": (200_000, 100_000, 100_000, 100_000)}
-# The chain continues without v1, and no epoch ends to jail it.
-SPARE = {"parameters": {"consensus.epochLength": 100_000}}
 
 
 def found(cluster, chain=NEEDED):
@@ -29,37 +35,13 @@ def found(cluster, chain=NEEDED):
     return node, Signer.migrate(node)
 
 
-def add_standby(signer):
-    standby = signer.cluster.follower("standby")
-    signer.allow(standby)
-    return standby
-
-
-def wait_active(node):
-    node.wait(
-        "the validator's identity",
-        lambda: node.status()["nodeID"] == node.validator("v1")["networkKey"],
-    )
-    node.wait_voting("v1")
-    node.wait("healthy voting", lambda: (health := node.health())["voting"] and health["healthy"])
-    equal(node.health()["role"], "validator")
-
-
-def wait_own_identity(node):
-    own = json.loads((node.home / "network.json").read_text())["publicKey"]
-    node.wait("its own identity", lambda: node.status()["nodeID"] == own)
-    assert own != node.validator("v1")["networkKey"]
-
-
-def wait_standby(node):
-    wait_own_identity(node)
-    node.wait_blocks(2)
-    expected = {"role": "standby", "healthy": True, "shouldVote": False, "voting": False}
-    node.wait("a healthy standby", lambda: node.health().items() >= expected.items())
-
-
 def promote(signer, node):
-    signer.output(f"promote {node.name}")
+    def is_promoted():
+        result = signer.attempt(f"promote {node.name}")
+        assert result.returncode == 0 or "signer.node_not_ready" in result.stderr, result
+        return result.returncode == 0
+
+    node.wait("the promotion", is_promoted)
     wait_active(node)
 
 
@@ -75,16 +57,6 @@ def rotate(node, operator="v1"):
 def wait_key(node, key):
     node.wait("the new key", lambda: node.validator("v1")["seat"]["publicKey"] == key)
     wait_active(node)
-
-
-def assert_unharmed(cluster, operator="v1"):
-    cluster.assert_safe()
-    validator = cluster.validators[1].validator(operator)
-    equal((validator["jail"], validator["downtimes"]), (None, []))
-
-
-def assert_refused(result, status, text):
-    assert result.returncode == status and text in result.stderr, result
 
 
 def files_with(seeds, directory):
@@ -269,12 +241,12 @@ def lagging_standby(cluster):
     standby.stop()
     wait_key(node, rotate(node))
     node.kill()
-    signer.output("promote standby")
+    signer.output("promote standby --force")
     wait_active(standby.start())
     assert_unharmed(cluster)
     shutil.rmtree(node.home / "data")
     standby.kill()
-    signer.output("promote v1")
+    signer.output("promote v1 --force")
     wait_active(node.start())
     assert_unharmed(cluster)
 
@@ -318,7 +290,7 @@ def busy_reloads(cluster):
     cluster.start()
     generator = random.Random(45)
     for name in ["standby", "v1"] * 10:
-        signer.output(f"promote {name}")
+        signer.output(f"promote {name} --force")
         for api in [node.api, standby.api] * generator.randrange(150):
             with suppress(OSError, HTTPException):
                 fetch(f"{api}/livez")
@@ -475,10 +447,7 @@ def copied_client_key(cluster):
     signer.connect(copy)
     shutil.copy(node.home / "signer/client.json", copy.home / "signer")
     cluster.start(*cluster.validators)
-    copy.start(wait=False)
-    wait_for("one copy to exit", lambda: not (node.running and copy.running))
-    survivor, stopped = (node, copy) if node.running else (copy, node)
-    equal(stopped.wait_exit(), 70)
-    assert "signer.client_in_use" in stopped.log()
-    wait_active(survivor)
+    equal(copy.start(wait=False).wait_exit(), 70)
+    assert "signer.client_in_use" in copy.log()
+    wait_active(node)
     assert_unharmed(cluster)

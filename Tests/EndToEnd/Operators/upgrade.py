@@ -93,7 +93,14 @@ def halt_one_validator(cluster):
     cluster.start()
     second.wait_height(25)
     wait_halted([first], 10)
-    restart([first], 5)  # A height in the past neither rolls back nor lets the node continue.
+    past = f"node config set node.haltHeight 5 --home {first.home}"
+    settings = (first.home / "althing.toml").read_text()
+    cluster.expect_error(past, "already at block 10")
+    first.stop()
+    cluster.expect_error(past, "already at block 10")
+    equal((first.home / "althing.toml").read_text(), settings)
+    # A height in the past neither rolls back nor lets the node continue.
+    first.start("--set node.haltHeight=5")
     wait_halted([first], 10)
     restart([first], 0)
     assert_unharmed(cluster)
