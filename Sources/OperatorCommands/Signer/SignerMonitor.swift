@@ -19,8 +19,8 @@ struct SignerMonitor: Sendable {
         private var advice: String {
             switch self {
             case .activeNode:
-                "Run `althing doctor` on the node, or fail over with `signer promote`."
-            case .standby: "If this lasts, run `althing doctor` on that node."
+                "Run `doctor` on the node, or fail over with `signer promote`."
+            case .standby: "If this lasts, run `doctor` on that node."
             case .keyInUse:
                 "Stop every other signer or node with this key. Then stop this signer and run "
                     + "`althing signer resume --home HOME --node URL`."
