@@ -20,12 +20,14 @@ class LossyProxy(Server):
     reach the node; the node handles the others, and their responses are lost. The client sees a
     closed connection or a gateway timeout. Static files and the event stream always pass.
 
+    Set `submission_rate` to give transaction submissions, which are rare, a rate of their own.
     `calls` counts API calls by fate, and `submissions` those that submit a transaction.
     """
 
     def __init__(self, node: str, seed: int, rate: float = 0.3, port: int | None = None) -> None:
         super().__init__(self._respond, port=port)
         self.node, self.rate = node, rate
+        self.submission_rate: float | None = None
         self.calls: Counter[Fate] = Counter()
         self.submissions: Counter[Fate] = Counter()
         # Separate, so that the fates of submissions do not depend on how often a client polls.
@@ -50,7 +52,9 @@ class LossyProxy(Server):
     def _draw(self, is_submission: bool) -> tuple[Fate, bool]:
         with self._mutex:
             source = self._random[is_submission]
-            is_lost, times_out = source.random() < self.rate, source.random() < 0.5
+            has_own_rate = is_submission and self.submission_rate is not None
+            rate = self.submission_rate if has_own_rate else self.rate
+            is_lost, times_out = source.random() < rate, source.random() < 0.5
             loss = source.choice(("request lost", "response lost"))
             fate = loss if is_lost else "delivered"
             self.calls[fate] += 1
