@@ -5,7 +5,8 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { module, storage } from './app.mjs';
 
-const { fromHex } = await module('client/bytes');
+const { Reader, fromHex, toHex } = await module('client/bytes');
+const { readFinalization, readHeader, readSet } = await module('client/light/blocks');
 const { chain } = await module('client/session');
 const { fromGenesis } = await module('client/light/chain');
 
@@ -40,6 +41,7 @@ async function visit(trusted, { genesis = devGenesis, checkpoint } = {}) {
   visits += 1;
   const seal = await import(`../../../Sources/PageFiles/www/js/client/light/seal.js?${visits}`);
   await (checkpoint ? seal.trust(checkpoint) : seal.blockOf(vectors.valid[0]));
+  return seal;
 }
 
 test('a devnet cannot replace a trusted mainnet or testnet', async () => {
@@ -73,4 +75,21 @@ test('a reset devnet replaces the previous one, also under mainnet rules', async
 test('a checkpoint keeps a devnet resettable', async () => {
   await visit(devnet, { checkpoint: vectors.checkpoint });
   assert.deepEqual([stored().origin, stored().kind], [vectors.checkpoint, 'dev']);
+});
+
+test('a checkpoint that is still the newest block is verified, also after a reload', async () => {
+  const epochs = fromHex(vectors.epochs);
+  const reader = new Reader(epochs.subarray(1));
+  readSet(reader);
+  reader.u8();
+  const header = toHex(readHeader(reader).bytes);
+  const start = epochs.length - reader.rest;
+  readFinalization(reader);
+  const finalization = toHex(epochs.subarray(start, -reader.rest));
+  const proof = { header, finalization, descendants: [], records: [] };
+
+  const seal = await visit(null, { checkpoint: vectors.checkpoint });
+  const reloaded = await import('../../../Sources/PageFiles/www/js/client/light/seal.js?reloaded');
+  for (const tab of [reloaded, seal]) assert.equal((await tab.blockOf(proof)).header.epoch, 0);
+  assert.equal(`0:${stored().next.base}`, vectors.checkpoint);
 });

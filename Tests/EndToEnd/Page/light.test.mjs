@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { fromHex } from '../../../Sources/PageFiles/www/js/client/bytes.js';
-import { Refusal } from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
-import { check, follow, fromCheckpoint, fromGenesis, isAhead, persistable }
+import { fromHex, toHex } from '../../../Sources/PageFiles/www/js/client/bytes.js';
+import { Refusal, hashOf } from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
+import { check, follow, followBack, fromCheckpoint, fromGenesis, isAhead, persistable }
   from '../../../Sources/PageFiles/www/js/client/light/chain.js';
 import { ProvenState } from '../../../Sources/PageFiles/www/js/client/light/state.js';
 
@@ -14,16 +14,22 @@ const vectors = JSON.parse(readFileSync(
   new URL('../../LightClientTests/Vectors/proofs.json', import.meta.url)));
 const epochs = fromHex(vectors.epochs);
 
-/** The proofs from the second epoch on: a list without its first item. */
-function later() {
-  const first = epochs.subarray(1);
-  const validators = 1 + 40 * first[0];
-  const header = validators + 1;
-  const finalization = header + 349 + first[header + 348];
-  const bitmap = first[finalization + 58];
-  const signers = bitmap.toString(2).replaceAll('0', '').length;
-  return Uint8Array.of(epochs[0] - 1, ...first.subarray(finalization + 59 + 64 * signers));
+/** The bytes of each epoch's item, and a proof of its last block if it has ended. */
+const items = [];
+for (let rest = epochs.subarray(1); rest.length;) {
+  const header = 2 + 40 * rest[0];
+  const finalization = header + 349 + rest[header + 348];
+  const signers = rest[finalization + 58]?.toString(2).replaceAll('0', '').length;
+  const length = rest[header - 1] ? finalization + 59 + 64 * signers : header;
+  items.push({ bytes: rest.subarray(0, length), end: { descendants: [], records: [],
+    header: toHex(rest.subarray(header, finalization)),
+    finalization: toHex(rest.subarray(finalization, length)) } });
+  rest = rest.subarray(length);
 }
+
+const listOf = (some) => Uint8Array.of(some.length, ...some.flatMap(({ bytes }) => [...bytes]));
+const later = () => listOf(items.slice(1));
+const serving = (all) => async (first, count) => listOf(all.slice(first, first + count));
 
 async function followed() {
   const start = await fromGenesis(fromHex(vectors.genesis));
@@ -79,6 +85,44 @@ test('the validators are followed from a checkpoint', async () => {
   const start = await fromCheckpoint(vectors.checkpoint, epochs, vectors.chainID);
   const { known } = await follow(start, later());
   for (const proof of vectors.valid) await prove(known, proof);
+});
+
+async function checkpointAt(epoch, chainID = vectors.chainID) {
+  const hash = await hashOf('alt.block.v1', fromHex(items[epoch].end.header));
+  return fromCheckpoint(`${epoch}:${hash}`, listOf([items[epoch]]), chainID);
+}
+
+async function proveBack(known, proof, all = items, now = vectors.nowMs) {
+  return prove(await followBack(known, proof, serving(all), now), proof);
+}
+
+for (const epoch of [0, 1]) {
+  test(`checkpoint ${epoch} verifies its own block, under the right chain ID only`, async () => {
+    const { end } = items[epoch];
+    assert.equal((await proveBack(await checkpointAt(epoch), end)).header.epoch, epoch);
+    await assert.rejects(proveBack(await checkpointAt(epoch, 'other'), end), /signature/);
+  });
+}
+
+test('a block from before the checkpoint is verified within the trusting period', async () => {
+  const known = await checkpointAt(1);
+  assert.equal((await proveBack(known, items[0].end)).header.epoch, 0);
+  await assert.rejects(proveBack(known, items[0].end, items, vectors.nowMs + known.unbonding),
+    /trusting period/);
+});
+
+test('earlier epochs are refused if they are changed, reordered or missing', async () => {
+  const known = await checkpointAt(1);
+  for (const all of [[items[1], items[0]], [items[0], items[2]], [items[0]], []]) {
+    await assert.rejects(proveBack(known, items[0].end, all), Refusal);
+  }
+  for (const index of [0, 1]) {
+    for (let at = 0; at < items[index].bytes.length; at += 13) {
+      const bytes = items[index].bytes.with(at, items[index].bytes[at] ^ 1);
+      await assert.rejects(proveBack(known, items[0].end, items.with(index, { bytes })),
+        `byte ${at} of epoch ${index}`);
+    }
+  }
 });
 
 test('another checkpoint is refused', async () => {

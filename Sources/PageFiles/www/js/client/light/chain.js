@@ -11,6 +11,9 @@ import { readGenesis, readIdentity } from './genesis.js';
 const drift = 10_000;
 /** A node can be asked about blocks of the last epochs, too. */
 const epochsKept = 3;
+/** A node keeps the states of 1,000 blocks, and an epoch has at least one. */
+const EPOCHS_BACK_MAX = 1_000;
+export const EPOCHS_PER_REQUEST = 100;
 const unbondingNumber = 36;
 const standardUnbonding = 21 * 86_400_000;
 
@@ -86,17 +89,65 @@ export async function follow(known, bytes) {
  * at the start of that epoch: the chain's head can still be the epoch's last block after a reload.
  */
 export const persistable = (known, epoch) => ({ ...known, epochs: [],
-  next: known.epochs.find((each) => each.epoch === epoch)?.start ?? known.next });
+  next: known.epochs.find((each) => each.epoch >= epoch)?.start ?? known.next });
 
 /** Whether the trusting period has expired. A validator that has unbonded has nothing to lose. */
 export const hasLapsed = (known, now) =>
   known.isForgeable || now > known.time + (known.unbonding / 3) * 2;
 
+/** @param {{header: string, descendants: string[]}} proof */
+const signedHeader = (proof) =>
+  decode(fromHex(proof.descendants.at(-1) ?? proof.header), readHeader);
+
 /** Whether the epochs from `known.next` on have to be followed before a proof can be checked. */
 export const isAhead = (known, proof) => {
-  const { epoch } = decode(fromHex(proof.descendants.at(-1) ?? proof.header), readHeader);
+  const { epoch } = signedHeader(proof);
   return !known.epochs.some((each) => each.epoch === epoch) && epoch >= known.next.epoch;
 };
+
+/**
+ * Adds the validator set of a proof from an epoch before those that are known: a checkpoint's own
+ * block, or a past state. The base hash of each epoch authenticates the previous epoch's last
+ * header. That header names its validator set, whose signatures authenticate the next base hash.
+ *
+ * @param {object} known
+ * @param {{header: string, descendants: string[]}} proof
+ * @param {(first: number, count: number) => Promise<Uint8Array>} load fetches epoch proofs
+ * @param {number} now
+ */
+export async function followBack(known, proof, load, now) {
+  const { epoch: wanted, height } = signedHeader(proof);
+  const later = [...known.epochs.map(({ start }) => start), known.next]
+    .filter(({ epoch }) => epoch >= wanted).sort((one, other) => one.epoch - other.epoch)[0];
+  if (!later || later.epoch === wanted) return known;
+  refuseUnless(later.epoch - wanted <= EPOCHS_BACK_MAX, 'The block is too old to verify.');
+  const first = Math.max(wanted - 1, 0);
+  const items = [];
+  while (first + items.length < later.epoch) {
+    const count = Math.min(EPOCHS_PER_REQUEST, later.epoch - first - items.length);
+    const page = decode(await load(first + items.length, count), readEpochs);
+    refuseUnless(page.length > 0 && page.every(({ end }, index) => end || index >= count),
+      'The proof omits an epoch.');
+    items.push(...page.slice(0, count));
+  }
+  let epoch = { start: later };
+  for (let number = later.epoch - 1; number >= wanted; number -= 1) {
+    const { validators, end: { header, finalization } } = items[number - first];
+    refuseUnless(await hashOfHeader(header) === epoch.start.base && height <= header.height,
+      'The block is not part of the trusted chain.');
+    refuseUnless(await hashOfSet(validators) === header.setHash,
+      'A validator set does not match its hash.');
+    refuseUnless(known.kind === 'dev'
+      || !hasLapsed({ time: header.time, unbonding: known.unbonding }, now),
+    'The block is older than the trusting period.');
+    const base = number ? await hashOfHeader(items[number - first - 1].end.header)
+      : known.genesisHash;
+    const start = { epoch: number, base, setHash: header.setHash };
+    epoch = { epoch: number, instance: await instanceOf(known.chainID, start), validators, start };
+    await signersOf(header, finalization, epoch);
+  }
+  return { ...known, epochs: [epoch, ...known.epochs] };
+}
 
 /**
  * Checks that the block of a proof is final.

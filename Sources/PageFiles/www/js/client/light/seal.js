@@ -6,8 +6,8 @@ import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
 import { Refusal, refuseUnless } from './blocks.js';
-import { check, follow, fromCheckpoint, fromGenesis, hasLapsed, isAhead, isDevnet, persistable,
-  unbondingOf } from './chain.js';
+import { EPOCHS_PER_REQUEST, check, follow, followBack, fromCheckpoint, fromGenesis, hasLapsed,
+  isAhead, isDevnet, persistable, unbondingOf } from './chain.js';
 import { readIdentity, readParameters } from './genesis.js';
 import { ProvenState } from './state.js';
 
@@ -92,14 +92,27 @@ export async function adoptCheckpoint(checkpoint) {
   startFrom(state);
 }
 
-async function confirm(proof) {
-  let state = await withKind(known ?? await open());
+/**
+ * Verifies that the block of a proof is final, however old it is. Stores nothing.
+ * @param {object} proof
+ * @param {object} [state] the trusted state
+ */
+export async function finalBlock(proof, state = known) {
+  const load = (first, limit) => getBytes(`epochs/${first}/proof`, { limit });
   for (let hasMore = true; hasMore && isAhead(state, proof);) {
-    const epochs = await getBytes(`epochs/${state.next.epoch}/proof`, { limit: 100 });
+    const epochs = await load(state.next.epoch, EPOCHS_PER_REQUEST);
     ({ known: state, hasMore } = await follow(state, epochs));
   }
   // The time of a development chain moves as one likes.
-  const block = await check(state, proof, state.kind === 'dev' ? Infinity : Date.now());
+  const now = state.kind === 'dev' ? Infinity : Date.now();
+  const block = await check(await followBack(state, proof, load, now), proof, now);
+  // Resuming from an earlier epoch would forget the checkpoint.
+  return { ...block, known: { ...block.known, epochs: state.epochs } };
+}
+
+async function confirm(proof) {
+  const state = await withKind(known ?? await open());
+  const block = await finalBlock(proof, state);
   refuseUnless(block.header.time > state.time - 60_000,
     `The node returned stale data from ${date(block.header.time)}.`);
   const records = new ProvenState(block.header.stateRoot, proof.records);
