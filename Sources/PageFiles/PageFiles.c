@@ -32,11 +32,20 @@ static const struct PageFile files[] = {
     {"js/client/authority.js", (const unsigned char[]){
 #embed "www/js/client/authority.js" suffix(, 0)
     }},
+    {"js/client/bulk/guests.js", (const unsigned char[]){
+#embed "www/js/client/bulk/guests.js" suffix(, 0)
+    }},
     {"js/client/bulk/journal.js", (const unsigned char[]){
 #embed "www/js/client/bulk/journal.js" suffix(, 0)
     }},
+    {"js/client/bulk/overlap.js", (const unsigned char[]){
+#embed "www/js/client/bulk/overlap.js" suffix(, 0)
+    }},
     {"js/client/bulk/sender.js", (const unsigned char[]){
 #embed "www/js/client/bulk/sender.js" suffix(, 0)
+    }},
+    {"js/client/bulk/status.js", (const unsigned char[]){
+#embed "www/js/client/bulk/status.js" suffix(, 0)
     }},
     {"js/client/bytes.js", (const unsigned char[]){
 #embed "www/js/client/bytes.js" suffix(, 0)
@@ -146,6 +155,9 @@ static const struct PageFile files[] = {
     {"js/client/passkeys.js", (const unsigned char[]){
 #embed "www/js/client/passkeys.js" suffix(, 0)
     }},
+    {"js/client/payments.js", (const unsigned char[]){
+#embed "www/js/client/payments.js" suffix(, 0)
+    }},
     {"js/client/pending.js", (const unsigned char[]){
 #embed "www/js/client/pending.js" suffix(, 0)
     }},
@@ -175,6 +187,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/statements.js", (const unsigned char[]){
 #embed "www/js/client/statements.js" suffix(, 0)
+    }},
+    {"js/client/storage.js", (const unsigned char[]){
+#embed "www/js/client/storage.js" suffix(, 0)
     }},
     {"js/client/streams.js", (const unsigned char[]){
 #embed "www/js/client/streams.js" suffix(, 0)
@@ -217,6 +232,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/dom.js", (const unsigned char[]){
 #embed "www/js/components/dom.js" suffix(, 0)
+    }},
+    {"js/components/earlier-lists.js", (const unsigned char[]){
+#embed "www/js/components/earlier-lists.js" suffix(, 0)
     }},
     {"js/components/file-picker.js", (const unsigned char[]){
 #embed "www/js/components/file-picker.js" suffix(, 0)

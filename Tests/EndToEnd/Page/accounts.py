@@ -52,10 +52,15 @@ const [sender, done] = arguments;
   const [account, head] = [await api.get(`accounts/${sender}`), await api.get('status')];
   for (let count = 0; count < 63; count += 1) {
     const slot = await lanes.slotForFile(account, head, { validUntil: head.height + 100_000 });
-    lanes.reserveLane({ ...slot, sender }, head);
+    await lanes.reserveLane({ ...slot, sender }, head);
     await api.sleep(30);
   }
 })().then(done, (error) => done(error.message));
+"""
+COUNT_PROMPTS = """
+const get = navigator.credentials.get.bind(navigator.credentials);
+window.prompts = 0;
+navigator.credentials.get = (options) => (window.prompts += 1, get(options));
 """
 # An address of this chain that begins like another one.
 LOOKALIKE = """
@@ -392,6 +397,16 @@ def restore_rotated_key(world):
     assert browser.text().count("not in this browser") == 2, browser.text()
 
 
+def create_passkey(world):
+    """Older Safari allows one prompt per click, so the test signature waits for its own."""
+    world.browser.run(COUNT_PROMPTS)
+    world.press("Create a passkey")
+    world.browser.wait("The passkey is not added yet")
+    assert world.browser.run("return window.prompts") == 0
+    world.look("passkey")
+    world.press("Test the passkey")
+
+
 def vote_by_phone(world):
     """A phone without any key asks for a passkey that votes and pays a little; the laptop agrees."""
     browser, net = world.browser, world.net
@@ -406,7 +421,7 @@ def vote_by_phone(world):
     browser.wait("This browser has no key for this account")
     world.press("Grant a session key")
     browser.wait("A passkey works only on localhost")
-    world.press("Create a passkey")
+    create_passkey(world)
     wait_for(browser.text, lambda: browser.run("return document.getElementById('0.key').value"))
     browser.focus("pay", "input")
     browser.type(Keys.SPACE)
@@ -471,7 +486,7 @@ def revoke_and_add_passkey(world, owner):
     world.on("phone", "/wallet", "This browser has no key for this account")
 
     world.on("laptop", "/keys/change", "Create a passkey")
-    world.press("Create a passkey")
+    create_passkey(world)
     wait_for(browser.text, lambda: browser.run("return document.getElementById('0.keys.1.key')"))
     world.put("0.keys.0.key", "")
     world.press("Review")

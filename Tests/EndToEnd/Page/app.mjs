@@ -1,5 +1,7 @@
 // Loads the web app's modules without a browser, against canned API responses.
 
+import { disk } from './indexeddb.mjs';
+
 /** Responses, or functions of the query, by path below `/v1/`. Other paths return 404. */
 export const responses = {
   chain: {
@@ -18,7 +20,25 @@ Object.defineProperty(globalThis, 'localStorage', {
   value: {
     getItem: (key) => storage.get(key) ?? null,
     setItem: (key, text) => storage.set(key, text),
+    removeItem: (key) => storage.delete(key),
+    key: (index) => [...storage.keys()][index],
+    get length() {
+      return storage.size;
+    },
   },
+});
+let lock = Promise.resolve();
+Object.defineProperty(globalThis, 'navigator', {
+  value: {
+    locks: {
+      request(_, task) {
+        const result = lock.then(task);
+        lock = result.catch(() => {});
+        return result;
+      },
+    },
+  },
+  configurable: true,
 });
 globalThis.location = new URL('http://node.test/');
 (await import('../../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
@@ -32,7 +52,15 @@ globalThis.fetch = async ({ pathname, searchParams }) => {
 export const module = (name) => import(`../../../Sources/PageFiles/www/js/${name}.js`);
 
 await (await module('client/session')).begin();
+const { loadRecords } = await module('client/storage');
 const { printable } = await module('components/dom');
+
+/** Empties the browser's storage. */
+export function clearSiteData() {
+  storage.clear();
+  disk.reset();
+  return loadRecords();
+}
 
 /** @returns {string} the HTML of a template */
 export function markup(value) {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
-import { module, responses, storage } from './app.mjs';
+import { clearSiteData, module, responses } from './app.mjs';
+import { disk } from './indexeddb.mjs';
 
 const { reserveLane, slotForFile, unusedLane } = await module('client/lanes');
 const { chain } = await module('client/session');
@@ -10,8 +11,8 @@ const noLane = { code: 'page.no_lane' };
 let head;
 let live;
 
-beforeEach(() => {
-  storage.clear();
+beforeEach(async () => {
+  await clearSiteData();
   head = { height: 10, timeMs: 0 };
   live = [];
   responses['accounts/club/lanes'] = { items: live };
@@ -19,7 +20,7 @@ beforeEach(() => {
 
 async function save(wanted) {
   const slot = await slotForFile(account, head, { validUntil: 9_000, ...wanted });
-  reserveLane({ ...slot, sender: 'club', expiresAtMs: 500 }, head);
+  await reserveLane({ ...slot, sender: 'club', expiresAtMs: 500 }, head);
   return slot;
 }
 
@@ -61,7 +62,7 @@ for (const later of [{ height: 9_000 }, { timeMs: 501 }]) {
     await saveMany(64);
     Object.assign(head, later);
     await save();
-    assert.equal(JSON.parse([...storage.values()][0]).length, 1);
+    assert.equal(disk.stores.get('records').get('files.00.club').value.length, 1);
   });
 }
 
@@ -73,12 +74,19 @@ test('reservations belong to one account on one chain', async () => {
   await save();
 });
 
-test('a random lane avoids live, reserved and session lanes', (context) => {
+test('a random lane avoids live, reserved and session lanes', async (context) => {
   use(1, 5_000);
-  reserveLane({ sender: 'club', lane: 2, sequence: 0, validUntil: 99 }, head);
+  await reserveLane({ sender: 'club', lane: 2, sequence: 0, validUntil: 99 }, head);
   const draws = [1, 2, 9, 4];
   context.mock.method(Math, 'random', () => (draws.shift() - 0.5) / 65_535);
   assert.equal(unusedLane(account, live), 4);
+});
+
+test('a reservation that was not stored fails and takes no lane', async () => {
+  disk.writesLeft = 0;
+  await assert.rejects(save({ sessionLane: 9 }), { code: 'page.storage' });
+  disk.writesLeft = 1;
+  await save({ sessionLane: 9 });
 });
 
 test('a session key has one outstanding file', async () => {

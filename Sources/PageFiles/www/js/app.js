@@ -7,6 +7,7 @@ import { beginSeal, lie } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
 import { begin, chain, community } from './client/session.js';
+import { migrateRecords } from './client/storage.js';
 import { draw, html, printable } from './components/dom.js';
 import { bdi, button, caution, heading, paragraph, paragraphs, trouble }
   from './components/parts.js';
@@ -117,6 +118,7 @@ const mayBeTemporary = (error) => !(error instanceof Problem) || error.status ==
 
 function show(own) {
   if (!own.isOpen()) return;
+  own.wasOffline = contact.isLost;
   if (own.problem) {
     if (!(own.problem instanceof Problem)) console.error(own.problem);
     document.title = siteName();
@@ -155,7 +157,7 @@ function showFrame() {
     draw(places.foot, paragraphs([seal(), html`Connected only to ${location.host}.
       Chain ${bdi(status.chainID)}, version ${status.version}.`]));
   }
-  draw(places.notice, notice(isOld, age));
+  draw(places.notice, [notice(isOld, age), visit.unsaved && trouble(visit.unsaved)]);
 }
 
 /** Matches `NodeStatus.lagMax`. */
@@ -201,7 +203,9 @@ async function keepFresh() {
   for (let turn = 0; ; turn += 1) {
     // Without a block the status says why.
     if (turn % 5 === 0 && !document.hidden) await pollStatus();
-    showFrame();
+    // Screens disable signing while the node is unreachable.
+    if (visit.wasOffline) show(visit);
+    else showFrame();
     const isLoading = visit.isAsking || (visit.data === undefined && !visit.problem);
     if (!isLoading && !document.hidden) {
       const topics = schedule.takeDue(contact.rateLimitedAt);
@@ -221,6 +225,20 @@ document.addEventListener('click', (event) => {
   (target?.querySelector('input, button, select') ?? target)?.focus({ preventScroll: true });
 });
 
+// Any control that saves something can fail, and not every screen has a place to say so.
+addEventListener('unhandledrejection', (event) => {
+  if (event.reason?.code !== 'page.storage') return;
+  event.preventDefault();
+  visit.unsaved = event.reason;
+  showFrame();
+  places.notice.scrollIntoView();
+});
+for (const type of ['click', 'submit']) {
+  places.main.addEventListener(type, ({ target }) => {
+    if (target.matches('button, form')) visit.unsaved = null;
+  });
+}
+
 // Anybody can send a link, so its checkpoint only fills in the form.
 if (new URLSearchParams(location.search).has('checkpoint')) {
   history.replaceState(null, '', `${location.pathname}#/network${location.search}`);
@@ -231,4 +249,6 @@ addEventListener('hashchange', open);
 document.addEventListener('visibilitychange',
   follow(['block', 'view'], hear, () => !document.hidden));
 await open();
+// After a failure, the records stay readable and the next visit tries again.
+migrateRecords().catch(() => {});
 keepFresh();

@@ -3,6 +3,7 @@
 
 import { addressOfKey } from './address.js';
 import { concat, fromBase64, fromHex, keyFor, random, toHex, utf8 } from './bytes.js';
+import { storedKeys, transact } from './storage.js';
 
 /** What stands before the 32 bytes of a seed in PKCS #8 (RFC 8410). */
 const envelope = fromHex('302e020100300506032b657004220420');
@@ -30,28 +31,6 @@ export async function canKeepKeys() {
 /** @returns {Promise<boolean>} whether the browser may delete the stored keys without asking */
 export const mayEvictKeys = async () => !await navigator.storage?.persisted?.().catch(() => false);
 
-const done = (request) => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
-});
-
-async function store(mode, use) {
-  const opening = indexedDB.open('althing', 1);
-  opening.onupgradeneeded = () => opening.result.createObjectStore('keys', { keyPath: 'id' });
-  const database = await done(opening);
-  try {
-    return await done(use(database.transaction('keys', mode).objectStore('keys')));
-  } finally {
-    database.close();
-  }
-}
-
-/**
- * @returns `{ id, name }` of each. Wallets have the address's digits as `id`, and `publicKey` and
- *   `privateKey` unless they only act for an account; passkeys have a `credential`.
- */
-export const storedKeys = () => store('readonly', (keys) => keys.getAll());
-
 export async function keepKey(name, seed) {
   const key = await keyFrom(seed);
   const id = toHex(await addressOfKey(key.publicKey));
@@ -62,8 +41,9 @@ export async function keepKey(name, seed) {
   return id;
 }
 
-export const renameKey = (key, name) => store('readwrite', (keys) => keys.put({ ...key, name }));
-export const forgetKey = (id) => store('readwrite', (keys) => keys.delete(id));
+export const renameKey = (key, name) =>
+  transact('keys', 'readwrite', (keys) => keys.put({ ...key, name }));
+export const forgetKey = (id) => transact('keys', 'readwrite', (keys) => keys.delete(id));
 
 export const sign = async (key, bytes) =>
   new Uint8Array(await crypto.subtle.sign('Ed25519', key.privateKey, bytes));

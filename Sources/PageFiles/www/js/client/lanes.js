@@ -3,6 +3,7 @@
 
 import { list, pageProblem } from './node.js';
 import { chain } from './session.js';
+import { readRecord, updateRecord } from './storage.js';
 
 /** @typedef {number | string} Sequence */
 /** @typedef {{lane: number, sequence: Sequence, validUntil: number, expiresAtMs?: number}} Slot */
@@ -19,7 +20,7 @@ const REUSE_BLOCKS_MIN = 1_000;
 const storageKey = (address) => `files.${chain.genesisHash}.${address}`;
 
 /** @type {(address: string) => Slot[]} */
-const savedFiles = (address) => JSON.parse(localStorage.getItem(storageKey(address)) ?? '[]');
+const savedFiles = (address) => readRecord(storageKey(address)) ?? [];
 
 /** @type {(file: Slot, head: Head) => boolean} */
 export const isExpired = ({ validUntil, expiresAtMs }, { height, timeMs }) =>
@@ -29,30 +30,16 @@ export const isExpired = ({ validUntil, expiresAtMs }, { height, timeMs }) =>
 export const lanesOf = ({ address }) => list(`accounts/${address}/lanes`);
 
 /**
- * Keeps other tabs from choosing a lane until `task` has reserved its own.
- * @param {() => Promise<any>} task
- * @returns {Promise<any>}
- */
-export const withLaneLock = (task) => navigator.locks.request('lanes', task);
-
-/**
  * The record stays until the file expires: a replaced file is valid again if its lane resets.
+ * Choose the lane and reserve it under one storage lock, or another tab may choose it too.
  * @param {Slot & {sender: string}} transaction
  * @param {Head} head
  */
-export function reserveLane({ sender, lane, sequence, validUntil, expiresAtMs }, head) {
-  const files = savedFiles(sender).filter((file) => !isExpired(file, head));
-  files.push({ lane, sequence, validUntil, expiresAtMs });
-  try {
-    localStorage.setItem(storageKey(sender), JSON.stringify(files));
-  } catch {
-    throw pageProblem(
-      'storage',
-      'Cannot reserve a lane: browser storage is full or disabled.',
-      'Free some disk space or allow site data, then try again.',
-    );
-  }
-}
+export const reserveLane = ({ sender, lane, sequence, validUntil, expiresAtMs }, head) =>
+  updateRecord(storageKey(sender), (/** @type {Slot[]} */ files = []) => [
+    ...files.filter((file) => !isExpired(file, head)),
+    { lane, sequence, validUntil, expiresAtMs },
+  ]);
 
 /**
  * Random, because other devices create files that this browser does not know about.

@@ -29,6 +29,7 @@ export async function keepPasskey(hex, credential) {
   return name;
 }
 
+/** @returns the new passkey, which `confirmPasskey` tests and stores. */
 export async function makePasskey(name) {
   const { rawId, response } = await ask('create', {
     rp: { name: 'Althing' }, user: { id: random(16), name, displayName: name },
@@ -36,13 +37,19 @@ export async function makePasskey(name) {
     authenticatorSelection: { userVerification, residentKey: 'preferred' },
   });
   const point = new Uint8Array(response.getPublicKey()).slice(-64);
-  const publicKey = toHex([2 + (point[63] & 1), ...point.slice(0, 32)]);
-  // Some authenticators register a key and then sign in a format that the chain rejects.
-  await signWithPasskey([{ publicKey }], random(32), rawId).catch(() => {
+  return { publicKey: toHex([2 + (point[63] & 1), ...point.slice(0, 32)]), credential: rawId };
+}
+
+/**
+ * Some authenticators register a key and then sign in a format that the chain rejects. Call this
+ * from a click of its own: Safari before iOS 17.4 and macOS 14.4 allows one prompt per click.
+ */
+export async function confirmPasskey({ publicKey, credential }) {
+  await signWithPasskey([{ publicKey }], random(32), credential).catch(() => {
     throw pageProblem('passkey', 'The passkey was not added, because its test signature failed.',
-      'Try again and confirm both prompts, or use another device or password manager.');
+      'Test it again, or use another device or password manager.');
   });
-  return keepPasskey(publicKey, rawId);
+  return keepPasskey(publicKey, credential);
 }
 
 /** Lets the device sign with one of some passkeys; without a `credential` the person chooses. */

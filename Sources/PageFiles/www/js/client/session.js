@@ -4,11 +4,11 @@ import { addressBytes, addressText } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './format.js';
-import { storedKeys } from './keys.js';
 import { readAccounts } from './light/genesis.js';
 import { findLookalikes } from './lookalikes.js';
-import { get, getBytes, list } from './node.js';
+import { get, getBytes, list, pageProblem } from './node.js';
 import { hasCommunity, protocolVersion } from './protocol.js';
+import { loadRecords, readRecord, storedKeys, updateRecord } from './storage.js';
 
 /** `H("alt.module.v1", 8)`. Precomputed, because a page served over plain HTTP cannot hash. */
 const DEPOSIT_ACCOUNT = fromHex('455e7ad465c2eef7739319ce37dc4ff2e367bf141ed2c8f0187dc6a37f7cae70');
@@ -84,31 +84,37 @@ export async function learnValidators(question = get) {
 
 /** Reads the keys of this browser again, after one came or went. */
 export async function openAccounts() {
-  const keys = hasCrypto ? await storedKeys().catch(() => []) : [];
+  // Browsing works without storage. Whatever must be stored first fails later, with a message.
+  const [keys] = await Promise.all([hasCrypto ? storedKeys().catch(() => []) : [],
+    loadRecords().catch(() => {})]);
   accounts = keys.filter((key) => !key.credential).map((key) =>
     ({ ...key, address: addressText(fromHex(key.id), chain.prefix) }));
   keyring = keys.filter((key) => key.publicKey ?? key.credential).map((key) => ({ ...key,
     kind: key.credential ? 'passkey' : 'ed25519',
     publicKey: key.credential ? key.id.slice(8) : toHex(key.publicKey) }));
-  const chosen = localStorage.getItem('account');
+  const chosen = readRecord('account');
   me = accounts.find(({ id }) => id === chosen) ?? accounts[0] ?? null;
   given = new Map(Object.entries(book()));
   for (const { address, name } of accounts) given.set(address, name);
 }
 
-export function actAs(id) {
-  localStorage.setItem('account', id);
-  return openAccounts();
+/** @throws unless that account is now the active one, so that no other can pass for it. */
+export async function actAs(id) {
+  await updateRecord('account', () => id);
+  await openAccounts();
+  if (me?.id !== id) {
+    throw pageProblem('storage', 'Cannot open this wallet: the browser does not have it.',
+      'Reload, and restore the wallet if it is still missing.');
+  }
 }
 
-export const book = () => JSON.parse(localStorage.getItem('names') ?? '{}');
+export const book = () => readRecord('names') ?? {};
 
 /** Remembers what the person at this browser calls an account. */
-export function callIt(address, name) {
-  const names = book();
-  names[address] = name || undefined;
-  localStorage.setItem('names', JSON.stringify(names));
-  return openAccounts();
+export async function callIt(address, name) {
+  await updateRecord('names', ({ [address]: _, ...others } = {}) =>
+    (name ? { ...others, [address]: name } : others));
+  await openAccounts();
 }
 
 /** What an address is called here; nothing if nobody gave it a name. */

@@ -1,10 +1,12 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
 import { contentHash } from '../client/actions.js';
+import { toBase64, utf8 } from '../client/bytes.js';
 import { exactDuration, inUnits } from '../client/format.js';
 import { get, list } from '../client/node.js';
 import { compacted, isRanked, rankingProblem } from '../client/ranking.js';
 import { accounts, book, chain } from '../client/session.js';
+import { fileText } from '../client/signers.js';
 import { answerText } from '../client/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
@@ -157,3 +159,17 @@ function similarity(to, paid) {
 export const paymentsIn = (actions) => actions
   .filter(({ type }) => type === 'transfer' || type === 'payFromStream')
   .map(({ to, asset, amount }) => ({ recipient: to, asset, amount }));
+
+/** @param {{deposit: bigint, fee: bigint}} storage */
+export const storageRows = ({ deposit, fee }) => [
+  deposit > 0n && [
+    'Storage deposit',
+    chain.exact(deposit),
+    'In addition to the fee. It is released when the stored record is removed.',
+  ],
+  fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
+];
+
+/** A link that carries a transaction file to its other signers. */
+export const linkTo = (bytes, signatures) => `${location.href.split('#')[0]}#sign=${
+  toBase64(utf8(fileText(chain.genesisHash, bytes, signatures)))}`;

@@ -1,6 +1,10 @@
-// Shows a transaction's status with advice on what to do next.
+// Shows a transaction's status or receipt, with advice on what to do next.
 
-import { bold, link, note, paragraphs } from './parts.js';
+import { chain } from '../client/session.js';
+import { html } from './dom.js';
+import { bold, link, note, numbered, paragraphs, small } from './parts.js';
+
+/** @typedef {Record<string, any>} Fields */
 
 /** The tone, icon, label and advice of each state. */
 export const states = {
@@ -59,4 +63,32 @@ export function outcomeNotice({ state, hash, detail }) {
   const text = (['pending', 'replaced'].includes(state) && detail) || advice;
   const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
   return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
+}
+
+/** @type {(result: Fields, deed: Fields & {next: [string, string]}) => unknown} */
+export function receipt(result, deed) {
+  const made = result.events?.find(
+    (/** @type {Fields} */ { type }) => type === 'accountCreated',
+  )?.account;
+  const place = html`<p>Finalized in ${numbered('block', result.height)}, after
+    ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
+    ${link(`txs/${result.hash}`, 'Details')}</p>`;
+  return html`<div id="result" tabindex="-1">${
+    result.status === 'ok'
+      ? note(
+          '',
+          'check',
+          html`<h2>${deed.done}</h2>${place}<p>${
+            made
+              ? link(`keys/use?account=${made}`, 'Add the multisig to your wallet')
+              : link(...deed.next)
+          }</p>`,
+        )
+      : note(
+          'bad',
+          'cross',
+          html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
+      ${place}${small(result.code)}`,
+        )
+  }</div>`;
 }

@@ -1,6 +1,7 @@
 // Reviews and sends a list of payments or invitations, in as many transactions as it needs.
 
-import { actionsOf, isStarted } from '../client/bulk/journal.js';
+import { actionsOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal.js';
+import { refuseRepeats, unfinishedBeside } from '../client/bulk/overlap.js';
 import { planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
 import { toBase64, utf8 } from '../client/bytes.js';
 import { splitStorageCosts } from '../client/fees.js';
@@ -9,10 +10,12 @@ import { lie, unitOf } from '../client/light/seal.js';
 import { writeCSV } from '../client/lists/csv.js';
 import { Problem, contact, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
+import { withStorageLock } from '../client/storage.js';
 import { totalAmount } from '../client/streams.js';
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
+import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
 import { likenesses, paymentsIn } from '../components/intents.js';
 import { outcomeNotice } from '../components/outcome.js';
 import {
@@ -36,7 +39,6 @@ import {
   small,
   soft,
   terms,
-  trouble,
   userText,
 } from '../components/parts.js';
 import { contractWarning } from '../components/recipients.js';
@@ -47,7 +49,7 @@ import { amountOf, totals } from '../components/say.js';
 /** @typedef {import('../client/bulk/journal.js').Batch} Batch */
 /** @typedef {import('../client/bulk/journal.js').BulkRow} BulkRow */
 
-/** @typedef {import('../client/bulk/sender.js').BatchStatus} BatchStatus */
+/** @typedef {import('../client/bulk/status.js').BatchStatus} BatchStatus */
 /** @typedef {Fields & {run: Run, statuses: BatchStatus[], plans: Fields[]}} Data */
 /** @typedef {Fields & {data: Data}} Page */
 
@@ -77,6 +79,7 @@ async function checkFunds(sender, actions, costs) {
 /** @type {(run: Run, statuses: BatchStatus[]) => Promise<Fields>} */
 async function dryRun(run, statuses) {
   const unsigned = run.batches.filter((_, at) => statuses[at].stage === 'unsigned');
+  await withStorageLock(() => refuseRepeats(run, rowsOf(unsigned)));
   const plans = [];
   let [fee, deposit] = [0n, 0n];
   for (const batch of unsigned) {
@@ -107,7 +110,7 @@ async function inspect(id) {
     if (!(problem instanceof Problem)) throw problem;
     return { problem, plans: [] };
   });
-  return { run, statuses, ...review };
+  return { run, statuses, unfinished: unfinishedBeside(run), ...review };
 }
 
 /**
@@ -128,27 +131,48 @@ async function sendAll(page) {
     if (!(problem instanceof Problem)) throw problem;
     page.set({ problem });
   }
-  page.data = await inspect(run.id).catch((problem) => ({ ...page.data, problem }));
+  await inspectAgain(page);
+}
+
+/** @param {Fields} page */
+async function inspectAgain(page) {
+  page.set({ progress: 'Checking…' });
+  page.data = await inspect(page.id).catch((problem) => ({ ...page.data, problem }));
   page.set({ progress: null });
   document.getElementById('result')?.focus();
 }
 
-/** @param {Run} run */
-const isInviting = ({ batches }) => batches[0].rows[0].action.type === 'createInvitation';
+/**
+ * The rows of the links file. Release 0.3 kept them only in the tab that created them.
+ * @type {(run: Run) => string[][] | null}
+ */
+const linksOf = ({ id, titles, batches }) =>
+  titles
+    ? [titles, ...rowsOf(batches).map(({ cells = [] }) => cells)]
+    : JSON.parse(sessionStorage.getItem(`links.${id}`) ?? 'null');
 
 /** @param {Page} page */
-function linkDownload({ id, set, data: { run } }) {
-  const links = JSON.parse(sessionStorage.getItem(`links.${id}`) ?? 'null');
-  if (!links)
-    return soft('This tab does not have the links. Use the file that you saved, or start again.');
+function linkDownload({ set, data: { run } }) {
+  const [links, name] = [linksOf(run), `invitations-${run.id.slice(0, 8)}.csv`];
+  if (!links) {
+    return caution(
+      'care',
+      'This browser does not have these links.',
+      `They are only in the file ${name}. If you have lost it, fund nothing more here: cancel the
+      funded invitations, then choose your list again.`,
+    );
+  }
   const download = () => {
-    save(`invitations-${id.slice(0, 8)}.csv`, writeCSV(links));
+    save(name, writeCSV(links));
     set({ isSaved: true });
   };
   return caution(
     'care',
-    'Save the links before you fund them.',
-    'They are lost when this tab closes. Anyone with a link can use it, so send it privately.',
+    run.batches.some(isStarted)
+      ? 'Keep a copy of the links.'
+      : 'Save the links before you fund them.',
+    `They are lost when ${run.titles ? 'this site’s data is cleared' : 'this tab closes'}. Anyone
+    with a link can use it, so send it privately.`,
     paragraph(
       [
         button('Download links', download),
@@ -157,6 +181,35 @@ function linkDownload({ id, set, data: { run } }) {
       'row',
     ),
   );
+}
+
+/**
+ * How this run relates to the sender's other runs.
+ * @param {Data} data
+ */
+function otherRuns({ run: { skipped = [], movedRows }, unfinished }) {
+  return [
+    skipped.length > 0 &&
+      caution(
+        'care',
+        `Already invited from this browser, so skipped: ${skipped.length}.`,
+        `Their links belong to an earlier list and are not in this list’s file. For everyone else,
+        use this list’s file.`,
+        [
+          nameList(skipped.map(({ label }) => label)),
+          runLinks([...new Set(skipped.map(({ run }) => run))]),
+        ],
+      ),
+    movedRows &&
+      soft(`A later list took over ${movedRows} of this list’s rows. They are not shown.`),
+    unfinished.length > 0 &&
+      caution(
+        'care',
+        'Another list from this account is unfinished.',
+        'If this list is meant to continue it, finish that one instead.',
+        runLinks(unfinished.map((/** @type {Run} */ { id }) => id)),
+      ),
+  ];
 }
 
 /** @param {Page} page */
@@ -174,12 +227,18 @@ function controls(page) {
           ? [bold('All invitations are funded'), 'You can send out the links now.']
           : [
               bold('This list is paid in full'),
-              'To pay the same rows again, use a different public note.',
+              'Nothing is left to pay. A new payment to the same people needs its own note.',
             ],
       ),
     );
   }
-  if (problem) return trouble(problem);
+  if (problem) {
+    return [
+      listTrouble(problem),
+      html`<p><button class="button" @click="${() => inspectAgain(page)}"
+        ?disabled="${state.progress}">${state.progress ?? 'Check again'}</button></p>`,
+    ];
+  }
   if (
     !statuses.some(
       ({ stage }, at) => stage === 'unsigned' || (stage === 'signed' && !run.batches[at].isShared),
@@ -190,7 +249,7 @@ function controls(page) {
   const needsLinks = isInviting(run) && !state.isSaved && !run.batches.some(isStarted);
   const label = plans.some(({ isWhole }) => !isWhole) ? 'Sign and share' : 'Sign and send';
   return [
-    state.problem && trouble(state.problem),
+    state.problem && listTrouble(state.problem),
     html`<p><button class="button" @click="${() => sendAll(page)}"
       ?disabled="${state.progress || needsLinks || contact.isLost || lie}">
       ${state.progress ?? label}</button></p>`,
@@ -257,6 +316,7 @@ export function view(page) {
             link('wallet', 'Back to the wallet'),
           ),
       warning,
+      otherRuns(page.data),
       terms([
         ['Total', bold(totals(actions)), run.notes.join(' ')],
         paid > 0 && ['Paid so far', `${paid} of ${actions.length} rows`],

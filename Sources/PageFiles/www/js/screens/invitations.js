@@ -1,15 +1,17 @@
 // Creates, lists and cancels an organizer's invitations.
 
-import { BULK_ROWS_MAX, openRun, savedRuns } from '../client/bulk/journal.js';
-import { random, toHex } from '../client/bytes.js';
+import { openInvitations } from '../client/bulk/guests.js';
+import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../client/bulk/journal.js';
 import { date, grouped } from '../client/format.js';
-import { endedInvitations, invitationKey, invitationURL } from '../client/invitations.js';
+import { endedInvitations, invitationURL } from '../client/invitations.js';
 import { checkInvitation, provenList } from '../client/light/community.js';
 import { listGuests } from '../client/lists/entries.js';
 import { gather, get } from '../client/node.js';
 import { parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { chain, me } from '../client/session.js';
+import { loadRecords } from '../client/storage.js';
 import { html } from '../components/dom.js';
+import { reportingOverlap } from '../components/earlier-lists.js';
 import { Mistake, handOver, parseField, reading } from '../components/forms.js';
 import { chosenList, listFields, reportingList, unfinishedRuns } from '../components/list-form.js';
 import {
@@ -42,11 +44,16 @@ export function load({ recall }) {
     gather({
       open: provenList(`accounts/${me.address}/invitations`, {}, SHOWN_MAX, checkInvitation),
       ended: endedInvitations(me.address),
+      records: loadRecords(),
     });
   return me && recall('invitations', fetchAll);
 }
 
-/** @type {(typed: FormData, element: HTMLFormElement) => Promise<Fields & {guests: Fields[]}>} */
+/**
+ * @param {FormData} typed
+ * @param {HTMLFormElement} element
+ * @returns {Promise<import('../client/bulk/guests.js').GuestList>}
+ */
 async function guestsIn(typed, element) {
   const members = await chosenList(element);
   const amount =
@@ -58,10 +65,7 @@ async function guestsIn(typed, element) {
     return {
       titles,
       guests,
-      notes: [
-        `Inviting the ${guests.length} of ${members.rows.length} rows without an address.`,
-        ...members.notes,
-      ],
+      notes: [`${guests.length} of ${members.rows.length} rows have no address.`, ...members.notes],
     };
   }
   const count = Number(parseField(typed, 'count', parseInteger));
@@ -72,32 +76,13 @@ async function guestsIn(typed, element) {
 
 /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
 async function create(typed, element) {
-  const { titles, guests, notes } = await guestsIn(typed, element);
+  const list = await guestsIn(typed, element);
   const { checkpoint } = await get('status');
   const expires = Number(typed.get('days')) * 86_400_000;
-  const rows = [];
-  const links = [[...titles, 'amount', 'link']];
-  for (const [index, { cells, amount }] of guests.entries()) {
-    const secret = toHex(random(32));
-    const { publicKey: key } = await invitationKey(secret);
-    rows.push({
-      label: cells[0] || `Link ${index + 1}`,
-      action: { type: 'createInvitation', key, amount, expires },
-    });
-    links.push([
-      ...cells,
-      chain.exact(amount),
-      invitationURL(location.origin + location.pathname, {
-        chain: chain.genesisHash,
-        from: me.address,
-        checkpoint,
-        secret,
-      }),
-    ]);
-  }
-  const id = await openRun({ sender: me.address, memo: '', notes, rows });
-  // The secrets stay out of the permanent journal.
-  sessionStorage.setItem(`links.${id}`, JSON.stringify(links));
+  const origin = { chain: chain.genesisHash, from: me.address, checkpoint };
+  const id = await openInvitations({ ...list, sender: me.address, expires }, (secret) =>
+    invitationURL(location.origin + location.pathname, { ...origin, secret }),
+  );
   location.hash = `#/bulk/${id}`;
 }
 
@@ -105,7 +90,9 @@ async function create(typed, element) {
 function creation(page) {
   /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
   const submit = (typed, element) =>
-    reportingList(page, () => reading(() => create(typed, element))(typed, element));
+    reportingList(page, () =>
+      reading(() => reportingOverlap(page, () => create(typed, element)))(typed, element),
+    );
   return form(submit, 'Review invitations', [
     location.protocol !== 'https:' &&
       caution(
@@ -130,7 +117,8 @@ function creation(page) {
     ),
     listFields(
       `Optional, instead of a number. Invites each row without an address, with the row’s
-      amount if it has one. Names and e-mail addresses stay on this device.`,
+      amount if it has one, and skips people whom this browser has already invited. Names and
+      e-mail addresses stay on this device.`,
       false,
     ),
     page.state.listProblem,
@@ -149,8 +137,12 @@ const cancel = ({ id }) =>
 
 /** @param {{open: Fields[], ended: Fields[]}} data */
 function overview({ open, ended }) {
-  const rows = savedRuns().flatMap(({ batches }) => batches.flatMap((batch) => batch.rows));
-  const labels = new Map(rows.map(({ action, label }) => [action.key, label]));
+  const started = savedRuns().filter(({ batches }) => batches.some(isStarted));
+  const known = new Map(
+    started.flatMap(({ id, batches }) =>
+      rowsOf(batches).map(({ action, label }) => [action.key, link(`bulk/${id}`, bdi(label))]),
+    ),
+  );
   const own = ended
     .filter(({ funder }) => funder === me.address)
     .map((each) => ({ ...each, id: each.invitation }));
@@ -164,7 +156,7 @@ function overview({ open, ended }) {
   return [
     table(
       [
-        ['Invitation', ({ id, key }) => html`<span>#${id} ${bdi(labels.get(key))}</span>`],
+        ['Invitation', ({ id, key }) => html`<span>#${id} ${known.get(key)}</span>`],
         ['Amount', (each) => sure(each, chain.exact(each.amount)), 'n'],
         ['Status', status],
         [
@@ -180,7 +172,8 @@ function overview({ open, ended }) {
       ],
       all,
     ),
-    small(`Shows up to ${grouped(SHOWN_MAX)} open invitations, and those that ended recently.`),
+    small(`Shows up to ${grouped(SHOWN_MAX)} open invitations, and those that ended recently.
+      Choose a name to download its list’s links again.`),
   ];
 }
 

@@ -11,13 +11,14 @@ import { hashOf } from '../client/light/rights.js';
 import { unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { inputText } from '../client/numbers.js';
-import { keepPasskey, makePasskey, reach, signWithPasskey } from '../client/passkeys.js';
+import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
+  from '../client/passkeys.js';
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
   from '../client/session.js';
 import { among, idOf, keyText, signersOf } from '../client/signers.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';
-import { asking, button, goTo, small, trouble } from '../components/parts.js';
+import { asking, button, caution, goTo, small, trouble } from '../components/parts.js';
 import { authorityActions, keysTyped, uses } from '../components/rights.js';
 
 const must = (name, type, description, more) =>
@@ -178,13 +179,18 @@ export async function load({ id, data, state, query }) {
   return found;
 }
 
+async function createPasskey({ set }) {
+  await makePasskey(`${whoText(me.address)} on ${chain.chainID}`).then(
+    (untested) => set({ untested, problem: null }), (problem) => set({ problem }));
+  document.querySelector('#untested button')?.focus();
+}
+
 async function addPasskey({ id, state, set }) {
-  const name = await makePasskey(`${whoText(me.address)} on ${chain.chainID}`)
-    .catch((problem) => set({ problem }));
+  const name = await confirmPasskey(state.untested).catch((problem) => set({ problem }));
   if (!name) return;
   if (id === 'grant') document.getElementById('0.key').value = name;
   else state.typed[`0.keys.${state.counts['0.keys']++}.key`] = name;
-  set({ problem: null });
+  set({ untested: null, problem: null });
 }
 
 /** An account that no key of this browser began: a group, or one whose keys have changed. */
@@ -228,7 +234,10 @@ export function view(page) {
   });
   return asking(title, lead, review, [
     ['change', 'grant'].includes(id)
-      && [button('Create a passkey', () => addPasskey(page), 'plain slim'), small(reach)],
+      && [button('Create a passkey', () => createPasskey(page), 'plain slim'), small(reach)],
+    state.untested && html`<div id="untested">${caution('care', 'The passkey is not added yet.',
+    'Test it to finish. Your device asks once more, and no transaction is signed.',
+    button('Test the passkey', () => addPasskey(page), 'slim'))}</div>`,
     state.problem && trouble(state.problem), inputs(fields, '0', { ...state, assets, redraw }),
     id === 'grant'
       && html`<fieldset class="answers"><legend>Permissions</legend>${Object.entries(uses)

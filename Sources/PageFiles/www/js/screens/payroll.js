@@ -1,12 +1,14 @@
 // A form to pay a CSV list from the user's account, or from the budget in `?stream=`.
 
 import { rightsOf } from '../client/authority.js';
-import { openRun } from '../client/bulk/journal.js';
+import { openRun } from '../client/bulk/sender.js';
 import { checkStream } from '../client/light/community.js';
 import { proven, unitOf } from '../client/light/seal.js';
 import { listPayments, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
 import { me } from '../client/session.js';
+import { loadRecords } from '../client/storage.js';
+import { reportingOverlap } from '../components/earlier-lists.js';
 import { chosenList, listFields, reportingList, unfinishedRuns } from '../components/list-form.js';
 import { column, field, form, heading, link, who } from '../components/parts.js';
 import { needsWallet } from '../components/unavailable.js';
@@ -16,6 +18,7 @@ import { needsWallet } from '../components/unavailable.js';
 /** @param {Fields} page */
 export async function load({ query, data }) {
   if (data || !me) return data;
+  await loadRecords();
   if (!query.has('stream'))
     return {
       sender: me.address,
@@ -48,7 +51,8 @@ export function view(page) {
   if (!me) return needsWallet();
   const { stream, sender, assets } = page.data;
   /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
-  const submit = (_, element) => reportingList(page, () => review(page.data, element));
+  const submit = (_, element) =>
+    reportingList(page, () => reportingOverlap(page, () => review(page.data, element)));
   return column(
     heading(
       'Pay a list',
@@ -66,7 +70,7 @@ export function view(page) {
         label: 'Public note',
         max: 64,
         isProse: true,
-        hint: 'For example, the month. This browser pays a list only once per note.',
+        hint: 'For example, the month. This browser pays each recipient only once per note.',
       }),
       page.state.listProblem,
     ]),

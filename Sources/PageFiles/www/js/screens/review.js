@@ -2,29 +2,34 @@
 // not be undone, in this order, every time.
 
 import { upload } from '../client/attachments.js';
-import { hasCrypto, toBase64, utf8 } from '../client/bytes.js';
+import { hasCrypto } from '../client/bytes.js';
 import { splitStorageCosts } from '../client/fees.js';
 import { date } from '../client/format.js';
-import { reserveLane, withLaneLock } from '../client/lanes.js';
+import { reserveLane } from '../client/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
+import { earlierAttempt, recordAttempt, sendAttempt } from '../client/payments.js';
 import { accounts, actAs, chain, keyring, me, refreshParameters } from '../client/session.js';
-import { fileText } from '../client/signers.js';
+import { withStorageLock } from '../client/storage.js';
 import { bytesOf, plan, send, signWith, signed, useful } from '../client/transaction.js';
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { outcomeNotice } from '../components/outcome.js';
-import { caution, field, folded, goTo, heading, icon, inFull, link, note, numbered, paragraphs,
-  quoted, select, small, terminal, terms, trouble } from '../components/parts.js';
+import { linkTo, paymentsIn, storageRows } from '../components/intents.js';
+import { outcomeNotice, receipt } from '../components/outcome.js';
+import { button, caution, field, folded, goTo, heading, icon, inFull, instant, link, note,
+  paragraph, paragraphs, quoted, select, small, terminal, terms, trouble }
+  from '../components/parts.js';
 import { eventText } from '../components/say.js';
 import * as deeds from './deeds.js';
 import { propose } from './submission.js';
-export const linkTo = (transaction, signatures) => `${location.href.split('#')[0]}#sign=${
-  toBase64(utf8(fileText(chain.genesisHash, bytesOf(transaction), signatures)))}`;
 
 const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVersion }, reason) =>
   plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer, rightsVersion });
+
+/** Only payments are recorded, so that a full disk cannot keep a user from stopping a thief. */
+const paymentOf = ({ sender = me.address, action, actions = [action], memo }) =>
+  paymentsIn(actions).length > 0 && { sender, actions, memo };
 
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
@@ -38,7 +43,8 @@ export async function load(page) {
     feePayer: accounts.find(({ id }) => id === page.query.get('payer'))?.address };
   // The cost is that of the longest reason, so that none makes it higher.
   const trial = await planOf(deed, ' '.repeat(deed.reason ?? 0)).catch((problem) => ({ problem }));
-  return { deed, ...trial };
+  const payment = paymentOf(deed);
+  return { deed, ...trial, payment, earlier: payment && await earlierAttempt(payment) };
 }
 
 /**
@@ -73,26 +79,38 @@ async function uploadAttachments(page, documents) {
       `${message} Do not propose it again. Upload the attachments on the proposal’s page.`)));
 }
 
-async function act(page, typed) {
+/** Signs and sends. A payment is stored first, or resent if the user resumes an earlier attempt. */
+async function submit(page, reason, isRetry) {
+  const { payment, earlier } = page.data;
+  const onSilence = () => page.set({ isSilent: true });
+  if (isRetry) return sendAttempt(earlier.attempt, { isRetry, onSilence });
+  const planned = await replan(page.data, reason);
+  const bytes = await signed(planned);
+  if (!payment) return send(bytes, onSilence);
+  const attempt = await recordAttempt(payment, { ...planned, bytes }, earlier?.attempt);
+  return sendAttempt(attempt, { isRetry, onSilence });
+}
+
+async function act(page, typed, isRetry = false) {
   const reason = typed.get('reason')?.trim() ?? '';
+  const isSending = isRetry || page.data.isWhole;
   page.set({ step: 'sending', problem: null });
   try {
-    if (page.data.isWhole) {
-      const bytes = await signed(await replan(page.data, reason));
-      const result = await send(bytes, () => page.set({ isSilent: true }));
+    if (isSending) {
+      const result = await submit(page, reason, isRetry);
       page.set({ step: 'done', result });
       const { documents } = page.data.deed;
       if (result.status === 'ok' && documents?.length) uploadAttachments(page, documents);
     } else {
-      await withLaneLock(async () => {
+      await withStorageLock(async () => {
         const { transaction, sets, head } = await replan(page.data, reason);
         const signatures = await signWith(useful(keyring, sets), transaction);
-        reserveLane(transaction, head);
-        location.href = linkTo(transaction, signatures);
+        await reserveLane(transaction, head);
+        location.href = linkTo(bytesOf(transaction), signatures);
       });
     }
     // A transaction that fails in its block must not cost the user their text.
-    if (!page.data.isWhole || page.state.result.status === 'ok') {
+    if (!isSending || page.state.result.status === 'ok') {
       sessionStorage.removeItem(page.id);
       sessionStorage.removeItem(page.data.deed.formKey ?? `${page.id}.form`);
     }
@@ -107,19 +125,6 @@ const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
   ? 'Create or restore a wallet to sign transactions.'
   : 'Signing needs HTTPS.')}
   <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
-
-export function receipt(result, deed) {
-  const made = result.events?.find(({ type }) => type === 'accountCreated')?.account;
-  const place = html`<p>Finalized in ${numbered('block', result.height)}, after
-    ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
-    ${link(`txs/${result.hash}`, 'Details')}</p>`;
-  return html`<div id="result" tabindex="-1">${result.status === 'ok'
-    ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${made
-      ? link(`keys/use?account=${made}`, 'Add the multisig to your wallet')
-        : link(...deed.next)}</p>`)
-    : note('bad', 'cross', html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
-      ${place}${small(result.code)}`)}</div>`;
-}
 
 /** Another account can pay, so that one that a thief has emptied can still be saved. */
 function payer({ id, query, data: { deed, problem } }) {
@@ -137,26 +142,63 @@ function payer({ id, query, data: { deed, problem } }) {
 function signer({ sender }) {
   if (sender || accounts.length < 2) return inFull(sender ?? me.address);
   const choose = async ({ target }) => {
-    await actAs(target.value);
+    const id = target.value;
+    // The menu must name the account that signs, even if the choice cannot be stored.
+    target.value = me.id;
+    await actAs(id);
     location.reload();
   };
   return select('signer', html`<span class="hear">Account</span>`,
     accounts.map(({ id, name, address }) => [id, `${name}, ${address}`]), me.id, choose);
 }
 
+const silence = () => caution('care', 'Submission is not confirmed yet.', `The node is busy or
+  not responding. The app keeps resending this transaction, which can execute only once.`);
+
+/** Replaces the sign button while the same payment has been made, or may have been. */
+function repetition(page) {
+  const { data: { earlier: { attempt, ...outcome }, payment }, state } = page;
+  const isOpen = ['unsent', 'queued', 'pending'].includes(outcome.state);
+  const isBusy = state.step === 'sending';
+  const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
+  const notice = outcome.state === 'succeeded'
+    ? caution('care', 'You have already made this payment.',
+      [when, outcome.hash && link(`txs/${outcome.hash}`, 'Details')])
+    : isOpen ? caution('care', 'This payment is signed, but not confirmed.',
+      [when, 'Resending the same transaction cannot pay twice.'])
+      : [caution('care', 'You may have made this payment already.', when), outcomeNotice(outcome)];
+  return html`<div id="result" class="stack" tabindex="-1">${notice}</div>
+    <p class="row">${isOpen ? html`<button class="button" ?disabled="${isBusy || lie}"
+      @click="${() => act(page, new FormData(), true)}">${isBusy ? 'Waiting for finality…'
+    : 'Resend'}</button>`
+    : link(`accounts/${payment.sender}`, 'See the account’s history', 'button')}
+    ${!isBusy && button('Make another payment', () => page.set({ isRepeating: true }))}</p>
+    ${state.isSilent && silence()}`;
+}
+
 function form(page) {
-  const { data: { deed, problem, isWhole, sets }, state } = page;
+  const { data: { deed, problem, isWhole, sets, earlier }, state } = page;
   const back = link(...deed.back, 'button plain');
+  const retry = (text) => button(text, () => location.reload(), '');
+  // Signing again would create a second transaction.
+  if (state.problem?.outcome) {
+    return html`<div id="result" tabindex="-1">${outcomeNotice(state.problem.outcome)}</div>
+      <p class="row">${page.data.payment && retry('Check again')}
+      ${link(`accounts/${deed.sender ?? me.address}`, 'See the account’s history')}</p>`;
+  }
+  if (state.problem?.code === 'page.repeated') {
+    return html`<div id="result" tabindex="-1">${trouble(state.problem,
+      'Nothing was sent from this tab.')}</div>${paragraph(retry('Check its status'))}`;
+  }
+  if (earlier && !['failed', 'expired'].includes(earlier.state) && !state.isRepeating) {
+    return repetition(page);
+  }
   if (problem) {
     const fee = problem.code === 'bank.insufficient_funds' && !deed.feePayer
       ? `The fee is set aside first, so you cannot spend all your ${chain.symbol}. ` : '';
     return html`${trouble(problem,
-      `${fee}Nothing was signed and nothing was paid.`)}<p>${back}</p>`;
-  }
-  // Signing again would create a second transaction.
-  if (state.problem?.outcome) {
-    return html`<div id="result" tabindex="-1">${outcomeNotice(state.problem.outcome)}</div>
-      <p>${link(`accounts/${deed.sender ?? me.address}`, 'See the account’s history')}</p>`;
+      `${fee}Nothing was signed and nothing was paid.`)}
+      <p class="row">${problem.code === 'node.unreachable' && retry('Try again')}${back}</p>`;
   }
   const isBusy = state.step === 'sending';
   return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
@@ -168,8 +210,7 @@ function form(page) {
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
     ? 'Waiting for finality…' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
       ? 'Sign and share' : 'Request signatures'}</button>${!isBusy && back}</p>
-    ${state.isSilent && caution('care', 'Submission is not confirmed yet.', `The node is busy or
-      not responding. The app keeps resending this transaction, which can execute only once.`)}
+    ${state.isSilent && silence()}
     ${small(isWhole ? 'Your private key never leaves this browser.'
     : 'More signatures are required. You get a file and a link for the other signers.')}</form>`;
 }
@@ -186,13 +227,6 @@ const previewText = (event) => (event.type === 'accountCreated'
 const tried = ({ events }, deed) => ['Dry run',
   [small('Simulated result:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
   [icon('seal', 'good'), ' The dry run succeeded.']];
-
-/** @param {{deposit: bigint, fee: bigint}} storage */
-export const storageRows = ({ deposit, fee }) => [
-  deposit > 0n && ['Storage deposit', chain.exact(deposit),
-    'In addition to the fee. It is released when the stored record is removed.'],
-  fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
-];
 
 const costs = ({ deed, transaction, simulation, isFeeCapped }, storage) => [
   ['Fee', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],

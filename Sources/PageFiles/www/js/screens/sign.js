@@ -5,26 +5,27 @@ import { learnKeys, rightsOf } from '../client/authority.js';
 import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
 import { atPrice, splitStorageCosts } from '../client/fees.js';
 import { date } from '../client/format.js';
-import { reserveLane, withLaneLock } from '../client/lanes.js';
+import { reserveLane } from '../client/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, get, pageProblem } from '../client/node.js';
 import { outcomeOfFile } from '../client/outcome.js';
 import { chain, keyring } from '../client/session.js';
 import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../client/signers.js';
+import { withStorageLock } from '../client/storage.js';
 import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful }
   from '../client/transaction.js';
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, labelledRanking, likenesses, paymentsIn } from '../components/intents.js';
-import { outcomeNotice } from '../components/outcome.js';
+import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }
+  from '../components/intents.js';
+import { outcomeNotice, receipt } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   paragraphs, save, small, terminal, terms, trouble, userText } from '../components/parts.js';
 import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
 import { eventText, totals } from '../components/say.js';
-import { linkTo, receipt, storageRows } from './review.js';
 
 /** Adds what a file has to what is there. */
 async function take({ state }, text) {
@@ -87,7 +88,7 @@ const doing = (page, act) => async (typed) => {
   page.set({ isBusy: true, problem: null });
   try {
     await act(typed);
-    history.replaceState(null, '', linkTo(state.transaction, state.signatures));
+    history.replaceState(null, '', linkTo(bytesOf(state.transaction), state.signatures));
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     state.problem = problem;
@@ -137,11 +138,11 @@ function acts(page) {
     <p class="row">${chosen ? main('Submit', () => submit(page, withSignatures(bytes, chosen)),
     simulation.code !== 'ok' || outcome?.state === 'queued')
       : own.length > 0 && main('Sign', async () => {
-    await withLaneLock(async () => reserveLane(transaction, page.data.status));
+    await withStorageLock(() => reserveLane(transaction, page.data.status));
     for (const key of own) signatures.push(...await signWith([key], transaction));
   })}${button('Download file', () =>
     save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
-    ${copy(linkTo(transaction, signatures), 'Copy link', 'plain')}</p>`,
+    ${copy(linkTo(bytes, signatures), 'Copy link', 'plain')}</p>`,
   small('You cannot revoke a signature. It is valid until the transaction expires.'),
   folded('Merge signatures from another file', upload(page, 'Merge'))];
 }

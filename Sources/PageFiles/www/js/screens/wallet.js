@@ -11,7 +11,7 @@ import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../
 import { among } from '../client/signers.js';
 import { html } from '../components/dom.js';
 import { bdi, button, caution, copy, field, folded, form, heading, icon, link, listed, paragraph,
-  save, section, shell, small, soft } from '../components/parts.js';
+  save, section, shell, small, soft, trouble } from '../components/parts.js';
 import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
   from '../components/recovery-phrase.js';
 import { keyShown } from '../components/rights.js';
@@ -106,7 +106,14 @@ async function isRotatedAway(address) {
 }
 
 async function keep(page, name, seed) {
-  await actAs(await keepKey(name, seed));
+  try {
+    await actAs(await keepKey(name, seed));
+  } catch (problem) {
+    if (problem.code !== 'page.storage') throw problem;
+    page.set({ wrong: { storage: problem } });
+    document.getElementById('result')?.focus();
+    return;
+  }
   const isReplaced = await isRotatedAway(me.address).catch(() => false);
   go(page, 'ready', { seed, isReplaced, words: null, found: await search(page) });
 }
@@ -236,13 +243,15 @@ const advice = [
 ];
 
 function newWallet(page) {
-  const { step } = page.state;
+  const { step, wrong } = page.state;
   const show = { write, compare, ready, open: reopen }[step] ?? trust;
   return html`<div class="two"><div class="main">${heading('Set up a wallet',
       'A new wallet takes about three minutes. Have pen and paper ready.', '', html`
       <ol class="steps">${Object.entries(steps).map(([id, name]) =>
         html`<li aria-current="${id === step ? 'step' : null}">${name}</li>`)}</ol>`)}
-    <section>${show(page)}</section></div>
+    <section>${show(page)}</section>
+    ${wrong?.storage && html`<div id="result" tabindex="-1">${trouble(wrong.storage,
+    'The wallet is not set up.')}</div>`}</div>
     <aside class="stack"><h2 class="small soft">Good to know</h2>${advice.map(([title, text]) =>
       html`<div><h3>${title}</h3>${small(text)}</div>`)}</aside></div>`;
 }

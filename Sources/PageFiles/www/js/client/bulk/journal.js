@@ -1,22 +1,40 @@
 // This browser's record of lists that are sent in batches. A run is identified by its contents, so
-// choosing the same file again resumes it.
+// choosing the same file again resumes it. Callers that change a run hold the storage lock.
 
 import { sha256, toHex, utf8 } from '../bytes.js';
-import { withLaneLock } from '../lanes.js';
 import { pageProblem } from '../node.js';
 import { chain } from '../session.js';
+import { readRecord, updateRecord } from '../storage.js';
 
 /** @typedef {Record<string, any>} Fields */
 
-/** @typedef {{label: string, action: Fields}} BulkRow */
+/**
+ * @typedef {object} BulkRow
+ * @property {string} label
+ * @property {Fields} action
+ * @property {string} [person] who is invited, or empty; release 0.3 stored only the label
+ * @property {string[]} [cells] an invitation's row in the links file, ending with the link
+ */
 /**
  * @typedef {object} Batch
  * @property {BulkRow[]} rows
- * @property {string} [file] the latest attempt, recorded before it leaves this browser
+ * @property {string} [file] the latest attempt, committed before it leaves this browser
  * @property {boolean} [isShared] whether that attempt needs other people's signatures
  * @property {string} [paidBy] the hash of the transaction that succeeded
  */
-/** @typedef {{id: string, sender: string, memo: string, notes: string[], batches: Batch[]}} Run */
+/**
+ * @typedef {object} List
+ * @property {string} sender
+ * @property {string} memo
+ * @property {string[]} notes
+ * @property {string[]} [titles] the header of the links file
+ * @property {{label: string, run: string}[]} [skipped] people whom an earlier run invited
+ * @property {number} [movedRows] how many rows later runs have taken over
+ */
+/**
+ * A run of release 0.3 has no `createdAtMs`.
+ * @typedef {List & {id: string, batches: Batch[], createdAtMs?: number}} Run
+ */
 
 /** Matches `Limits.transactionActionsMax`. */
 const BATCH_ROWS = 64;
@@ -26,39 +44,59 @@ export const BULK_ROWS_MAX = 1_024;
 const storageKey = () => `runs.${chain.genesisHash}`;
 
 /** @returns {Run[]} */
-export const savedRuns = () => JSON.parse(localStorage.getItem(storageKey()) ?? '[]');
+export const savedRuns = () => readRecord(storageKey()) ?? [];
 
 /** @param {Batch} batch */
 export const isStarted = ({ file, paidBy }) => Boolean(file ?? paidBy);
 
+/** @param {Run} run */
+export const isUnfinished = ({ batches }) =>
+  batches.some(isStarted) && !batches.every(({ paidBy }) => paidBy);
+
+/** @param {Run} run */
+export const isInviting = ({ batches }) => batches[0].rows[0].action.type === 'createInvitation';
+
 /** @param {Batch[]} batches */
-export const actionsOf = (batches) =>
-  batches.flatMap(({ rows }) => rows.map(({ action }) => action));
+export const rowsOf = (batches) => batches.flatMap(({ rows }) => rows);
+
+/** @param {Batch[]} batches */
+export const actionsOf = (batches) => rowsOf(batches).map(({ action }) => action);
 
 /** @param {string} id */
 export function savedRun(id) {
   const run = savedRuns().find((each) => each.id === id);
-  if (!run)
-    throw pageProblem('no_list', 'This browser has no such list.', 'Choose the file again.');
-  return run;
+  if (run) return run;
+  throw pageProblem(
+    'no_list',
+    'This browser has no such list.',
+    `A newer list may have replaced it. If you started it in another browser, or have cleared site
+    data since, check the account’s history and remove the paid rows before you choose the file
+    again.`,
+  );
 }
 
 /**
- * Also drops other lists that were never signed, so that an outdated version cannot be paid from
- * another tab. The caller holds the lane lock.
- * @param {Run} run
+ * Commits runs together. Also drops other lists that were never signed, so that an outdated
+ * version cannot be paid from another tab.
+ * @param {Run[]} runs
  */
-export function saveRun(run) {
-  const others = savedRuns().filter(({ id, batches }) => id !== run.id && batches.some(isStarted));
-  try {
-    localStorage.setItem(storageKey(), JSON.stringify([...others, run]));
-  } catch {
-    throw pageProblem(
-      'storage',
-      'Cannot record this list: browser storage is full or disabled.',
-      'Allow site data, or use the CLI.',
-    );
-  }
+export const saveRuns = (...runs) =>
+  updateRecord(storageKey(), (/** @type {Run[]} */ saved = []) => [
+    ...saved.filter(
+      ({ id, batches }) => batches.some(isStarted) && !runs.some((run) => run.id === id),
+    ),
+    ...runs.filter(({ batches }) => batches.length),
+  ]);
+
+/**
+ * Never fails: without this record, the batch's file still tells the node what to look up.
+ * @type {(run: Run, batch: Batch, hash: string) => Promise<void>}
+ */
+export function markPaid(run, batch, hash) {
+  Object.assign(batch, { paidBy: hash, file: undefined });
+  return updateRecord(storageKey(), (/** @type {Run[]} */ saved) =>
+    saved.map((each) => (each.id === run.id ? run : each)),
+  ).catch(() => {});
 }
 
 /** @type {<T>(items: T[], size: number) => T[][]} */
@@ -67,44 +105,15 @@ export const chunked = (items, size) =>
     items.slice(at * size, (at + 1) * size),
   );
 
-/**
- * Records a list, unless it is already recorded.
- * @param {{sender: string, memo: string, notes: string[], rows: BulkRow[]}} list
- * @returns {Promise<string>} the run's ID
- */
-export async function openRun({ sender, memo, notes, rows }) {
+/** @type {(list: List & {rows: BulkRow[]}) => Promise<Run>} */
+export async function newRun({ rows, ...list }) {
   if (rows.length > BULK_ROWS_MAX)
-    throw pageProblem(
-      'long_list',
-      `The list has more than ${BULK_ROWS_MAX} rows.`,
-      'Split it, or use the CLI.',
-    );
-  const wanted = new Set(rows.map(({ action }) => JSON.stringify(action)));
-  const id = toHex(await sha256(utf8(JSON.stringify([sender, memo, [...wanted].sort()]))));
-  await withLaneLock(async () => {
-    const related = savedRuns().filter((run) => run.sender === sender && run.memo === memo);
-    if (related.some((run) => run.id === id)) return;
-    // The unsigned rows of a started run count too, because it can still be resumed.
-    const started = related.filter(({ batches }) => batches.some(isStarted));
-    if (
-      actionsOf(started.flatMap(({ batches }) => batches)).some((action) =>
-        wanted.has(JSON.stringify(action)),
-      )
-    ) {
-      throw pageProblem(
-        'already_paid',
-        'Some rows belong to a different list that you have already paid or signed.',
-        `Use the original list, or one with only the new rows. To pay every row again, enter a
-        different public note, such as the month.`,
-      );
-    }
-    saveRun({
-      id,
-      sender,
-      memo,
-      notes,
-      batches: chunked(rows, BATCH_ROWS).map((part) => ({ rows: part })),
-    });
-  });
-  return id;
+    throw pageProblem('long_list', `The list has more than ${BULK_ROWS_MAX} rows.`, 'Split it.');
+  const actions = [...new Set(rows.map(({ action }) => JSON.stringify(action)))].sort();
+  return {
+    ...list,
+    createdAtMs: Date.now(),
+    id: toHex(await sha256(utf8(JSON.stringify([list.sender, list.memo, actions])))),
+    batches: chunked(rows, BATCH_ROWS).map((part) => ({ rows: part })),
+  };
 }

@@ -1,62 +1,49 @@
-// Sends a run's batches so that each executes at most once. A batch is signed again only when the
-// node rules out its earlier attempt.
+// Sends a run's batches so that each executes at most once.
 
-import { isExpired, reserveLane, withLaneLock } from '../lanes.js';
-import { Problem, get, pageProblem } from '../node.js';
-import { outcomeOfFile } from '../outcome.js';
+import { toHex } from '../bytes.js';
+import { encoded } from '../codec.js';
+import { reserveLane } from '../lanes.js';
+import { Problem, pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
 import { choose, fileText, readFile, withSignatures } from '../signers.js';
+import { withStorageLock } from '../storage.js';
 import { bytesOf, plan, send, signWith, useful } from '../transaction.js';
-import { actionsOf, saveRun, savedRun } from './journal.js';
+import * as wire from '../wire.js';
+import {
+  actionsOf,
+  isStarted,
+  markPaid,
+  newRun,
+  rowsOf,
+  saveRuns,
+  savedRun,
+  savedRuns,
+} from './journal.js';
+import { refuseRepeats, takeOver } from './overlap.js';
+import { statusOf } from './status.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('./journal.js').Run} Run */
-/** @typedef {import('./journal.js').Batch} Batch */
+/** @import { Batch, BulkRow, List, Run } from './journal.js' */
+/** @import { BatchStatus } from './status.js' */
 
 /**
- * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
- * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
- * @typedef {{stage: Stage, outcome?: import('../outcome.js').Outcome | null}} BatchStatus
+ * Records a list of payments, unless it is already under way.
+ * @param {List & {rows: BulkRow[]}} list
+ * @returns {Promise<string>} the run's ID
  */
-
-/** @type {(run: Run, batch: Batch) => Promise<BatchStatus>} */
-async function statusOf(run, batch) {
-  if (batch.paidBy) return { stage: 'paid' };
-  if (!batch.file) return { stage: 'unsigned' };
-  const { transaction } = readFile(batch.file, chain);
-  const head = await get('status');
-  const outcome = await outcomeOfFile(transaction, head);
-  switch (outcome?.state) {
-    case undefined:
-    case 'queued':
-    case 'pending':
-      return { stage: 'signed' };
-    case 'succeeded':
-      if (outcome.hash) markPaid(run, batch, outcome.hash);
-      return { stage: 'paid' };
-    case 'failed':
-    case 'expired':
-      return { stage: 'unsigned', outcome };
-    case 'replaced':
-      // A replaced file is valid again if its lane resets.
-      return {
-        stage: transaction.lane && !isExpired(transaction, head) ? 'blocked' : 'unsigned',
-        outcome,
-      };
-    case 'unknown':
-      return { stage: 'blocked', outcome };
-  }
-}
-
-/** @type {(run: Run, batch: Batch, hash: string) => void} */
-function markPaid(run, batch, hash) {
-  Object.assign(batch, { paidBy: hash, file: undefined });
-  saveRun(run);
-}
+export const openRun = (list) =>
+  withStorageLock(async () => {
+    const run = await newRun(list);
+    if (!savedRuns().some(({ id, batches }) => id === run.id && batches.some(isStarted))) {
+      await refuseRepeats(run, list.rows);
+      await saveRuns(run);
+    }
+    return run.id;
+  });
 
 /** @type {(id: string) => Promise<{run: Run, statuses: BatchStatus[]}>} */
 export const runStatus = (id) =>
-  withLaneLock(async () => {
+  withStorageLock(async () => {
     const run = savedRun(id);
     const statuses = [];
     for (const batch of run.batches) statuses.push(await statusOf(run, batch));
@@ -66,26 +53,35 @@ export const runStatus = (id) =>
 /** @type {(run: Run, batch: Batch) => Promise<Fields>} */
 export const planBatch = ({ sender, memo }, batch) => plan(sender, actionsOf([batch]), { memo });
 
+const changedProblem = () =>
+  pageProblem(
+    'changed',
+    'The rows, fee, signers or status of a transaction have changed.',
+    'Check the review again, then continue.',
+  );
+
+/** @param {Fields} transaction */
+const actionsHex = ({ actions }) => toHex(encoded(wire.actions, actions));
+
 /** @type {(run: Run, batch: Batch, reviewed?: Fields) => Promise<void>} */
 async function signBatch(run, batch, reviewed) {
+  await refuseRepeats(run, rowsOf([batch]));
+  const trimmed = await takeOver(run);
   const { transaction, sets, head, isWhole } = await planBatch(run, batch);
   if (
     !reviewed ||
     reviewed.isWhole !== isWhole ||
-    transaction.maxFee > reviewed.transaction.maxFee
+    transaction.maxFee > reviewed.transaction.maxFee ||
+    actionsHex(transaction) !== actionsHex(reviewed.transaction)
   ) {
-    throw pageProblem(
-      'changed',
-      'The fee, signers or status of a transaction has changed.',
-      'Check the review again, then continue.',
-    );
+    throw changedProblem();
   }
   const keys = useful(keyring, sets);
   const signatures = await signWith(choose(keys, sets) ?? keys, transaction);
-  if (!isWhole) reserveLane(transaction, head);
+  if (!isWhole) await reserveLane(transaction, head);
   batch.file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
   batch.isShared = !isWhole;
-  saveRun(run);
+  await saveRuns(...trimmed, run);
 }
 
 /**
@@ -95,9 +91,10 @@ async function signBatch(run, batch, reviewed) {
  * @param {Fields} [reviewed] the plan that the user saw, if the batch was unsigned
  */
 export const sendBatch = (id, index, reviewed) =>
-  withLaneLock(async () => {
+  withStorageLock(async () => {
     const run = savedRun(id);
     const batch = run.batches[index];
+    if (!batch) throw changedProblem();
     const { stage } = await statusOf(run, batch);
     if (stage === 'paid' || stage === 'blocked') return;
     if (stage === 'unsigned') await signBatch(run, batch, reviewed);
@@ -105,5 +102,5 @@ export const sendBatch = (id, index, reviewed) =>
     const { transaction, signatures } = readFile(batch.file, chain);
     const result = await send(withSignatures(bytesOf(transaction), signatures));
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
-    markPaid(run, batch, result.hash);
+    await markPaid(run, batch, result.hash);
   });

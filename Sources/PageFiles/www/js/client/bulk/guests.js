@@ -1,0 +1,122 @@
+// Turns a list of people into a run of invitations that funds nobody twice.
+
+import { random, toHex } from '../bytes.js';
+import { invitationKey } from '../invitations.js';
+import { list, pageProblem } from '../node.js';
+import { chain } from '../session.js';
+import { withStorageLock } from '../storage.js';
+import { isInviting, isUnfinished, newRun, rowsOf, saveRuns, savedRuns } from './journal.js';
+import { matchRows } from './overlap.js';
+
+/** @import { BulkRow } from './journal.js' */
+/** @import { Match } from './overlap.js' */
+/** @typedef {{cells: string[], amount: string, person?: string, label?: string}} Guest */
+/** @typedef {{titles: string[], notes: string[], guests: Guest[]}} GuestList */
+
+/** Whoever was refunded before this many history entries still counts as invited. */
+const HISTORY_MAX = 2_000;
+
+/** @type {(sender: string) => Promise<Set<string>>} */
+async function refundedKeys(sender) {
+  const history = await list(`accounts/${sender}/history`, { kind: 'transfers' }, HISTORY_MAX);
+  return new Set(
+    history
+      .flatMap(({ events }) => events)
+      .filter(({ type, funder }) => type === 'invitationReturned' && funder === sender)
+      .map(({ key }) => key),
+  );
+}
+
+/** @type {(guest: Guest, at: number, expires: number) => BulkRow} */
+const rowOf = ({ cells, amount, person, label }, at, expires) => ({
+  label: label || cells[0] || `Link ${at + 1}`,
+  // Without a name or an e-mail address, the other cells may still hold a member number.
+  person: person || cells.join(' ').trim(),
+  cells,
+  action: { type: 'createInvitation', key: '', amount, expires },
+});
+
+/**
+ * The unfinished run that has exactly these people, amounts and lifetime, and still has its links.
+ * @param {Map<BulkRow, Match[]>} matches
+ */
+function resumableRun(matches) {
+  const [first] = matches.values();
+  return first
+    .map(({ run }) => run)
+    .find(
+      (run) =>
+        isUnfinished(run) &&
+        rowsOf(run.batches).length === matches.size &&
+        [...matches].every(([{ action }, found]) =>
+          found.some(
+            ({ run: other, row }) =>
+              other === run &&
+              row.cells &&
+              row.action.amount === action.amount &&
+              row.action.expires === action.expires,
+          ),
+        ),
+    );
+}
+
+/**
+ * Adds a key and a link to each row. An unfunded link is reused, because it may be in a saved file.
+ * @param {BulkRow[]} rows
+ * @param {Map<BulkRow, Match[]>} matches
+ * @param {(secret: string) => string} linkTo
+ */
+async function addLinks(rows, matches, linkTo) {
+  const used = new Set();
+  for (const row of rows) {
+    const earlier = matches
+      .get(row)
+      ?.findLast((each) => !each.isSigned && each.row.cells && !used.has(each.row.action.key))?.row;
+    const secret = toHex(random(32));
+    row.action.key = earlier?.action.key ?? (await invitationKey(secret)).publicKey;
+    const link = earlier?.cells?.at(-1) ?? linkTo(secret);
+    row.cells = [...(row.cells ?? []), chain.exact(row.action.amount), link];
+    used.add(row.action.key);
+  }
+}
+
+/**
+ * Records invitations for the guests whom this account has not invited yet, or whose invitations
+ * were refunded.
+ * @param {GuestList & {sender: string, expires: number}} list
+ * @param {(secret: string) => string} linkTo
+ * @returns {Promise<string>} the run's ID
+ */
+export const openInvitations = ({ sender, notes, titles, guests, expires }, linkTo) =>
+  withStorageLock(async () => {
+    const matches = await matchRows(
+      guests.map((guest, at) => rowOf(guest, at, expires)),
+      savedRuns().filter((run) => run.sender === sender && isInviting(run)),
+    );
+    const signed = [...matches.values()].flat().filter(({ isSigned }) => isSigned);
+    const refunded = signed.length ? await refundedKeys(sender) : new Set();
+    const resumed = resumableRun(matches);
+    if (resumed && !rowsOf(resumed.batches).some(({ action }) => refunded.has(action.key)))
+      return resumed.id;
+    const rows = [];
+    const skipped = [];
+    for (const [row, found] of matches) {
+      const invited = found.find((each) => each.isSigned && !refunded.has(each.row.action.key));
+      if (invited) skipped.push({ label: row.label, run: invited.run.id });
+      else rows.push(row);
+    }
+    if (!rows.length) {
+      const problem = pageProblem(
+        'already_invited',
+        'This browser has already invited everyone on this list.',
+        `Open the earlier list for its status and links. To replace a lost link, cancel its
+        invitation first.`,
+      );
+      throw Object.assign(problem, { runs: [...new Set(skipped.map(({ run }) => run))] });
+    }
+    await addLinks(rows, matches, linkTo);
+    const header = [...titles, 'amount', 'link'];
+    const run = await newRun({ sender, memo: '', notes, titles: header, skipped, rows });
+    await saveRuns(run);
+    return run.id;
+  });

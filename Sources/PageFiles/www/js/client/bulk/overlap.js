@@ -1,0 +1,141 @@
+// Compares a list with the sender's other lists. Rows are matched by whom they pay, never by their
+// amounts or order, because a corrected file may differ in both.
+
+import { pageProblem } from '../node.js';
+import { short } from '../session.js';
+import { isInviting, isStarted, isUnfinished, rowsOf, savedRuns } from './journal.js';
+import { statusOf } from './status.js';
+
+/** @import { Batch, BulkRow, Run } from './journal.js' */
+/** @typedef {{run: Run, batch: Batch, row: BulkRow, isSigned: boolean}} Match */
+
+/** @param {string} [text] */
+const folded = (text = '') => text.normalize().trim().toLowerCase();
+
+/**
+ * What identifies a row. An invitation has an identity and aliases: a list may gain an e-mail
+ * column, but two namesakes with different addresses are two people.
+ * @type {(row: BulkRow) => {identity: string, aliases: string[]}}
+ */
+function namesOf({ action, person, label, cells = [] }) {
+  if (action.to) return { identity: `${action.to} ${action.asset}`, aliases: [] };
+  // Release 0.3 stored a row's first cell as its label, or else a number.
+  const identity = folded(person ?? label.replace(/^Link \d+$/, ''));
+  return { identity, aliases: identity ? [label, cells[0]].map(folded) : [] };
+}
+
+/** @type {(map: Map<string, BulkRow[]>, name: string, row: BulkRow) => void} */
+const index = (map, name, row) => void (name && map.set(name, [...(map.get(name) ?? []), row]));
+
+/**
+ * @param {BulkRow[]} rows
+ * @returns {(other: BulkRow) => BulkRow[]} finds the rows for the same recipient
+ */
+function finderOf(rows) {
+  const [byIdentity, byAlias] = [new Map(), new Map()];
+  for (const row of rows) {
+    const { identity, aliases } = namesOf(row);
+    index(byIdentity, identity, row);
+    for (const alias of aliases) index(byAlias, alias, row);
+  }
+  return (other) => {
+    const { identity, aliases } = namesOf(other);
+    const found = [identity, ...aliases].flatMap((name) => byIdentity.get(name) ?? []);
+    return [...new Set([...found, ...(byAlias.get(identity) ?? [])])];
+  };
+}
+
+/**
+ * Finds each row's recipient in some runs.
+ * @param {BulkRow[]} rows
+ * @param {Run[]} runs
+ * @returns {Promise<Map<BulkRow, Match[]>>} `isSigned` unless the match is known to be unpaid
+ */
+export async function matchRows(rows, runs) {
+  const find = finderOf(rows);
+  const matches = new Map(rows.map((row) => [row, /** @type {Match[]} */ ([])]));
+  for (const run of runs) {
+    for (const batch of run.batches) {
+      if (!batch.rows.some((row) => find(row).length)) continue;
+      const isSigned = (await statusOf(run, batch)).stage !== 'unsigned';
+      for (const row of batch.rows) {
+        for (const own of find(row)) matches.get(own)?.push({ run, batch, row, isSigned });
+      }
+    }
+  }
+  return matches;
+}
+
+/**
+ * The other started runs with the same sender and note.
+ * @param {Run} run
+ */
+const relatedRuns = ({ id, sender, memo }) =>
+  savedRuns().filter(
+    (run) =>
+      run.id !== id && run.sender === sender && run.memo === memo && run.batches.some(isStarted),
+  );
+
+/**
+ * Refuses to pay a recipient twice under one note, whatever the amounts.
+ * @param {Run} run
+ * @param {BulkRow[]} rows its unsigned rows
+ */
+export async function refuseRepeats(run, rows) {
+  if (isInviting(run)) return;
+  // Release 0.3 let a run repeat a finished one with other amounts, and that run must still resume.
+  const isResumed = run.batches.some(isStarted);
+  const earlier = relatedRuns(run).filter(
+    (each) => !isResumed || each.createdAtMs || isUnfinished(each),
+  );
+  const repeats = [...(await matchRows(rows, earlier))].flatMap(([row, matches]) => {
+    const match = matches.find(({ isSigned }) => isSigned);
+    return match ? { ...match, name: `${row.label} (${short(row.action.to)})` } : [];
+  });
+  if (!repeats.length) return;
+  const problem = pageProblem(
+    'already_paid',
+    `An earlier list with the same note has already paid or signed for ${repeats.length} of these
+    recipients.`,
+    repeats.some((each) => isUnfinished(each.run))
+      ? 'That list is unfinished. Open it to finish it, or remove these rows from your file.'
+      : `Remove these rows from your file. Only if this is a new payment to the same people, such as
+        next month’s, give it its own note.`,
+  );
+  throw Object.assign(problem, {
+    rows: repeats.map(({ name }) => name),
+    runs: [...new Set(repeats.map((each) => each.run.id))],
+  });
+}
+
+/**
+ * Removes a run's recipients from the unsigned batches of related runs, so that resuming one of
+ * those cannot pay them again.
+ * @param {Run} run
+ * @returns {Promise<Run[]>} the changed runs, to be committed with the run's next signature
+ */
+export async function takeOver(run) {
+  const matches = await matchRows(rowsOf(run.batches), relatedRuns(run).filter(isUnfinished));
+  const unsigned = [...matches.values()].flat().filter(({ isSigned }) => !isSigned);
+  for (const { run: other, batch, row } of unsigned) {
+    if (!batch.rows.includes(row)) continue;
+    batch.rows = batch.rows.filter((each) => each !== row);
+    other.batches = other.batches.filter(({ rows }) => rows.length);
+    other.movedRows = (other.movedRows ?? 0) + 1;
+  }
+  return [...new Set(unsigned.map((each) => each.run))];
+}
+
+/**
+ * The sender's other unfinished runs of the same kind. The user may be repeating one under another
+ * note, or with rows that name nobody.
+ * @param {Run} run
+ */
+export const unfinishedBeside = (run) =>
+  savedRuns().filter(
+    (other) =>
+      other.id !== run.id &&
+      other.sender === run.sender &&
+      isUnfinished(other) &&
+      isInviting(other) === isInviting(run),
+  );

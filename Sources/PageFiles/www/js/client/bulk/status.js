@@ -1,0 +1,45 @@
+// The status of a batch. It counts as unsigned only when the node rules out its earlier attempt.
+
+import { isExpired } from '../lanes.js';
+import { get } from '../node.js';
+import { outcomeOfFile } from '../outcome.js';
+import { chain } from '../session.js';
+import { readFile } from '../signers.js';
+import { markPaid } from './journal.js';
+
+/** @import { Batch, Run } from './journal.js' */
+
+/**
+ * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
+ * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
+ * @typedef {{stage: Stage, outcome?: import('../outcome.js').Outcome | null}} BatchStatus
+ */
+
+/** @type {(run: Run, batch: Batch) => Promise<BatchStatus>} */
+export async function statusOf(run, batch) {
+  if (batch.paidBy) return { stage: 'paid' };
+  if (!batch.file) return { stage: 'unsigned' };
+  const { transaction } = readFile(batch.file, chain);
+  const head = await get('status');
+  const outcome = await outcomeOfFile(transaction, head);
+  switch (outcome?.state) {
+    case undefined:
+    case 'queued':
+    case 'pending':
+      return { stage: 'signed' };
+    case 'succeeded':
+      if (outcome.hash) await markPaid(run, batch, outcome.hash);
+      return { stage: 'paid' };
+    case 'failed':
+    case 'expired':
+      return { stage: 'unsigned', outcome };
+    case 'replaced':
+      // A replaced file is valid again if its lane resets.
+      return {
+        stage: transaction.lane && !isExpired(transaction, head) ? 'blocked' : 'unsigned',
+        outcome,
+      };
+    case 'unknown':
+      return { stage: 'blocked', outcome };
+  }
+}

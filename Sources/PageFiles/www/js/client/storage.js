@@ -1,0 +1,201 @@
+// Durable storage for keys and records. A write resolves only once it is on disk. `localStorage`
+// cannot promise that: Chromium flushes it up to a minute later.
+
+import { pageProblem } from './node.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** Two databases, because a tab that runs release 0.3 can open only version 1 of the first. */
+const DATABASES = { keys: 'althing', records: 'althing-records' };
+
+/** @param {unknown} cause */
+function storageProblem(cause) {
+  const problem = pageProblem(
+    'storage',
+    'Cannot save in this browser: its storage is full or disabled.',
+    `Free some disk space or allow site data, then try again. Do not clear this site’s data: it
+    holds your keys and the record of your payments.`,
+  );
+  return Object.assign(problem, { cause });
+}
+
+/** @type {(store: keyof DATABASES) => Promise<IDBDatabase>} */
+const openDatabase = (store) =>
+  new Promise((resolve, reject) => {
+    const request = indexedDB.open(DATABASES[store], 1);
+    request.onupgradeneeded = () => request.result.createObjectStore(store, { keyPath: 'id' });
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+
+/**
+ * Runs one transaction. A request's own success proves nothing, because a full quota or a disk
+ * error aborts the transaction afterwards.
+ * @param {keyof DATABASES} store
+ * @param {IDBTransactionMode} mode
+ * @param {(objects: IDBObjectStore) => IDBRequest} use
+ * @returns {Promise<any>} the request's result, once the transaction is committed
+ */
+export async function transact(store, mode, use) {
+  let database;
+  try {
+    database = await openDatabase(store);
+    const transaction = database.transaction(store, mode, { durability: 'strict' });
+    const request = use(transaction.objectStore(store));
+    return await new Promise((resolve, reject) => {
+      transaction.oncomplete = () => resolve(request.result);
+      transaction.onabort = () => reject(transaction.error);
+    });
+  } catch (error) {
+    throw storageProblem(error);
+  } finally {
+    database?.close();
+  }
+}
+
+/**
+ * @returns {Promise<Fields[]>} `{ id, name }` of each. Wallets have the address's digits as `id`,
+ *   and `publicKey` and `privateKey` unless they only act for an account; passkeys have a
+ *   `credential`.
+ */
+export const storedKeys = () => transact('keys', 'readonly', (keys) => keys.getAll());
+
+// MARK: Records of release 0.3
+
+/** @param {Fields} batch */
+const progressOf = ({ file, paidBy }) => (paidBy ? 2 : file ? 1 : 0);
+
+/** @type {(legacy: Fields[], current?: Fields[]) => Fields[]} */
+function mergeRuns(legacy, current = []) {
+  /** @type {(run: Fields, batch: Fields) => Fields} */
+  const furthest = (run, batch) =>
+    legacy
+      .find(({ id }) => id === run.id)
+      ?.batches.find(
+        (/** @type {Fields} */ old) =>
+          progressOf(old) > progressOf(batch) &&
+          JSON.stringify(old.rows) === JSON.stringify(batch.rows),
+      ) ?? batch;
+  return [
+    ...legacy.filter(({ id }) => !current.some((run) => run.id === id)),
+    ...current.map((run) => ({
+      ...run,
+      batches: run.batches.map((/** @type {Fields} */ batch) => furthest(run, batch)),
+    })),
+  ];
+}
+
+/**
+ * How to merge each kind of `localStorage` entry into its record. A crash can bring back an entry
+ * that was already moved, so merging it again must lose nothing.
+ * @type {Map<string, (text: string, current: any) => unknown>}
+ */
+const LEGACY = new Map(
+  Object.entries({
+    account: (text, current) => current ?? text,
+    names: (text, current) => ({ ...JSON.parse(text), ...current }),
+    files: (text, current = []) => [...JSON.parse(text), ...current],
+    runs: (text, current) => mergeRuns(JSON.parse(text), current),
+  }),
+);
+
+/** Not JSON, so a tab that still runs release 0.3 fails instead of paying a list again. */
+const MOVED = 'Moved to IndexedDB';
+
+/** @param {string} key */
+const kindOf = (key) => key.split('.')[0];
+
+/** @param {string} key */
+function legacyText(key) {
+  const text = LEGACY.has(kindOf(key)) ? localStorage.getItem(key) : null;
+  return text === MOVED ? null : text;
+}
+
+/** @type {(key: string, current: unknown) => any} */
+function withLegacy(key, current) {
+  const text = legacyText(key);
+  return text === null ? current : LEGACY.get(kindOf(key))?.(text, current);
+}
+
+/** @param {string} key */
+function retireLegacy(key) {
+  try {
+    if (kindOf(key) === 'runs') localStorage.setItem(key, MOVED);
+    else localStorage.removeItem(key);
+  } catch {
+    // The record is committed, and an entry that stays is only merged again.
+  }
+}
+
+/** Moves every entry into its record. Until that succeeds, reads merge the two. */
+export async function migrateRecords() {
+  const keys = Array.from(localStorage, (_, at) => localStorage.key(at) ?? '').filter(
+    (key) => legacyText(key) !== null,
+  );
+  if (!keys.length) return;
+  await withStorageLock(async () => {
+    for (const key of keys) await updateRecord(key, (value) => value);
+  });
+}
+
+// MARK: Records
+
+/** @type {Map<string, unknown>} */
+let snapshot = new Map();
+/** @type {Promise<unknown>} */
+let queue = Promise.resolve();
+
+/**
+ * Keeps a slow read from replacing the snapshot with older data.
+ * @param {() => Promise<void>} task
+ */
+function inOrder(task) {
+  const result = queue.then(task);
+  queue = result.catch(() => {});
+  return result;
+}
+
+/** Reads what other tabs have committed. */
+export const loadRecords = () =>
+  inOrder(async () => {
+    /** @type {Fields[]} */
+    const all = await transact('records', 'readonly', (records) => records.getAll());
+    snapshot = new Map(all.map(({ id, value }) => [id, value]));
+  });
+
+/**
+ * A copy of a record as last loaded. It needs no IndexedDB, which the SDK lacks in Node.js.
+ * @param {string} key
+ */
+export const readRecord = (key) => withLegacy(key, structuredClone(snapshot.get(key)));
+
+/**
+ * Changes a record atomically and durably.
+ * @param {string} key
+ * @param {(value: any) => unknown} change gets `undefined` for a new record
+ */
+export const updateRecord = (key, change) =>
+  inOrder(async () => {
+    let value;
+    await transact('records', 'readwrite', (records) => {
+      const request = records.get(key);
+      request.onsuccess = () => {
+        value = structuredClone(change(withLegacy(key, request.result?.value)));
+        records.put({ id: key, value });
+      };
+      return request;
+    });
+    snapshot.set(key, value);
+    retireLegacy(key);
+  });
+
+/**
+ * Runs `task` on current records, while no other tab can pay or reserve a lane. Release 0.3 takes
+ * the same lock.
+ * @type {<T>(task: () => Promise<T>) => Promise<T>}
+ */
+export const withStorageLock = async (task) =>
+  await navigator.locks.request('lanes', async () => {
+    await loadRecords();
+    return task();
+  });

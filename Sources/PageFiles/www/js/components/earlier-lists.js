@@ -1,0 +1,46 @@
+// Points from a new list to the earlier ones that it overlaps.
+
+import { Problem } from '../client/node.js';
+import { html } from './dom.js';
+import { bdi, caution, folded, link, paragraph, small } from './parts.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+const NAMES_SHOWN_MAX = 10;
+
+/** @param {string[]} names */
+export function nameList(names) {
+  /** @param {string[]} part */
+  const joined = (part) => paragraph(part.map((name, at) => [at > 0 && ', ', bdi(name)]));
+  const rest = names.slice(NAMES_SHOWN_MAX);
+  return [
+    joined(names.slice(0, NAMES_SHOWN_MAX)),
+    rest.length > 0 && folded(`And ${rest.length} more`, joined(rest)),
+  ];
+}
+
+/** @param {string[]} ids */
+export const runLinks = (ids) =>
+  paragraph(
+    ids.map((id, at) =>
+      link(`bulk/${id}`, ids.length > 1 ? `Open earlier list ${at + 1}` : 'Open the earlier list'),
+    ),
+    'row',
+  );
+
+/**
+ * Like `trouble`, with the rows and runs that an overlap names.
+ * @param {Fields} problem
+ */
+export const listTrouble = ({ message, hint, code, rows, runs }) =>
+  caution('bad', message, hint, [rows && nameList(rows), runs && runLinks(runs), small(code)]);
+
+/**
+ * Runs `task`, and puts an overlap into the page's `listProblem`.
+ * @type {(page: Fields, task: () => Promise<void>) => Promise<void>}
+ */
+export const reportingOverlap = (page, task) =>
+  task().catch((problem) => {
+    if (!(problem instanceof Problem && 'runs' in problem)) throw problem;
+    page.set({ listProblem: html`<div role="alert">${listTrouble(problem)}</div>` });
+  });

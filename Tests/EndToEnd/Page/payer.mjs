@@ -1,0 +1,22 @@
+// An account that the web app's modules can sign for, on a node that accepts every dry run.
+
+import { module, responses } from './app.mjs';
+
+const { addressText } = await module('client/address');
+const { invitationKey } = await module('client/invitations');
+const { chain, keyring } = await module('client/session');
+
+export const address = (byte) => addressText(new Uint8Array(32).fill(byte), 'alth');
+export const sender = address(200);
+keyring.push(await invitationKey('01'.repeat(32)));
+chain.parameters = [{ name: 'fees.priceFloor', value: { numerator: 1, denominator: 1000 } }];
+export const account = {
+  address: sender,
+  pendingSequence: 0,
+  authority: { publicKey: keyring[0].publicKey },
+};
+Object.assign(responses, {
+  status: { height: 1, timeMs: 0 },
+  [`accounts/${sender}`]: account,
+  'txs/simulate': { code: 'ok', gasUsed: 1 },
+});
