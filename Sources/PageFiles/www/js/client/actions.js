@@ -10,6 +10,21 @@ const parameterValue = both(
     : writer.u8(0).u64(value)),
   (reader) => (reader.u8() ? ratio : u64).read(reader));
 
+const PARAMETER_UNITS = Object.entries({
+  ms: [/^consensus\.\w+(Interval|TimeoutExtra)$/, /^staking\.(unbonding|warmUp)$/,
+    /^gov\.\w+(Period|Confirm|Delay|Window)$/],
+  baseUnits: [/^staking\.min(SelfBond|Delegation)$/, /^treasury\.outflowFloor/,
+    /^(gov\.depositBase|contracts\.byteDeposit)$/],
+  gas: [/^block\.gasLimit$/],
+});
+
+/**
+ * The unit of a parameter, unless it is a count or a ratio. No proof covers the node's `unit`.
+ * @type {(name: string) => 'ms' | 'baseUnits' | 'gas' | undefined}
+ */
+export const parameterUnit = (name) =>
+  PARAMETER_UNITS.find(([, patterns]) => patterns.some((pattern) => pattern.test(name)))?.[0];
+
 export const schedule = oneOf({
   linear: [[0], { amount: u64, startMs: u64, cliffMs: u64, endMs: u64 }],
   tranches: [[1], { tranches: list(struct({ timeMs: u64, amount: u64 })) }],

@@ -22,13 +22,29 @@ export const optional = (type) => both(
   (writer, value) => (value == null ? writer.u8(0) : type(writer.u8(1), value)),
   (reader) => reader.optional(type.read));
 
+/**
+ * Writes a field or an item. An error gets the `path` to the value that caused it, and `isMissing`.
+ * @type {(step: string, type: Function, writer: Writer, value: unknown) => void}
+ */
+function writePart(step, type, writer, value) {
+  try {
+    type(writer, value);
+  } catch (error) {
+    error.isMissing ??= value == null;
+    error.path = step + (error.path ?? '');
+    throw error;
+  }
+}
+
 export const list = (type) => both((writer, items) => {
   writer.count(items.length);
-  for (const item of items) type(writer, item);
+  for (const [index, item] of [...items].entries()) writePart(`[${index}]`, type, writer, item);
 }, (reader) => reader.list(type.read));
 
 export const struct = (fields) => both((writer, value) => {
-  for (const [name, type] of Object.entries(fields)) type(writer, value[name]);
+  for (const [name, type] of Object.entries(fields)) {
+    writePart(`.${name}`, type, writer, value[name]);
+  }
 }, (reader) =>
   Object.fromEntries(Object.entries(fields).map(([name, type]) => [name, type.read(reader)])));
 

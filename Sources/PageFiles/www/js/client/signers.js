@@ -54,17 +54,26 @@ function pointOf(publicKey) {
   return fromHex(`04${digits(x)}${digits((y ^ isOdd) & 1n ? p - y : y)}`);
 }
 
-/** r ‖ s with the lower s, out of the DER that authenticators give. */
-export function fromDER(der) {
-  const end = 4 + der[3];
-  const [r, s] = [der.slice(4, end), der.slice(end + 2)].map((part) => BigInt(`0x${toHex(part)}`));
+/**
+ * r ‖ s with the lower s, which is the only form that the chain accepts.
+ * @param {...Uint8Array} parts r and s
+ */
+export function withLowS(...parts) {
+  const [r, s] = parts.map((part) => BigInt(`0x${toHex(part)}`));
   return digits(r) + digits(s > n / 2n ? n - s : s);
 }
+
+/** The same, out of the DER that authenticators give. */
+export const fromDER = (der) => withLowS(der.slice(4, 4 + der[3]), der.slice(6 + der[3]));
 
 /** What a browser puts before the rest of a passkey's client data. */
 export const opening = (message) =>
   utf8(`{"type":"webauthn.get","challenge":"${toBase64(message)}"`);
 
+/**
+ * @param {Record<string, any>} signed a key with its signature
+ * @param {Uint8Array} message
+ */
 export async function isGenuine({ kind, publicKey, signature, data, rest }, message) {
   const verify = async (algorithm, point, bytes) => crypto.subtle.verify(algorithm,
     await keyFor('verify', algorithm, point), fromHex(signature), bytes);

@@ -49,6 +49,20 @@ export const useful = (keys, sets, signed = []) => keys.reduce((added, key) =>
   (!among(signed, key) && sets.some((set) => among(set.keys, key)
     && weightOf(set, [...signed, ...added]) < set.threshold) ? [...added, key] : added), []);
 
+/**
+ * The account's session that lets one of the keys sign the actions.
+ * @type {(account: object, keys: object[], actions: {type: string}[]) => any}
+ */
+export const sessionFor = ({ sessions }, keys, actions) => sessions?.find((each) =>
+  among(keys, keyOf(each)) && actions.every(({ type }) => each.may.includes(needs[type])));
+
+/**
+ * A lost transaction expires soon. The height is random, so that two clients that make the same
+ * payment do not produce the same bytes.
+ * @param {number} height
+ */
+export const defaultExpiry = (height) => height + 1_000 + Math.floor(Math.random() * 9_000);
+
 /** The expected time between blocks. A burst of faster blocks does not last. */
 export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)) || 0,
   Number(chain.parameter('consensus.blockInterval')));
@@ -68,19 +82,16 @@ export async function plan(sender, actions, options = {}) {
   const [account, payer, { height, timeMs }] = await Promise.all([get(`accounts/${sender}`),
     payerKey ? { authority: { publicKey: payerKey } } : feePayer && get(`accounts/${feePayer}`),
     get('status')]);
-  const floor = chain.parameter('fees.priceFloor');
   // What saves an account takes the place of whatever a thief lets wait.
   const isUrgent = /^(stop|revoke)/.test(actions[0].type);
   const transaction = {
     chainID: chain.chainID, sender, lane: 0, feePayer, actions, memo: toHex(utf8(memo)),
     sequence: isUrgent ? account.sequence : account.pendingSequence,
-    // What a lost transaction can still do ends soon. By chance, so that two windows that send the
-    // same do not make the same bytes.
-    validUntil: height + 1_000 + Math.floor(Math.random() * 9_000),
+    validUntil: defaultExpiry(height),
   };
   if (needsRightsVersion(chain, actions)) transaction.rightsVersion = rightsVersion ?? 0;
-  const session = !choose(keys, [await keysOf(account, keys)]) && account.sessions?.find((each) =>
-    among(keys, keyOf(each)) && actions.every(({ type }) => each.may.includes(needs[type])));
+  const session = !choose(keys, [await keysOf(account, keys)])
+    && sessionFor(account, keys, actions);
   if (session) {
     const live = (await lanesOf(account)).find(({ lane }) => lane === session.lane);
     Object.assign(transaction, { lane: session.lane, sequence: live?.pendingSequence ?? 0 });
@@ -102,6 +113,19 @@ export async function plan(sender, actions, options = {}) {
       await slotForFile(account, head, { validUntil, sessionLane: session?.lane, isUrgent }));
     isShortened = transaction.validUntil < validUntil;
   }
+  return { ...await estimate(transaction, chosen ?? sets.flatMap((set) => set.keys)), sets, session,
+    head, isWhole: Boolean(chosen), isShortened, pace: isShortened && await blockTime() };
+}
+
+/**
+ * Completes a transaction with a gas limit and a maximum fee from a dry run.
+ * @param {any} draft
+ * @param {{kind: string}[]} signers
+ * @throws the problem that sending it would meet.
+ */
+export async function estimate(draft, signers) {
+  const transaction = { ...draft };
+  const floor = chain.parameter('fees.priceFloor');
   let simulation;
   for (const gas of trialGas) {
     Object.assign(transaction, { gasLimit: gas, maxFee: atPrice(gas, floor) });
@@ -113,16 +137,14 @@ export async function plan(sender, actions, options = {}) {
   }
   if (simulation.code !== 'ok') throw new Problem({ ...simulation, detail: simulation.error }, 422);
   // What others do meanwhile can lead a contract to write more than in its trial.
-  const spare = actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
-  const gasLimit = spare + Math.ceil(1.25 * (chosen ?? sets.flatMap((set) => set.keys)).reduce(
+  const spare = draft.actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
+  const gasLimit = spare + Math.ceil(1.25 * signers.reduce(
     (gas, { kind }) => gas + signatureGas[kind], Number(simulation.gasUsed)));
   const { pool, congestion } = simulation;
   if (pool && !pool.leastFee) throw new Problem({ ...pool, detail: pool.error }, 503);
   const admission = pool && { numerator: pool.leastFee, denominator: transaction.gasLimit };
   const { maxFee, isFeeCapped } = automaticFee(gasLimit, floor, { admission, congestion });
-  return { transaction: { ...transaction, gasLimit, maxFee }, simulation, sets, session,
-    isFeeCapped, head, isWhole: Boolean(chosen), isShortened,
-    pace: isShortened && await blockTime() };
+  return { transaction: { ...transaction, gasLimit, maxFee }, simulation, isFeeCapped };
 }
 
 export async function signWith(keys, transaction) {

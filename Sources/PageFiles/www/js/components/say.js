@@ -1,7 +1,7 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { argumentsIn, contractText } from '../client/actions.js';
+import { argumentsIn, contractText, parameterUnit } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
 import { hasPart } from '../client/governance.js';
@@ -275,7 +275,7 @@ const decisions = {
 /** @type {(value: any, name: string) => string} */
 function settingText(value, name) {
   if (typeof value === 'object') return `${value.numerator}/${value.denominator}`;
-  const unit = chain.entry(name)?.unit;
+  const unit = parameterUnit(name);
   if (unit === 'baseUnits') return chain.exact(value);
   return (unit === 'ms' && exactDuration(value)) || String(value);
 }

@@ -351,11 +351,9 @@ async function proposalWith(bodies, answer, state) {
   const signed = await state.read(`050001${key(id)}`, readProposal);
   same(`${name} is`, status, signed.status);
   const vote = signed.vote ?? signed.outcome;
-  if (vote) {
-    same(`the stake that can vote on ${name} is`, totalPower ?? 0, vote.totalPower, exact);
-    for (const each of answers) {
-      same(`the “${each}” tally of ${name} is`, tally[each], vote.tally[each], exact);
-    }
+  same(`the stake that can vote on ${name} is`, totalPower ?? 0, vote?.totalPower ?? 0, exact);
+  for (const each of answers) {
+    same(`the “${each}” tally of ${name} is`, tally[each], vote?.tally[each] ?? 0, exact);
   }
   if (status === 'voting') {
     // The chain's clock stands still while the chain does.
