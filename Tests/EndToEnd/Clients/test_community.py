@@ -3,7 +3,8 @@ import json
 import unittest
 from pathlib import Path
 
-from cli import address, net, quiet, run, value
+from addresses import address
+from cli import net, quiet, run, value
 
 
 class FoundingTests(unittest.TestCase):

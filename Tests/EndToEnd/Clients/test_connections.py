@@ -8,7 +8,8 @@ import threading
 import time
 from pathlib import Path
 
-from cli import ProxyTestCase, address, long, net, quiet, relay, run, value
+from addresses import address
+from cli import ProxyTestCase, long, net, quiet, relay, run, value
 from harness.expect import wait_for
 from harness.nginx import self_sign
 from harness.ports import is_listening, new_port
@@ -117,6 +118,19 @@ class ConnectionTests(ProxyTestCase):
         url = self.serve(relay, ip=host, tls=tls)
         self.assertIn("SSL_CERT_FILE", run(*SEND, url, code=5).stderr)
         quiet(*SEND, url, SSL_CERT_FILE="tls.pem")
+        quiet(*SEND, url, SSL_CERT_FILE="", CURL_CA_BUNDLE="tls.pem")
+
+    def test_untrusted_certificate_behind_a_proxy(self):
+        self_sign(net.directory)
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain("tls.pem", "tls.key")
+
+        def tunnel(request):
+            request.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+            tls.wrap_socket(request.connection, server_side=True)
+
+        proxy = {"https_proxy": self.serve(tunnel), "no_proxy": "", "NO_PROXY": ""}
+        self.assertIn("SSL_CERT_FILE", run(*SEND, "https://node.invalid", code=5, **proxy).stderr)
 
     def test_private_ca(self):
         self.check_private_ca("127.0.0.1")

@@ -3,7 +3,8 @@ import json
 import struct
 import unittest
 
-from cli import ProxyTestCase, address, long, net, quiet, relay, run, value
+from addresses import address
+from cli import ProxyTestCase, long, net, quiet, relay, run, value
 
 
 def table(*words):
