@@ -1,6 +1,13 @@
 // Generates TypeScript declarations from the subset of OpenAPI that a node's description uses.
 
+import { PROVEN } from './src/proven.js';
+
 /** @typedef {Record<string, any>} Schema */
+
+/** Counters and times that the chain itself advances, so they never reach 2^53. */
+const CHAIN_NUMBER = /^(height|epoch|index|id|timeMs|snapshot|\w+Height)$/;
+/** Schemas whose numbers a user chooses. */
+const USER_SCHEMA = /^(Action|Condition|Schedule|Tranche|Origin|Intent|Written)/;
 
 /** @param {string} name */
 const identifier = (name) => name.replace(/\W/g, '_');
@@ -13,23 +20,76 @@ const block = (members) => `{\n${members.join('\n').replace(/^/gm, '  ')}\n}`;
 const member = (name, type, isRequired, description) =>
   `${comment(description)}${JSON.stringify(name)}${isRequired ? '' : '?'}: ${type};`;
 
-/** @type {(schema: Schema) => string} */
-function typeOf(schema) {
+/** @param {Schema} schema */
+const referenced = ({ $ref }) => $ref.split('/').at(-1);
+
+/**
+ * @param {Schema} schema
+ * @param {string} [owner] the name of the schema that contains it
+ * @param {string} [field] its name there
+ * @returns {string}
+ */
+function typeOf(schema, owner = '', field = '') {
   const { $ref, type, properties, required = [], allOf, oneOf = schema.anyOf } = schema;
-  if ($ref) return identifier($ref.split('/').at(-1));
+  /** @param {Schema} part */
+  const inner = (part) => typeOf(part, owner, field);
+  if ($ref) {
+    const isSafe = CHAIN_NUMBER.test(field) && !USER_SCHEMA.test(owner);
+    return isSafe && referenced(schema) === 'Number' ? 'number' : identifier(referenced(schema));
+  }
+  // The SDK encodes actions itself, from any exact integer.
+  if (owner.startsWith('Written') && /^\^\(?\[0-9\]/.test(schema.pattern)) {
+    return 'string | number | bigint';
+  }
   if ('const' in schema) return JSON.stringify(schema.const);
   if (schema.enum) return [...schema.enum].map((value) => JSON.stringify(value)).join(' | ');
-  if (oneOf) return `(${oneOf.map(typeOf).join(' | ')})`;
-  if (allOf) return `(${allOf.map(typeOf).join(' & ')})`;
-  if (type === 'array') return `Array<${typeOf(schema.items)}>`;
+  if (oneOf) return `(${oneOf.map(inner).join(' | ')})`;
+  if (allOf) return `(${allOf.map(inner).join(' & ')})`;
+  if (type === 'array') return `Array<${inner(schema.items)}>`;
   if (type === 'integer') return 'number';
   if (type !== 'object') return type ?? 'unknown';
   if (!properties) return `{ [key: string]: ${typeOf(schema.additionalProperties || {})} }`;
   return block(
-    Object.entries(properties).map(([name, field]) =>
-      member(name, typeOf(field), required.includes(name), field.description),
+    Object.entries(properties).map(([name, part]) =>
+      member(name, typeOf(part, owner, name), required.includes(name), part.description),
     ),
   );
+}
+
+/**
+ * The members of a verified result: all of the response's, with the unproven ones deprecated, and
+ * those of `unverified`.
+ * @param {Schema} schemas
+ * @param {string} owner
+ * @param {import('./src/proven.js').Proven} proven
+ * @returns {{all: string[], unverified: string[]}}
+ */
+function partition(schemas, owner, proven, path = 'unverified') {
+  const { properties, required } = schemas[owner];
+  const [all, unverified] = /** @type {string[][]} */ ([[], []]);
+  for (const [name, field] of Object.entries(properties)) {
+    const [type, isRequired] = [typeOf(field, owner, name), required.includes(name)];
+    const rule = proven[name];
+    if (typeof rule === 'object') {
+      const parts = partition(schemas, referenced(field), rule, `${path}.${name}`);
+      all.push(member(name, block(parts.all), isRequired));
+      unverified.push(member(name, block(parts.unverified), isRequired));
+    } else if (rule) {
+      all.push(member(name, type, isRequired, field.description));
+    } else {
+      const note = `@deprecated Unverified. Read \`${path}.${name}\` to make that explicit.`;
+      all.push(member(name, type, isRequired, note));
+      unverified.push(member(name, type, isRequired, field.description));
+    }
+  }
+  return { all, unverified };
+}
+
+/** @type {(schemas: Schema, name: keyof typeof PROVEN) => string} */
+function verifiedType(schemas, name) {
+  const { all, unverified } = partition(schemas, name, PROVEN[name]);
+  const rest = member('unverified', block(unverified), true, 'The fields that no proof covers.');
+  return `export type Verified${name} = ${block([...all, rest])};`;
 }
 
 /** @param {Schema} parameter */
@@ -42,7 +102,11 @@ function parameterOf({ name, schema, required, description }) {
 export function declarations({ paths, components }) {
   const types = Object.entries(components.schemas).map(
     ([name, schema]) =>
-      `${comment(schema.description)}export type ${identifier(name)} = ${typeOf(schema)};`,
+      `${comment(schema.description)}export type ${identifier(name)} = ${typeOf(schema, name)};`,
+  );
+  types.push(
+    verifiedType(components.schemas, 'Account'),
+    verifiedType(components.schemas, 'Proposal'),
   );
   const routes = Object.entries(paths).flatMap(([path, { get }]) => {
     const schema = get?.responses[200]?.content?.['application/json']?.schema;

@@ -1,6 +1,6 @@
 // Compiled, never run. The expected errors show that the declarations have not degraded to `any`.
 
-import { AlthingError, type API, connect, newRecoveryPhrase } from 'althing-sdk';
+import { AlthingError, type API, type Verified, connect, newRecoveryPhrase } from 'althing-sdk';
 
 declare const text: string;
 declare function expect<T>(value: T): void;
@@ -29,6 +29,46 @@ await wallet.transfer(text, 1n).catch((error: unknown) => {
   if (error instanceof AlthingError) expect<string | undefined>(error.hash);
 });
 
+expect<bigint[]>(await Promise.all([text].map(client.balance)));
+// A verified result is also the API's response.
+expect<Verified<API.Proposal>>(proposal);
+expect<Verified<API.Account>>(await client.account(text, { at: 5n }));
+expect<boolean>(proposal.unverified.tally.quorum.met);
+expect<number>((await client.get('/v1/status')).height + 1);
+expect<number | null>(height);
+
+const amount = client.parse('5');
+await wallet.submit([{ type: 'undelegate', from: { validator: text }, amount }]);
+const { title, body, actions, conditions, options } = proposal;
+expect<number>(await wallet.propose({ title, body, actions, conditions, options }));
+await wallet.submit([
+  { type: 'submitProposal', title, body, actions, conditions, deposit: amount },
+]);
+
+declare const key: CryptoKey;
+const external = await client.wallet({
+  publicKey: text,
+  sign: (message) => crypto.subtle.sign('Ed25519', key, message),
+});
+const contract = await client.contract(text);
+const call = contract.action('mint', [text, 1n, true], { payments: [{ amount }] });
+await wallet.propose({ title, actions: [call] });
+const transaction = await external.build([call], { feePayer: { address: text } });
+expect<string>((await client.simulate(transaction)).fee);
+const signed = await external.sign(transaction, { feePayer: wallet });
+expect<API.Transaction>(await client.broadcast(signed));
+await wallet.submit(transaction.actions, { feePayer: external, onSigned: expect<string> });
+
+// @ts-expect-error: a proven field
+proposal.unverified.title;
+// @ts-expect-error: only a proposal can spend
+wallet.submit([{ type: 'spend', payments: [] }]);
+// @ts-expect-error: a proposal cannot transfer
+wallet.propose({ title, actions: [{ type: 'transfer', to: text, amount }] });
+// @ts-expect-error: not signed
+client.broadcast(transaction);
+// @ts-expect-error: this fee payer cannot sign
+wallet.transfer(text, 1n, { feePayer: { address: text } });
 // @ts-expect-error: no root of trust
 connect(text, {});
 // @ts-expect-error: unknown field

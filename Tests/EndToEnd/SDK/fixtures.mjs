@@ -8,7 +8,8 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-const { ALTHING, REPOSITORY, HOME, PATH } = process.env;
+const { ALTHING, REPOSITORY, HOME, PATH, PYTHONPATH } = process.env;
+export const isLong = process.argv.includes('--long');
 let nextPort = Number(process.argv[2]); // The block that `check` has leased.
 const newAddress = () => `127.0.0.1:${nextPort++}`;
 const cleanups = [];
@@ -78,15 +79,16 @@ export async function devChain() {
   return started({ ...chain, node: await startNode('dev') });
 }
 
-/** Four validators, whose operators v1 to v4 hold 5,000 HBR each. */
+/** Four validators, whose operators v1 to v4 hold 5,000 HBR each. The last node prunes early. */
 export async function mainChain(corsOrigin) {
   const chain = newChain('operators');
   const { cli } = chain;
   const names = ['v1', 'v2', 'v3', 'v4'];
   await cli(`genesis new --chain-id harbour --kind main --prefix hbr --symbol hbr
     --treasury 9000000hbr --set consensus.epochLength=16 --set consensus.blockInterval=50ms`);
+  const apis = { v1: chain.api, v4: newAddress() };
   for (const name of names) {
-    const [peer, api] = [newAddress(), name === 'v1' ? chain.api : newAddress()];
+    const [peer, api] = [newAddress(), apis[name] ?? newAddress()];
     await cli(`keys import ${name} --unencrypted --seed ${name[1].repeat(64)}`);
     await cli(`init --home ${name} --peer-address ${peer} --api-address ${api}`);
     await cli(`genesis entry --home ${name} --keys operators --operator ${name} --moniker ${name}
@@ -96,8 +98,9 @@ export async function mainChain(corsOrigin) {
   }
   const options = ['--genesis', 'genesis.json', '--genesis-hash', await cli('genesis hash')];
   options.push('--set', `api.corsOrigins=${corsOrigin}`);
-  await Promise.all(names.map((name) => startNode(name, ...options)));
-  return started(chain);
+  const own = { v4: ['--set', 'disk.keep=small', '--set', 'snapshots.interval=16'] };
+  await Promise.all(names.map((name) => startNode(name, ...options, ...(own[name] ?? []))));
+  return started({ ...chain, prunedUrl: `http://${apis.v4}` });
 }
 
 export async function serve(handle) {
@@ -109,13 +112,15 @@ export async function serve(handle) {
 }
 
 /**
- * Serves a chain under a path prefix. `edits[path]` alters a JSON response in place, and `streams`
- * holds the body or error status of each successive event stream.
+ * Serves the node at `upstream` under a path prefix. `edits[path]` alters a JSON response in place,
+ * `replies[path]` may respond instead of the node, and `streams` holds the body or error status of
+ * each successive event stream.
  */
 export async function mockNode(chain) {
-  const mock = { genesisHash: chain.genesisHash, edits: {}, streams: [], cursors: [], sent: [] };
+  const mock = { genesisHash: chain.genesisHash, upstream: chain.url };
+  Object.assign(mock, { edits: {}, replies: {}, streams: [], cursors: [], sent: [] });
   const origin = await serve(async (request, response) => {
-    const url = new URL(chain.url + request.url.slice('/prefix'.length));
+    const url = new URL(mock.upstream + request.url.slice('/prefix'.length));
     const path = url.pathname.slice('/v1/'.length);
     if (path === 'stream') {
       mock.cursors.push(url.searchParams.get('since'));
@@ -126,7 +131,8 @@ export async function mockNode(chain) {
     const { method } = request;
     const body = method === 'POST' ? await buffer(request) : undefined;
     if (path === 'txs') mock.sent.push(body.toString('hex'));
-    const headers = { 'content-type': 'application/octet-stream' };
+    if (await mock.replies[path]?.(response, url)) return;
+    const headers = { 'content-type': request.headers['content-type'] ?? '' };
     const upstream = await fetch(url, { method, body, headers });
     response.statusCode = upstream.status;
     if (!mock.edits[path]) return response.end(await buffer(upstream.body));
@@ -135,4 +141,29 @@ export async function mockNode(chain) {
     response.end(JSON.stringify(json));
   });
   return Object.assign(mock, { url: `${origin}/prefix` });
+}
+
+const LOSSY_PROXY = `
+import json, signal, sys
+from harness.lossy import LossyProxy
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+node, seed, rate, port = sys.argv[1:]
+with LossyProxy(node, int(seed), float(rate), int(port)) as proxy:
+    proxy.submission_rate = 0.5
+    print("listening", flush=True)
+    signal.sigwait([signal.SIGTERM])
+    print(json.dumps(proxy.submissions), flush=True)
+`;
+
+/** Loses half of all submissions, and `rate` of other calls. `stop` counts submissions by fate. */
+export async function lossyNode({ url, genesisHash }, seed, rate) {
+  const address = newAddress();
+  const words = ['-c', LOSSY_PROXY, url, seed, rate, address.split(':')[1]];
+  const proxy = launch('python3', words, { PYTHONPATH });
+  await proxy.waitFor('listening');
+  const stop = async () => {
+    await proxy.stop('SIGTERM');
+    return JSON.parse((await proxy.waitFor('}')).match(/\{.*\}/)[0]);
+  };
+  return { url: `http://${address}`, genesisHash, stop };
 }

@@ -1,85 +1,34 @@
-// `check` runs this file in a project that has installed the packed SDK.
+// The basic examples, forged responses, trust, event streams and bad input.
 
 import assert from 'node:assert/strict';
-import { readFile, writeFile } from 'node:fs/promises';
-import { json } from 'node:stream/consumers';
-import { after, before, it } from 'node:test';
-import { AlthingError, connect, newRecoveryPhrase } from 'althing-sdk';
+import { writeFile } from 'node:fs/promises';
+import { connect, newRecoveryPhrase } from 'althing-sdk';
 import {
-  devChain,
-  launch,
-  mainChain,
-  mockNode,
-  serve,
-  startNode,
-  stopAll,
-  until,
-} from './fixtures.mjs';
-
-const page = `${process.env.REPOSITORY}/Sources/API/API.docc/JavaScriptSDK.md`;
-const manual = await readFile(page, 'utf8');
-const [example, transactions, importMap] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map(
-  ([, code]) => code,
-);
-
-const test = (name, body) => it(name, { timeout: 300_000 }, body);
-const seed = (digit) => `${digit}`.repeat(64);
-const open = ({ url, genesisHash }, options) => connect(url, { genesisHash, ...options });
-const set = (fields) => (response) => Object.assign(response, fields);
-const flipped = (hex) => hex.slice(0, -1) + (hex.endsWith('0') ? '1' : '0');
-const ballotOf = async (id, { address }) =>
-  (await main.get(`gov/proposals/${id}/votes`)).items.find(({ voter }) => voter === address);
-const environment = (SECRET) => ({ NODE_URL: main.url, GENESIS_HASH: main.genesisHash, SECRET });
-
-async function fails(code, call, label = call) {
-  const error = await Promise.resolve()
-    .then(call)
-    .then(
-      () => 'no error',
-      (thrown) => thrown,
-    );
-  assert.ok(error instanceof AlthingError, `${label}: ${error}`);
-  assert.equal(error.code, code, `${label}: ${error.code}: ${error.message}`);
-  return error;
-}
-
-let main, dev, site, client, v1, v2, v3, v4, browserReport;
-
-/** A page that runs the example, and then tries a node that has not enabled CORS. */
-const html = () => `<!doctype html>${importMap}<script type="module">
-  import { connect } from 'althing-sdk';
-  globalThis.process = { env: ${JSON.stringify(environment(seed(2)))} };
-  const lines = [];
-  await new Promise((done) => {
-    console.log = (...words) => lines.push(words.join(' ')) === 2 && done();
-    import('/vote.mjs').catch((error) => done(lines.push(error.stack)));
-  });
-  const { code } = await connect('${dev.url}', { genesisHash: '${dev.genesisHash}' })
-    .catch((error) => error);
-  fetch('/', { method: 'POST', body: JSON.stringify({ lines, code, kept: localStorage.length }) });
-</script>`;
-
-before(async () => {
-  await writeFile('vote.mjs', example);
-  site = await serve(async (request, response) => {
-    if (request.method === 'POST') browserReport = await json(request);
-    const isScript = /^[\w/-]+\.m?js$/.test(request.url);
-    response.setHeader('content-type', isScript ? 'text/javascript' : 'text/html');
-    response.end(isScript ? await readFile(`.${request.url}`) : html());
-  });
-  main = await mainChain(site);
-  dev = await devChain();
-  await main.cli('gov propose text Bylaws --from v4 -y');
-  await main.cli('gov propose choice Logo --option raven --option oak --from v4 -y');
-  await until(async () => (await main.get('gov/proposals/2')).status === 'voting');
-  client = await open(main);
-  [v1, v2, v3, v4] = await Promise.all([1, 2, 3, 4].map((digit) => client.wallet(seed(digit))));
-});
-after(stopAll);
+  ballotOf,
+  browserReport,
+  client,
+  dev,
+  environment,
+  example,
+  fails,
+  flipped,
+  main,
+  open,
+  runExample,
+  seed,
+  set,
+  site,
+  test,
+  v1,
+  v2,
+  v3,
+  v4,
+} from './context.mjs';
+import { launch, mockNode, startNode, until } from './fixtures.mjs';
 
 test('the ten-line example runs verbatim on Node.js 20', async () => {
   assert.match(process.version, /^v20\./);
-  assert.ok(example.trim().split('\n').length <= 10);
+  assert.ok(example('Read a balance').trim().split('\n').length <= 10);
   const script = launch(process.execPath, ['vote.mjs'], environment(seed(1)));
   assert.match(await script.waitFor('ballotCast'), /^5000 HBR$/m);
   assert.equal((await ballotOf(1, v1)).weights.yes, 10_000);
@@ -104,9 +53,10 @@ test('the example runs in Chromium from an allowed origin', async (t) => {
 test('the transaction examples run verbatim', async () => {
   const recipient = (await client.wallet(seed(5))).address;
   assert.equal(await client.balance(recipient), 0n);
-  const parameters = 'client, wallet, recipient, validator';
-  await writeFile('send.mjs', `export default async (${parameters}) => {${transactions}}`);
-  await (await import('./send.mjs')).default(client, v3, recipient, v1.address);
+  const variables = { client, wallet: v3, recipient, validator: v1.address };
+  const { id } = await runExample('Send transactions', variables, 'id');
+  const { title, deposit } = await client.proposal(id);
+  assert.deepEqual([id, title, deposit.sum], [3, 'Pay the printer', deposit.required]);
   assert.equal(await client.balance(recipient), 12_500_000n);
   assert.equal((await ballotOf(1, v3)).reason, 'Mostly agree');
   assert.equal((await client.proposal(1)).tally.abstain, '3000000000');
@@ -126,10 +76,10 @@ test('actions and routes have the form that the API documents', async () => {
   const actions = [{ type: 'spend', payments: [{ recipient, amount: '9000000' }] }];
   const content = { title: 'Þing', body: '', actions, conditions: [] };
   await v4.submit([{ type: 'submitProposal', ...content, deposit: '100000000' }]);
-  assert.equal((await client.proposal(3)).title, 'Þing');
+  assert.equal((await client.proposal(4)).title, 'Þing');
   const ids = [];
   for await (const { id } of client.list('/v1/gov/proposals', { limit: 1 })) ids.push(id);
-  assert.deepEqual(ids, [3, 2, 1]);
+  assert.deepEqual(ids, [4, 3, 2, 1]);
 });
 
 test('a recovery phrase matches the CLI, and a session key signs only what it may', async () => {
@@ -287,10 +237,10 @@ test('truncation, overload, lag and gaps lose no events; pruning is an error', a
   ];
   const seen = [];
   await fails('events.pruned', async () => {
-    for await (const { cursor } of (await open(mock)).events()) seen.push(cursor);
+    for await (const { cursor } of (await open(mock)).events({ since: 2 })) seen.push(cursor);
   });
   assert.deepEqual(seen, ['5.9', '5.10', '6.1']);
-  assert.deepEqual(mock.cursors, [null, '4.4294967295', '5.9', '5.9', '5.10']);
+  assert.deepEqual(mock.cursors, ['2', '4.4294967295', '5.9', '5.9', '5.10']);
 });
 
 test('bad input is rejected before anything is sent', async () => {

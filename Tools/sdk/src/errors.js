@@ -32,6 +32,13 @@ export function rethrow(error) {
   throw fromNode(error);
 }
 
+/**
+ * Whether a request failed for a reason that says nothing about its subject.
+ * @param {{code: string, status?: number}} error
+ */
+export const isTransient = ({ code, status = 0 }) =>
+  ['node.unreachable', 'proof.stale'].includes(code) || status === 429 || status >= 500;
+
 /** @type {(condition: unknown, message: string, code?: string) => asserts condition} */
 export function ensure(condition, message, code = 'input.invalid') {
   if (!condition) throw new AlthingError(code, message);
@@ -62,6 +69,7 @@ export function checkOptions(options, names) {
 
 /** @type {(name: string, value: unknown, bits?: number) => bigint} */
 export function unsigned(name, value, bits = 64) {
+  ensure(value != null, `${name} is missing.`);
   const isExact = ['bigint', 'string'].includes(typeof value) || Number.isSafeInteger(value);
   ensure(
     isExact && /^\d{1,20}$/.test(`${value}`) && BigInt(`${value}`) < 2n ** BigInt(bits),

@@ -1,7 +1,9 @@
 // Follows /v1/stream. Node.js 20 has no EventSource, and a browser's hides errors and cannot
 // apply backpressure.
 
-import { AlthingError, checkOptions, ensure, fromNode, unsigned } from './errors.js';
+import { AlthingError, checkOptions, ensure, fromNode, isTransient, unsigned } from './errors.js';
+
+/** @import {Verifier} from './verifier.js' */
 
 /** Three of the node's keep-alive intervals. */
 const SILENCE_MAX_MS = 45_000;
@@ -37,11 +39,12 @@ const interrupted = (cause) =>
 
 /**
  * The messages of one connection, which always ends in an error.
+ * @param {Verifier} verifier
  * @param {URL} url
  * @param {AbortSignal} [signal]
  * @returns {AsyncGenerator<Record<string, string>>}
  */
-async function* messages(url, signal) {
+async function* messages(verifier, url, signal) {
   const connection = new AbortController();
   const close = () => connection.abort();
   /** @type {<T>(step: Promise<T>) => Promise<T>} */
@@ -56,6 +59,10 @@ async function* messages(url, signal) {
     const response = await timed(fetch(url, { signal: connection.signal }));
     const { ok, status, body, headers } = response;
     if (status === 429 || status >= 500) throw interrupted(`HTTP ${status}`);
+    // After connecting, because the URL could change chains between a check and the connection.
+    await verifier.identify().catch((error) => {
+      throw isTransient(error) ? interrupted(error) : error;
+    });
     if (!ok || !body || !headers.get('content-type')?.startsWith('text/event-stream')) {
       const problem = JSON.parse(await timed(response.text()));
       throw fromNode({ ...problem, message: problem.detail, status });
@@ -80,11 +87,36 @@ async function* messages(url, signal) {
 }
 
 /**
+ * The height after the node's current one. If the node does not respond, the stream starts after
+ * the last verified block: an early event is better than a lost one.
+ * @param {Verifier} verifier
+ */
+async function nextHeight(verifier) {
+  const verified = verifier.height;
+  const { height } = await verifier.identify().catch(() => ({ height: 0 }));
+  return `${1 + Math.max(verified, Number.isSafeInteger(height) ? height : 0)}`;
+}
+
+/**
+ * Fixes the start at once, but connects only at the first read.
+ * @param {import('./index.js').Context} context
+ * @param {import('./types.js').EventOptions<any>} options
+ */
+export function followEvents({ verifier, base, subscriptions }, options) {
+  const start = options?.since == null ? nextHeight(verifier) : undefined;
+  if (start) subscriptions.add(start);
+  start?.then(() => subscriptions.delete(start));
+  return stream(verifier, base, options, start);
+}
+
+/**
+ * @param {Verifier} verifier
  * @param {URL} base
  * @param {import('./types.js').EventOptions<any>} options
+ * @param {Promise<string>} [start]
  * @returns {AsyncGenerator<any, void>}
  */
-export async function* followEvents(base, options) {
+async function* stream(verifier, base, options, start) {
   checkOptions(options, ['type', 'account', 'contract', 'since', 'signal', 'onRetry']);
   const { since, signal, onRetry, ...filters } = options;
   const url = new URL('v1/stream?topics=event', base);
@@ -92,13 +124,13 @@ export async function* followEvents(base, options) {
     ensure(String(value), `The ${name} filter is empty.`);
     if (value !== undefined) url.searchParams.set(name, String(value));
   }
-  let cursor = (typeof since === 'number' ? unsigned('since', since) : since)?.toString();
-  ensure(cursor === undefined || CURSOR.test(cursor), 'since must be a height or an event cursor.');
+  let cursor = `${typeof since === 'number' ? unsigned('since', since) : (since ?? (await start))}`;
+  ensure(CURSOR.test(cursor), 'since must be a height or an event cursor.');
 
   for (let delay = RETRY_MIN_MS; !signal?.aborted; delay = Math.min(2 * delay, RETRY_MAX_MS)) {
-    if (cursor) url.searchParams.set('since', cursor);
+    url.searchParams.set('since', cursor);
     try {
-      for await (const { id, event, data } of messages(url, signal)) {
+      for await (const { id, event, data } of messages(verifier, url, signal)) {
         if (signal?.aborted) return;
         if (event === 'gap') {
           const message = `The node has pruned the events after ${cursor}. Use an archive node.`;
@@ -107,7 +139,7 @@ export async function* followEvents(base, options) {
           break;
         }
         // A node that lags behind the cursor starts at its own head.
-        if (!id || orderOf(id) <= orderOf(cursor ?? '0')) continue;
+        if (!id || orderOf(id) <= orderOf(cursor)) continue;
         cursor = id;
         delay = RETRY_MIN_MS;
         if (event === 'event') yield JSON.parse(data);

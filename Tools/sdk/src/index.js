@@ -1,14 +1,27 @@
 // The SDK's entry point. types.d.ts documents the public interface.
 
-import { checkOptions, ensure, parsed, rethrow, unsigned } from './errors.js';
+import { broadcast, transactionStatus } from './broadcast.js';
+import { openContract } from './contracts.js';
+import { checkOptions, ensure, parsed, unsigned } from './errors.js';
 import { followEvents } from './events.js';
 import { createLayer } from './layer.js';
+import { readAccount, readProposal, readStake } from './reads.js';
+import { simulate } from './transactions.js';
 import { Verifier } from './verifier.js';
 import { openWallet } from './wallet.js';
 
 export { AlthingError } from './errors.js';
 
 /** @import * as SDK from './types.js' */
+
+/**
+ * The state of one client.
+ * @typedef {object} Context
+ * @property {Verifier} verifier
+ * @property {URL} base
+ * @property {Map<string, unknown>} queues each account's latest submission
+ * @property {Set<Promise<unknown>>} subscriptions event streams that are fixing their start
+ */
 
 function isolatedLayer() {
   const layer = createLayer({ getItem: () => null, setItem() {} });
@@ -40,37 +53,24 @@ export async function connect(url, options) {
 /** @type {(verifier: Verifier, base: URL) => SDK.Client} */
 function createClient(verifier, base) {
   const { layer, chain } = verifier;
-  const queues = new Map();
+  /** @type {Context} */
+  const context = { verifier, base, queues: new Map(), subscriptions: new Set() };
   /** @type {(route: any, parameters?: any) => Promise<any>} */
-  const get = async (route, parameters) => layer.get(...resolve(route, parameters)).catch(rethrow);
-  /** @type {SDK.Client} */
-  const client = {
+  const get = async (route, parameters) =>
+    verifier.fromThisChain(layer.get(...resolve(route, parameters)));
+  return {
     chain,
     get checkpoint() {
       return verifier.checkpoint;
     },
-    async account(text) {
-      const address = verifier.address(text);
-      return verifier.read(`accounts/${address}`, { address }, layer.checkAccount);
-    },
-    async balance(address) {
-      const { balances } = await client.account(address);
+    account: (address, ...rest) => readAccount(verifier, address, readOptions(rest)),
+    async balance(address, ...rest) {
+      const { balances } = await readAccount(verifier, address, readOptions(rest));
       return BigInt([...balances].find(({ asset }) => asset === 0)?.amount ?? 0);
     },
-    async stake(text) {
-      const address = verifier.address(text);
-      const path = `accounts/${address}/stake`;
-      const stake = await verifier.read(path, { address }, layer.checkStake, { limit: 100 });
-      return {
-        bonded: BigInt(stake.bonded),
-        unbonding: BigInt(stake.unbonding),
-        claimable: BigInt(stake.claimable),
-      };
-    },
-    async proposal(number) {
-      const id = String(unsigned('The proposal ID', number));
-      return verifier.read(`gov/proposals/${id}`, { id }, layer.checkProposal);
-    },
+    stake: (address, ...rest) => readStake(verifier, address, readOptions(rest)),
+    proposal: (id, ...rest) => readProposal(verifier, id, readOptions(rest)),
+    contract: (address, options) => openContract(verifier, address, options),
     get,
     async *list(route, ...[parameters]) {
       let page = await get(route, parameters);
@@ -81,16 +81,24 @@ function createClient(verifier, base) {
         yield* page.items;
       }
     },
-    events: (options = {}) => followEvents(base, options),
-    wallet: (secret, options = {}) => openWallet({ client, verifier, queues }, secret, options),
+    events: (options = {}) => followEvents(context, options),
+    wallet: (signer, options = {}) => openWallet(context, signer, options),
+    simulate: (transaction) => simulate(verifier, transaction),
+    broadcast: (signed, options) => broadcast(context, signed, options),
+    transactionStatus: (signed) => transactionStatus(verifier, signed),
     // Without grouping, which `parse` would reject as ambiguous.
     format: (amount, unit = chain.asset) =>
       layer.inUnits(unsigned('The amount', amount), unit).replaceAll(',', ''),
     parse: (text, unit = chain.asset) =>
       BigInt(parsed('amount', () => layer.parseAmount(text, unit))),
   };
-  return client;
 }
+
+/**
+ * `addresses.map(client.balance)` passes an index and the array, which are not options.
+ * @param {any[]} rest the arguments after the first
+ */
+const readOptions = ([options, array]) => (Array.isArray(array) ? undefined : options);
 
 /**
  * Fills in a route's placeholders. The remaining parameters form the query.

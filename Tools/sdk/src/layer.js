@@ -5,30 +5,47 @@
 // again, with the argument as their `localStorage`. Only the packed SDK has this isolation.
 
 import {
+  argumentBytes,
+  parameterUnit,
+  writeContent,
+} from '../../../Sources/PageFiles/www/js/client/actions.js';
+import {
   addressBytes,
   addressOfKey,
   addressText,
 } from '../../../Sources/PageFiles/www/js/client/address.js';
+import { keyOf, keysOf } from '../../../Sources/PageFiles/www/js/client/authority.js';
 import {
+  Reader,
   digest,
   fromHex,
   hasCrypto,
   toHex,
+  utf8,
 } from '../../../Sources/PageFiles/www/js/client/bytes.js';
 import { decoded, encoded } from '../../../Sources/PageFiles/www/js/client/codec.js';
 import { inUnits } from '../../../Sources/PageFiles/www/js/client/format.js';
-import { keyFrom } from '../../../Sources/PageFiles/www/js/client/keys.js';
-import { Lie, proposal, stake } from '../../../Sources/PageFiles/www/js/client/light/answers.js';
+import { keyFrom, sign } from '../../../Sources/PageFiles/www/js/client/keys.js';
+import {
+  Lie,
+  contract as checkContract,
+  proposal as checkProposal,
+  stake as checkStake,
+} from '../../../Sources/PageFiles/www/js/client/light/answers.js';
 import {
   Refusal,
   decode,
   readHeader,
 } from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
 import { fromGenesis, persistable } from '../../../Sources/PageFiles/www/js/client/light/chain.js';
-import { readIdentity } from '../../../Sources/PageFiles/www/js/client/light/genesis.js';
+import {
+  readIdentity,
+  readParameters,
+} from '../../../Sources/PageFiles/www/js/client/light/genesis.js';
 import { checkAccount } from '../../../Sources/PageFiles/www/js/client/light/rights.js';
 import {
   blockOf,
+  finalBlock,
   known,
   startFrom,
   trust,
@@ -44,6 +61,8 @@ import {
   Problem,
   get,
   getBytes,
+  list,
+  post,
   sleep,
   useNode,
 } from '../../../Sources/PageFiles/www/js/client/node.js';
@@ -54,33 +73,59 @@ import {
   rankingProblem,
 } from '../../../Sources/PageFiles/www/js/client/ranking.js';
 import { useChain } from '../../../Sources/PageFiles/www/js/client/session.js';
-import { plan, send, signed } from '../../../Sources/PageFiles/www/js/client/transaction.js';
-import { actions } from '../../../Sources/PageFiles/www/js/client/wire.js';
+import {
+  among,
+  choose,
+  isGenuine,
+  signersOf,
+  withLowS,
+  withSignatures,
+} from '../../../Sources/PageFiles/www/js/client/signers.js';
+import {
+  bytesOf,
+  defaultExpiry,
+  estimate,
+  messageOf,
+  sessionFor,
+  simulate,
+} from '../../../Sources/PageFiles/www/js/client/transaction.js';
+import * as wire from '../../../Sources/PageFiles/www/js/client/wire.js';
 
 /** @param {Pick<Storage, 'getItem' | 'setItem'>} [_storage] */
 export const createLayer = (_storage) => ({
+  argumentBytes,
+  parameterUnit,
+  writeContent,
   addressBytes,
   addressOfKey,
   addressText,
+  keyOf,
+  keysOf,
+  Reader,
   digest,
   fromHex,
   hasCrypto,
   toHex,
+  utf8,
   decoded,
   encoded,
   inUnits,
   keyFrom,
+  sign,
   Lie,
-  checkProposal: proposal,
-  checkStake: stake,
+  checkContract,
+  checkProposal,
+  checkStake,
   Refusal,
   decode,
   readHeader,
   fromGenesis,
   persistable,
   readIdentity,
+  readParameters,
   checkAccount,
   blockOf,
+  finalBlock,
   known: () => known,
   startFrom,
   trust,
@@ -92,6 +137,8 @@ export const createLayer = (_storage) => ({
   Problem,
   get,
   getBytes,
+  list,
+  post,
   sleep,
   useNode,
   parseAmount,
@@ -99,10 +146,19 @@ export const createLayer = (_storage) => ({
   isRanked,
   rankingProblem,
   useChain,
-  plan,
-  send,
-  signed,
-  actions,
+  among,
+  choose,
+  isGenuine,
+  signersOf,
+  withLowS,
+  withSignatures,
+  bytesOf,
+  defaultExpiry,
+  estimate,
+  messageOf,
+  sessionFor,
+  simulate,
+  wire,
 });
 
 /** @typedef {ReturnType<typeof createLayer>} Layer */

@@ -39,6 +39,27 @@ export interface ChainInfo {
 
 export type Verified<T> = T & { verifiedAt: { height: number; timeMs: number } };
 
+/** Proven fields are at the top level, and all others are in `unverified`. */
+export type VerifiedAccount = Verified<API.VerifiedAccount>;
+/** Proven fields are at the top level, and all others are in `unverified`. */
+export type VerifiedProposal = Verified<
+  Omit<API.VerifiedProposal, 'actions' | 'body'> & {
+    body: string;
+    actions: Extract<API.Action, { type: ProposalAction['type'] }>[];
+  }
+>;
+
+export interface Stake {
+  bonded: bigint;
+  unbonding: bigint;
+  claimable: bigint;
+}
+
+export interface ReadOptions {
+  /** Reads the state after this block. A node keeps the last 1,000. Default: the latest. */
+  at?: Integer | undefined;
+}
+
 export type Route = keyof API.Routes;
 export type RouteResponse<R extends Route> = API.Routes[R]['response'];
 export type RouteParameters<R extends Route> = R extends `${string}{${string}`
@@ -56,13 +77,19 @@ export interface Client {
   readonly checkpoint: string | undefined;
 
   /** The verified native balance, in base units. */
+  balance(address: string, options?: ReadOptions): Promise<bigint>;
   balance(address: string): Promise<bigint>;
   /** Verifies the listed balances, keys and guardians. A node can omit a token or a session key. */
-  account(address: string): Promise<Verified<API.Account>>;
+  account(address: string, options?: ReadOptions): Promise<VerifiedAccount>;
+  account(address: string): Promise<VerifiedAccount>;
   /** Verified stake totals, in base units. */
-  stake(address: string): Promise<{ bonded: bigint; unbonding: bigint; claimable: bigint }>;
+  stake(address: string, options?: ReadOptions): Promise<Stake>;
+  stake(address: string): Promise<Stake>;
   /** Verifies the text, actions, status and vote totals. */
-  proposal(id: Integer): Promise<Verified<API.Proposal>>;
+  proposal(id: Integer, options?: ReadOptions): Promise<VerifiedProposal>;
+  proposal(id: Integer): Promise<VerifiedProposal>;
+  /** Verifies a contract's code hash and admin, and loads its method descriptions. */
+  contract(address: string, options?: ContractOptions): Promise<Contract>;
 
   /** Queries any JSON route, **unverified**: `get('/v1/assets/{asset}', { asset: 0 })`. */
   get<R extends Route>(route: R, ...parameters: RouteParameters<R>): Promise<RouteResponse<R>>;
@@ -76,8 +103,18 @@ export interface Client {
     options?: EventOptions<T>,
   ): AsyncGenerator<ChainEvent<T>, void>;
 
-  /** Opens a wallet from a recovery phrase or a hexadecimal seed. The key stays in memory. */
-  wallet(secret: string, options?: WalletOptions): Promise<Wallet>;
+  /** Opens a wallet from a recovery phrase, a hexadecimal seed or an external signer. */
+  wallet(signer: string | Signer, options?: WalletOptions): Promise<Wallet>;
+
+  /** Performs a dry run, and throws the error that the transaction would meet. **Unverified.** */
+  simulate(transaction: UnsignedTransaction): Promise<API.Simulation>;
+  /**
+   * Submits a signed transaction until it is final, and returns its **unverified** receipt. Safe to
+   * repeat, with any client of the chain: a transaction executes at most once.
+   */
+  broadcast(signed: string | Uint8Array, options?: BroadcastOptions): Promise<API.Transaction>;
+  /** What became of a signed transaction. Submits nothing. */
+  transactionStatus(signed: string | Uint8Array): Promise<TransactionStatus>;
 
   /** Formats base units exactly, like `1250.5 ALT`. The default unit is the native token. */
   format(amount: Integer, unit?: Unit): string;
@@ -93,7 +130,7 @@ export interface EventOptions<T extends EventType = EventType> {
   type?: T | readonly T[];
   account?: string;
   contract?: string;
-  /** A height (inclusive) or an event's `cursor` (exclusive). Default: when the stream opens. */
+  /** A height (inclusive) or an event's `cursor` (exclusive). Default: the time of the call. */
   since?: Integer | null | undefined;
   /** Ends the iteration without an error. */
   signal?: AbortSignal;
@@ -108,12 +145,86 @@ export interface WalletOptions {
   account?: string;
 }
 
-export interface SubmitOptions {
+/** A key that the SDK never sees, such as one in a hardware security module. */
+export interface Signer {
+  /** Default: `ed25519`. A P-256 key has no address of its own, so it needs `account`. */
+  readonly kind?: 'ed25519' | 'p256';
+  /** Bytes or hexadecimal digits: 32 bytes for Ed25519, or a compressed P-256 point. */
+  readonly publicKey: string | Uint8Array;
+  /** Signs 32 bytes with Ed25519, or with ECDSA over their SHA-256. Returns 64 raw bytes. */
+  sign(message: Uint8Array & { buffer: ArrayBuffer }): RawSignature | Promise<RawSignature>;
+}
+
+export type RawSignature = Uint8Array | ArrayBuffer | string;
+
+/** In hexadecimal digits. */
+export interface Signature {
+  kind: 'ed25519' | 'p256';
+  publicKey: string;
+  signature: string;
+}
+
+/** A `Wallet`, or an object that passes the transaction to a remote wallet's `sponsor`. */
+export interface FeePayer {
+  readonly address: string;
+  sponsor(transaction: UnsignedTransaction): Promise<Signature>;
+}
+
+/** Plain JSON. Signing encodes these fields, so you can inspect and change them. */
+export interface UnsignedTransaction {
+  genesisHash: string;
+  sender: string;
+  feePayer: string | null;
+  lane: number;
+  sequence: string;
+  /** The last height at which a block may contain it. */
+  validUntil: number;
+  gasLimit: string;
+  /** The fee if all gas is used, in base units. */
+  maxFee: string;
+  memo: string;
+  actions: Extract<API.Action, { type: Action['type'] }>[];
+}
+
+export interface TransactionStatus {
+  /**
+   * - `pending`: it may still execute. Broadcast it again.
+   * - `succeeded`, `failed`: it is final, as `hash`.
+   * - `expired`, `replaced`: it was not executed and never will be.
+   * - `unknown`: this node lacks the history to tell. Ask an archive node.
+   */
+  status: 'pending' | 'succeeded' | 'failed' | 'expired' | 'replaced' | 'unknown';
+  /** The transaction that was executed: this one, a copy, or its replacement. */
+  hash: string | null;
+  detail: string;
+}
+
+export interface BuildOptions {
   memo?: string;
+  feePayer?: Pick<FeePayer, 'address'>;
+  /** Default: the next one after those in the node's mempool. */
+  sequence?: Integer;
+  /** The last height at which a block may contain it. Default: 1,000 to 10,000 blocks ahead. */
+  validUntil?: Integer;
+}
+
+export interface SignOptions {
   /** Refuses to sign a higher maximum fee. Default: 100,000 base units. */
   maxFee?: Integer;
+  feePayer?: FeePayer;
+}
+
+export interface BroadcastOptions {
   /** When to stop resubmitting; a request in flight is completed. Default: 2 minutes. */
   timeoutMs?: number;
+}
+
+export interface SubmitOptions
+  extends Omit<BuildOptions, 'feePayer'>,
+    SignOptions,
+    BroadcastOptions {
+  /** Awaited before the first submission, so that you can store the bytes. Throw to cancel. */
+  onSigned?: (signed: string) => unknown;
 }
 
 export interface VoteOptions extends SubmitOptions {
@@ -126,16 +237,118 @@ export type VoteOption = 'yes' | 'no' | 'abstain' | 'veto';
 /** One option, or weights that add up to 10,000. */
 export type Choice = VoteOption | Partial<Record<VoteOption, number>>;
 
-/** An action in the API's JSON form. Key management is not supported. */
-export type Action = Exclude<
+type KeyManagement =
+  | 'setAuthority'
+  | 'createAccount'
+  | 'recoverAccount'
+  | 'grantSession'
+  | 'revokeSession';
+type ContractManagement = 'createContract' | 'callContract' | 'migrateContract' | 'setKeeper';
+type GovernanceOnly =
+  | 'setParameter'
+  | 'spend'
+  | 'stream'
+  | 'recallStream'
+  | 'createAsset'
+  | 'mint'
+  | 'returnStake'
+  | 'pause'
+  | 'resume'
+  | 'cancelQueued'
+  | 'upgrade'
+  | 'cancelUpgrade'
+  | 'pauseContract'
+  | 'resumeContract'
+  | 'budget'
+  | 'grant'
+  | 'vesting'
+  | 'describe';
+
+/** An account's action in the API's JSON form. Key management is not supported. */
+export type Action = Exclude<API.WrittenAction, { type: KeyManagement | GovernanceOnly }>;
+/** An action that a proposal executes, in the API's JSON form. */
+export type ProposalAction = Extract<
   API.WrittenAction,
-  { type: 'setAuthority' | 'createAccount' | 'recoverAccount' | 'grantSession' | 'revokeSession' }
+  { type: GovernanceOnly | ContractManagement }
 >;
 
-/** Each method resolves when the node reports that the transaction is final and succeeded. */
-export interface Wallet {
+export interface ProposalDraft {
+  title: string;
+  /** Markdown. */
+  body?: string;
+  actions?: readonly ProposalAction[];
+  conditions?: readonly API.WrittenCondition[];
+  /** Makes the vote ranked. Each option owns the next `actionCount` actions. */
+  options?: readonly API.WrittenOption[] | undefined;
+  /** Starts the proposal as a draft, to be discussed for this many milliseconds. */
+  discuss?: Integer;
+  /** In base units. Default: the full deposit that the proposal's track requires. */
+  deposit?: Integer;
+}
+
+export interface ContractOptions {
+  /** The hash of the code that you reviewed. Default: the current, verified code. */
+  code?: string;
+  /** Method descriptions from a source that you trust. Default: the node's, **unverified**. */
+  methods?: readonly API.Method[];
+}
+
+/** `u64` and `asset` are bigints, `u8` is a number, and `bytes` are hexadecimal digits. */
+export type ContractValue = bigint | number | boolean | string;
+export type ContractArguments = readonly (ContractValue | Uint8Array)[];
+export type ContractResult = ContractValue | Record<string, ContractValue> | undefined;
+
+export interface Payment {
+  /** Default: the native token. */
+  asset?: Integer;
+  amount: Integer;
+}
+
+export interface CallOptions {
+  payments?: readonly Payment[] | undefined;
+  /** The most that the call may take as a storage deposit. Default: 100,000 base units. */
+  depositMax?: Integer | undefined;
+}
+
+export type Contract = Verified<{
   readonly address: string;
+  /** The code hash. */
+  readonly code: string;
+  /** The admin, who can upgrade the code. */
+  readonly keeper: string | null;
+  readonly unverified: { methods: API.Method[] };
+  /**
+   * Runs a method on the node, without a transaction. **Unverified.** A result that does not match
+   * the method's description is returned as hexadecimal digits.
+   */
+  query(
+    method: string,
+    values?: ContractArguments,
+    options?: { caller?: string; payments?: readonly Payment[] },
+  ): Promise<ContractResult>;
+  /** Encodes a call for `build`, `submit` or a proposal. The call fails if `code` is upgraded. */
+  action(
+    method: string,
+    values?: ContractArguments,
+    options?: CallOptions,
+  ): API.Action_CallContract;
+}>;
+
+export interface Wallet extends FeePayer {
   readonly publicKey: string;
+
+  /** Chooses the sequence and expiry, and estimates gas and fee with a dry run. Signs nothing. */
+  build(actions: readonly Action[], options?: BuildOptions): Promise<UnsignedTransaction>;
+  /** Returns the signed transaction in hexadecimal digits. Sends nothing to the node. */
+  sign(transaction: UnsignedTransaction, options?: SignOptions): Promise<string>;
+  /** Signs another account's transaction as its fee payer. */
+  sponsor(
+    transaction: UnsignedTransaction,
+    options?: Pick<SignOptions, 'maxFee'>,
+  ): Promise<Signature>;
+
+  // Each method below builds, signs and broadcasts. It resolves when the node reports that the
+  // transaction is final and succeeded.
 
   /** Sends base units of the native token, or of the asset with the ID `asset`. */
   transfer(
@@ -146,8 +359,17 @@ export interface Wallet {
   vote(proposal: Integer, choice: Choice, options?: VoteOptions): Promise<API.Transaction>;
   /** Casts a ranked ballot: one rank for each option, then one for None. 1 is best. */
   rank(proposal: Integer, ranks: number[], options?: VoteOptions): Promise<API.Transaction>;
+  /** Submits a proposal and returns its ID. */
+  propose(draft: ProposalDraft, options?: SubmitOptions): Promise<number>;
+  /** Calls a contract's method. */
+  call(
+    contract: Contract,
+    method: string,
+    values?: ContractArguments,
+    options?: SubmitOptions & CallOptions,
+  ): Promise<API.Transaction>;
   /** Executes actions atomically. */
-  submit(actions: Action[], options?: SubmitOptions): Promise<API.Transaction>;
+  submit(actions: readonly Action[], options?: SubmitOptions): Promise<API.Transaction>;
 }
 
 export class AlthingError extends Error {
@@ -159,8 +381,12 @@ export class AlthingError extends Error {
   status?: number;
   details?: API.Problem['details'];
   facts?: API.Problem['facts'];
-  /** Set if a transaction was signed and sent. Check its status before you send again. */
+  /** Set if the transaction was or may be executed. Do not create a new one. */
   hash?: string;
+  /** That transaction, for `broadcast` and `transactionStatus`. */
+  signed?: string;
+  /** With `wallet.replaced`: the hash of the transaction that used the sequence. */
+  replacedBy?: string;
   /** Set if the transaction is final but failed. */
   receipt?: API.Transaction;
 }

@@ -1,14 +1,13 @@
 // Drives the light client. The web app marks unverified data; the SDK refuses to return it.
 
-import { AlthingError, ensure, fromNode } from './errors.js';
+import { AlthingError, ensure, fromNode, isTransient, rethrow } from './errors.js';
 
 /** @import {Layer} from './layer.js' */
 /** @import {ChainInfo, ConnectOptions} from './types.js' */
 
 const INVALID = 'proof.invalid';
 const AGE_MAX_MS = 600_000;
-/** Just above the longest idle interval. */
-const NEXT_BLOCK_SECONDS_MAX = 65;
+const PARAMETERS_KEY = '030000';
 
 /** @type {(layer: Layer, error: any) => AlthingError} */
 function rejection(layer, error) {
@@ -21,17 +20,13 @@ function rejection(layer, error) {
   return new AlthingError(INVALID, message, { hint: 'Use another node.', cause: error });
 }
 
-/** @type {(layer: Layer, checkpoint: string, genesisHash: string) => Promise<void>} */
-async function trustCheckpoint(layer, checkpoint, genesisHash) {
-  await layer.trust(checkpoint);
-  const known = layer.known();
-  ensure(known.genesisHash === genesisHash, 'The checkpoint is from another chain.', INVALID);
-  // A checkpoint verifies only later blocks, and may still be the head of an idle chain.
-  for (let second = 0; second < NEXT_BLOCK_SECONDS_MAX; second += 1) {
-    if ((await layer.get('status')).height !== known.height) return;
-    await layer.sleep(1_000);
-  }
-}
+/** @type {(found: unknown, genesisHash: string) => void} */
+const ensureChain = (found, genesisHash) =>
+  ensure(
+    found === genesisHash,
+    'The node serves another chain. Check the URL and genesisHash.',
+    'chain.mismatch',
+  );
 
 export class Verifier {
   height = 0;
@@ -55,14 +50,12 @@ export class Verifier {
       // The kind must come from the genesis, because dev chains skip the time checks.
       const genesis = await layer.getBytes('genesis');
       const chain = Object.freeze(await layer.readIdentity(genesis));
-      ensure(
-        chain.genesisHash === genesisHash.toLowerCase(),
-        'The node serves another chain. Check the URL and genesisHash.',
-        'chain.mismatch',
-      );
+      ensureChain(chain.genesisHash, genesisHash.toLowerCase());
       layer.useChain(chain);
-      if (checkpoint) await trustCheckpoint(layer, checkpoint.toLowerCase(), chain.genesisHash);
+      if (checkpoint) await layer.trust(checkpoint.toLowerCase());
       else layer.startFrom(await layer.fromGenesis(genesis));
+      const isOwn = layer.known().genesisHash === chain.genesisHash;
+      ensure(isOwn, 'The checkpoint is from another chain.', INVALID);
       const verifier = new Verifier(layer, chain, maxAgeMs);
       await verifier.refresh();
       return verifier;
@@ -71,10 +64,35 @@ export class Verifier {
     }
   }
 
-  /** Verifies the head and reloads the parameters, which only inform the capped fee estimate. */
+  /**
+   * Verifies the head and reloads the node's parameters, which only inform the capped fee estimate.
+   * @returns {Promise<Map<number, any>>} the proven parameters, by ID
+   */
   async refresh() {
-    const { parameters } = await this.read('chain', {}, () => {});
-    this.layer.useChain({ ...this.chain, parameters });
+    const { layer } = this;
+    const { parameters, proven } = await this.read('chain', {}, async (_, state) => ({
+      proven: await state.read(PARAMETERS_KEY, layer.readParameters),
+    }));
+    layer.useChain({ ...this.chain, parameters });
+    return proven;
+  }
+
+  /** The node's unverified status, if the node still serves this chain. */
+  async identify() {
+    const status = await this.layer.get('status').catch(rethrow);
+    ensure(status?.genesisHash, 'The node’s status names no chain.', 'node.bad_response');
+    ensureChain(status.genesisHash, this.chain.genesisHash);
+    return status;
+  }
+
+  /**
+   * For a response without a proof, which does not name its chain.
+   * @type {<T>(request: Promise<T>) => Promise<T>}
+   */
+  async fromThisChain(request) {
+    const [identity] = await Promise.allSettled([this.identify(), request]);
+    if (identity.status === 'rejected') throw identity.reason;
+    return request.catch(rethrow);
   }
 
   /** @param {string} text */
@@ -91,27 +109,53 @@ export class Verifier {
   /**
    * @param {string} path
    * @param {Record<string, string>} subject fields that tie the response to the request
-   * @param {Function} compare throws if the response contradicts the proven state
-   * @param {object} [query]
+   * @param {(response: any, state: any, header: any) => unknown} compare throws if the response
+   *   contradicts the proven state, and may return fields to replace
+   * @param {{at?: bigint, limit?: number}} [query]
+   * @returns {Promise<any>}
    */
-  async read(path, subject, compare, query) {
+  async read(path, subject, compare, query = {}) {
     // Concurrent requests may finish in any order, so only earlier ones set the minimum height.
     const { layer, height: heightMin } = this;
     try {
-      const response = await layer.get(path, { ...query, proof: 1 });
+      const response = await layer.get(path, { ...query, proof: 1 }).catch(async (problem) => {
+        // "Not found" may be true of another chain only.
+        if (!isTransient(problem)) await this.identify();
+        throw problem;
+      });
       const { proof, ...data } = response;
       ensure(proof, 'The node sent no proof.', INVALID);
+      const header = await this.#verifyBlock(proof, query.at, heightMin);
       for (const [name, value] of Object.entries(subject)) {
         ensure(String(data[name]) === value, `The response is for another ${name}.`, INVALID);
       }
-      this.#ensureFresh(layer.decode(layer.fromHex(proof.header), layer.readHeader), heightMin);
-      const { header, known } = await layer.blockOf(proof);
-      this.#accept(header, known);
-      await compare(response, new layer.ProvenState(header.stateRoot, proof.records), header);
-      return { ...data, verifiedAt: { height: header.height, timeMs: header.time } };
+      const state = new layer.ProvenState(header.stateRoot, proof.records);
+      const verifiedAt = { height: header.height, timeMs: header.time };
+      return Object.assign(data, await compare(response, state, header), { verifiedAt });
     } catch (error) {
       throw rejection(layer, error);
     }
+  }
+
+  /** @type {(proof: any, at: bigint | undefined, heightMin: number) => Promise<any>} */
+  async #verifyBlock(proof, at, heightMin) {
+    const { layer, chain } = this;
+    const claimed = layer.decode(layer.fromHex(proof.header), layer.readHeader);
+    ensureChain(claimed.genesisHash, chain.genesisHash);
+    if (at === undefined) this.#ensureFresh(claimed, heightMin);
+    else ensure(BigInt(claimed.height) === at, 'The proof is for another height.', INVALID);
+    const { header, known } = await (at === undefined ? layer.blockOf : layer.finalBlock)(proof);
+    ensure(
+      chain.kind === 'dev' || !known.isForgeable,
+      'The trusting period has expired. Connect with a recent checkpoint from a trusted source.',
+      'trust.expired',
+    );
+    if (at === undefined && header.height >= this.height) {
+      this.height = header.height;
+      const { epoch, base } = layer.persistable(known, header.epoch).next;
+      if (epoch > 0) this.checkpoint = `${epoch - 1}:${base}`;
+    }
+    return header;
   }
 
   /** @type {(header: Record<string, number>, heightMin: number) => void} */
@@ -121,18 +165,5 @@ export class Verifier {
       `The node returned stale data from block ${header.height}. Retry, or use another node.`,
       'proof.stale',
     );
-  }
-
-  /** @type {(header: Record<string, number>, known: any) => void} */
-  #accept(header, known) {
-    ensure(
-      this.chain.kind === 'dev' || !known.isForgeable,
-      'The trusting period has expired. Connect with a recent checkpoint from a trusted source.',
-      'trust.expired',
-    );
-    if (header.height < this.height) return;
-    this.height = header.height;
-    const { epoch, base } = this.layer.persistable(known, header.epoch).next;
-    if (epoch > 0) this.checkpoint = `${epoch - 1}:${base}`;
   }
 }

@@ -1,0 +1,7 @@
+// `check` runs this file in a project that has installed the packed SDK. The tests share two
+// chains, and the first ones expect their genesis balances.
+
+import './sdk.test.mjs';
+import './reads.test.mjs';
+import './signing.test.mjs';
+import './payments.test.mjs';

@@ -1,0 +1,182 @@
+// The outcome of a transaction after losses and rejections, and the manual's retry recipe.
+
+import assert from 'node:assert/strict';
+import {
+  advanceUntil,
+  client,
+  emptyWallet,
+  fails,
+  longTest,
+  main,
+  newWallet,
+  oldPayment,
+  open,
+  runExample,
+  set,
+  test,
+  v1,
+  v3,
+} from './context.mjs';
+import { isLong, lossyNode, mockNode } from './fixtures.mjs';
+
+const payment = (amount = 1n) => [{ type: 'transfer', to: v1.address, amount }];
+const statusOf = async (signed, own = client) => (await own.transactionStatus(signed)).status;
+const lose = (response) => response.destroy();
+const reject = (code) => (response) => response.writeHead(422).end(JSON.stringify({ code }));
+
+/** A new account, whose wallet and client use a mock node. */
+async function behindMock() {
+  const [mock, direct] = await Promise.all([mockNode(main), newWallet()]);
+  const own = await open(mock);
+  return { mock, own, direct, wallet: await own.wallet(direct.secret) };
+}
+
+async function isFinalError(code, call) {
+  const error = await fails(code, call);
+  assert.deepEqual([error.hash, error.signed], [undefined, undefined]);
+  return error;
+}
+
+test('a lost submission can be resubmitted, or turns out replaced or expired', async () => {
+  const { mock, wallet } = await behindMock();
+  mock.replies.txs = lose;
+  const lost = (amount, options) =>
+    fails('wallet.unconfirmed', () =>
+      wallet.transfer(v1.address, amount, { timeoutMs: 1, ...options }),
+    );
+  const [first, second] = [await lost(1), await lost(2)];
+  assert.equal(await statusOf(first.signed), 'pending');
+  for (const _ of [1, 2]) assert.equal((await client.broadcast(first.signed)).hash, first.hash);
+  assert.equal(await statusOf(first.signed), 'succeeded');
+  const { replacedBy } = await isFinalError('wallet.replaced', () =>
+    client.broadcast(second.signed),
+  );
+  assert.equal(replacedBy, first.hash);
+
+  const validUntil = (await main.get('status')).height + 6;
+  const { signed } = await lost(3, { validUntil });
+  await advanceUntil(async () => (await statusOf(signed)) !== 'pending');
+  assert.ok((await main.get('status')).height >= validUntil);
+  await isFinalError('wallet.expired', () => client.broadcast(signed));
+});
+
+test('only the rejection of bytes that nobody else has had is final', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const pay = (options) => wallet.transfer(v1.address, 1, options);
+  const code = 'pool.replacement_underpriced';
+  mock.replies.txs = reject(code);
+  await isFinalError(code, pay);
+  assert.equal(mock.sent.length, 1);
+
+  let stored;
+  const onSigned = async (signed) => {
+    assert.equal(mock.sent.length, 1);
+    stored = signed;
+  };
+  assert.equal((await fails(code, () => pay({ onSigned }))).signed, stored);
+  assert.equal((await fails(code, () => own.broadcast(stored))).signed, stored);
+  mock.sent = [];
+  await assert.rejects(pay({ onSigned: () => Promise.reject(new RangeError()) }), RangeError);
+  assert.deepEqual(mock.sent, []);
+  mock.replies.txs = (response) => (mock.sent.length === 1 ? lose : reject(code))(response);
+  assert.equal((await fails(code, pay)).signed, mock.sent[0]);
+});
+
+test('a rejected resubmission of an executed transaction returns its receipt', async () => {
+  const { mock, wallet } = await behindMock();
+  mock.edits.txs = (_, response) => {
+    mock.replies.txs = reject('tx.sequence_too_low');
+    lose(response);
+  };
+  assert.equal((await wallet.transfer(v1.address, 1)).code, 'ok');
+  assert.equal(mock.sent.length, 2);
+});
+
+test('no verdict is final before a verified block supports it', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const signed = await wallet.sign(await wallet.build(payment()));
+  for (const status of ['expired', 'replaced']) {
+    mock.replies.txs = reject('tx.expired');
+    mock.edits['txs/status'] = set({ status, unused: false });
+    assert.equal(await statusOf(signed, own), 'pending');
+    const error = await fails('wallet.unconfirmed', () => own.broadcast(signed, { timeoutMs: 1 }));
+    assert.equal(error.signed, signed);
+  }
+  assert.equal((await client.broadcast(signed)).code, 'ok');
+});
+
+longTest(
+  'a session key’s replaced transaction is pending, because its lane can restart',
+  async () => {
+    const { secret } = await emptyWallet();
+    await main.cli(`keys import payer --unencrypted --seed ${secret}`);
+    await main.cli('account grant payer --may pay --until 30d --daily 1hbr --from v3 -y');
+    const wallet = await client.wallet(secret, { account: v3.address });
+    const signed = await wallet.sign(await wallet.build(payment()));
+    const validUntil = (await main.get('status')).height + 6;
+    await wallet.transfer(v1.address, 2, { validUntil });
+    assert.equal(await statusOf(signed), 'pending');
+    await advanceUntil(async () => (await main.get('status')).height > validUntil);
+    assert.equal((await client.broadcast(signed)).code, 'ok');
+  },
+);
+
+/** Pays each ID with the manual's recipe, in three workers that crash and restart at random. */
+async function payThroughLosses(seed, count) {
+  const [{ secret }, { address }] = [await newWallet(), await emptyWallet()];
+  const lossy = await lossyNode(main, seed, isLong ? 0.3 : 0.1);
+  let state = seed;
+  const crash = new Error('The program crashed.');
+  const mayCrash = () => {
+    state = (state * 48_271) % 2_147_483_647;
+    if (state % 5 === 0) throw crash;
+  };
+  const stored = new Map();
+  const store = {
+    get: async (id) => stored.get(id),
+    set: async (id, signed) => [mayCrash(), stored.set(id, signed), mayCrash()],
+    delete: async (id) => [mayCrash(), stored.delete(id)],
+  };
+  async function run(ids) {
+    const own = await open(lossy);
+    // The short timeout makes every loss reach the recipe.
+    const hasty = { broadcast: (signed) => own.broadcast(signed, { timeoutMs: 1 }) };
+    const variables = { client: hasty, wallet: await own.wallet(secret), store };
+    const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
+    for (; ids.length > 0; ids.shift()) {
+      assert.equal((await payOnce(ids[0], address, 10_000n)).memoText, ids[0]);
+      mayCrash();
+    }
+  }
+  const all = Array.from({ length: count }, (_, index) => `Invoice ${index}`);
+  const workers = [0, 1, 2].map(async (worker) => {
+    const ids = all.filter((_, index) => index % 3 === worker);
+    while (ids.length > 0) {
+      await run(ids).catch((error) => {
+        if (error !== crash && error.code !== 'node.unreachable') throw error;
+      });
+    }
+  });
+  await Promise.all(workers);
+  const fates = await lossy.stop();
+  assert.ok(fates['request lost'] > 0 && fates['response lost'] > 0, JSON.stringify(fates));
+  const { items } = await main.get(`accounts/${address}/statement?limit=100`);
+  assert.deepEqual(items.map(({ memo }) => memo).sort(), all.sort());
+  assert.equal(await client.balance(address), 10_000n * BigInt(count));
+}
+
+for (const seed of isLong ? [1, 2, 4] : [4]) {
+  test(`the recipe pays exactly once through a lossy proxy, seed ${seed}`, () =>
+    payThroughLosses(seed, isLong ? 15 : 6));
+}
+
+test('a pruned node never calls an executed transaction expired or replaced', async () => {
+  const pruned = await open({ ...main, url: main.prunedUrl });
+  const { signed, hash } = oldPayment;
+  const isPruned = async () => (await fetch(`${main.prunedUrl}/v1/txs/${hash}`)).status === 404;
+  await advanceUntil(isPruned);
+  assert.equal(await statusOf(signed, pruned), 'unknown');
+  const error = await fails('wallet.outcome_unknown', () => pruned.broadcast(signed));
+  assert.deepEqual([error.signed, error.cause.code], [signed, 'tx.expired']);
+  assert.equal((await client.broadcast(signed)).hash, hash);
+});

@@ -1,0 +1,95 @@
+// Writes the actions that vote on and submit proposals.
+
+import { checkOptions, ensure, unsigned } from './errors.js';
+import { readProposal } from './reads.js';
+import { build } from './transactions.js';
+
+/** @import * as SDK from './types.js' */
+/** @import {Account} from './transactions.js' */
+/** @import {Verifier} from './verifier.js' */
+
+const BASIS_POINTS = 10_000;
+const DEPOSIT_BASE_ID = 48;
+/** Each track has 16 parameter IDs from here on, and its deposit factor is the first. */
+const FIRST_TRACK_ID = 256;
+
+/** @param {SDK.Choice} choice */
+export function weightedBallot(choice) {
+  const none = { yes: 0, no: 0, abstain: 0, veto: 0 };
+  const given = typeof choice === 'string' ? { [choice]: BASIS_POINTS } : choice;
+  ensure(
+    Object.keys(given ?? {}).every((name) => Object.hasOwn(none, name)) &&
+      Object.values(given ?? {}).reduce((sum, weight) => sum + weight, 0) === BASIS_POINTS,
+    'Vote yes, no, abstain or veto, or give these weights that add up to 10,000.',
+  );
+  return { type: 'castBallot', weights: { ...none, ...given } };
+}
+
+/** @type {(verifier: Verifier, proposal: any, ranks: number[]) => object} */
+export function rankedBallot({ layer }, proposal, ranks) {
+  ensure(layer.isRanked(proposal), `Proposal ${proposal.id} has no options. Use vote.`);
+  ensure(Array.isArray(ranks), 'ranks must be an array.');
+  const problem = layer.rankingProblem(ranks, proposal.options.length);
+  ensure(!problem, `${problem}`);
+  return { type: 'castRanking', ranks: layer.compacted(ranks) };
+}
+
+/** @type {(verifier: Verifier, id: SDK.Integer, contentHash?: string) => Promise<any>} */
+export async function reviewedProposal(verifier, id, contentHash) {
+  const proposal = await readProposal(verifier, id);
+  ensure(
+    contentHash === undefined || contentHash === proposal.contentHash,
+    `Proposal ${id} has another content hash. Review it again.`,
+    'proposal.changed',
+  );
+  return proposal;
+}
+
+/**
+ * The deposit that a dry run requires. The node can only choose among the tracks' proven deposits.
+ * @type {(account: Account, action: object, options: SDK.BuildOptions) => Promise<bigint>}
+ */
+async function requiredDeposit(account, action, options) {
+  /** @param {string} deposit */
+  const trial = (deposit) => build(account, [{ ...action, deposit }], options);
+  const { simulation } = await trial('1').catch((error) => {
+    if (error.code !== 'gov.deposit_too_low') throw error;
+    return trial(error.facts.minimum.value);
+  });
+  const required = BigInt(simulation.proposals[0].deposit.required);
+  const parameters = await account.verifier.refresh();
+  const base = BigInt(parameters.get(DEPOSIT_BASE_ID));
+  ensure(
+    [...parameters].some(
+      ([id, factor]) => id >= FIRST_TRACK_ID && id % 16 === 0 && base * factor === required,
+    ),
+    `No track requires the deposit of ${required} base units that the node reports. Pass deposit.`,
+    'node.bad_response',
+  );
+  return required;
+}
+
+/**
+ * @type {(account: Account, draft: SDK.ProposalDraft, options: SDK.BuildOptions) => Promise<any>}
+ */
+export async function proposalAction(account, draft, buildOptions) {
+  checkOptions(draft, ['title', 'body', 'actions', 'conditions', 'options', 'discuss', 'deposit']);
+  const { title, body = '', actions = [], conditions = [], options = [], deposit } = draft;
+  ensure(typeof title === 'string', 'title is missing.');
+  ensure(Array.isArray(options), 'options must be an array.');
+  const discuss = unsigned('discuss', draft.discuss ?? 0);
+  const content = { title, body, actions, conditions };
+  // Only the plain form exists before protocol version 3.
+  const action =
+    options.length > 0 || discuss > 0n
+      ? { type: 'propose', ...content, documents: [], options, discuss }
+      : { type: 'submitProposal', ...content };
+  return { ...action, deposit: deposit ?? (await requiredDeposit(account, action, buildOptions)) };
+}
+
+/** @param {any} receipt */
+export function submittedProposal({ events }) {
+  const id = [...events].find(({ type }) => type === 'proposalSubmitted')?.proposal;
+  ensure(Number.isSafeInteger(id), 'The receipt names no proposal.', 'node.bad_response');
+  return id;
+}

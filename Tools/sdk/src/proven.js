@@ -1,0 +1,29 @@
+// The response fields that a proof covers. Every other field, including any that a later release
+// adds, is unverified. The declarations are generated from the same table.
+
+/** @typedef {{[field: string]: true | Proven}} Proven */
+
+/** @type {(names: string) => Proven} */
+const fields = (names) => Object.fromEntries(names.split(/\s+/).map((name) => [name, true]));
+
+/** @type {Record<'Account' | 'Proposal', Proven>} */
+export const PROVEN = {
+  Account: fields(`address sequence balances authority guardians change recovery sessions
+    rightsVersion`),
+  Proposal: {
+    ...fields(`id title body status proposer contentHash isReceipt actions conditions options
+      documents winner comments revisions totalPower`),
+    tally: fields('yes no abstain veto'),
+    deposit: fields('sum required missing refund'),
+  },
+};
+
+/** @type {(response: Record<string, any>, proven: Proven) => object} */
+export const unprovenFields = (response, proven) =>
+  Object.fromEntries(
+    Object.entries(response).flatMap(([name, value]) => {
+      const rule = Object.hasOwn(proven, name) && proven[name];
+      if (rule === true || name === 'proof') return [];
+      return [[name, rule ? unprovenFields(value, rule) : value]];
+    }),
+  );
