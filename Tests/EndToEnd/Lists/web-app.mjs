@@ -1,0 +1,44 @@
+// Runs the web app's list reader or statement writer on JSON from standard input.
+// Usage: node web-app.mjs lists|statement
+
+import { json } from 'node:stream/consumers';
+import { module } from '../Page/app.mjs';
+
+const { AccountList } = await module('client/lists/account-list');
+const { ListError, listFileText } = await module('client/lists/csv');
+const { listGuests, listPayments } = await module('client/lists/entries');
+const { useChain } = await module('client/session');
+const { statementCSV } = await module('client/statement-csv');
+
+async function read({ content, isPayroll, decimalMark }, { assets, invitation }) {
+  const text = await listFileText(new File([Buffer.from(content, 'base64')], 'list.csv'));
+  const list = new AccountList(text, decimalMark ? { decimalMark } : {});
+  if (isPayroll) {
+    const symbolOf = (id) => assets.find(({ asset }) => asset === id).symbol;
+    return listPayments(list, assets).map((row) => [
+      row.recipient,
+      symbolOf(row.asset),
+      row.amount,
+    ]);
+  }
+  const emailIn = (cells) => /[\w.+]+@example\.org/.exec(cells.join(' '))?.[0] ?? '';
+  return listGuests(list, invitation).guests.map((row) => [emailIn(row.cells), 'alt', row.amount]);
+}
+
+async function lists(input) {
+  useChain(input.chain);
+  const results = [];
+  for (const sheet of input.sheets) {
+    try {
+      results.push({ payments: await read(sheet, input) });
+    } catch (error) {
+      results.push(
+        error instanceof ListError ? { refusal: error.message } : { crash: error.stack },
+      );
+    }
+  }
+  return results;
+}
+
+const run = { lists, statement: (input) => statementCSV(...input) }[process.argv[2]];
+process.stdout.write(JSON.stringify(await run(await json(process.stdin))));
