@@ -88,7 +88,7 @@ test('other accounts and rows that name nobody are not matched', async () => {
 });
 
 test('invitations of release 0.3 are matched by their labels', async () => {
-  const rows = ['Ann', 'Ben@a.test', '9:41'].map((label) => ({
+  const rows = ['Ann Lee', 'Ben@a.test', '9:41'].map((label) => ({
     label,
     action: { type: 'createInvitation', key: label },
   }));
@@ -98,9 +98,9 @@ test('invitations of release 0.3 are matched by their labels', async () => {
   );
   const id = await open([
     guest('Dan'),
-    { ...guest('Cy'), cells: ['9:41', 'Cy'] },
+    { ...guest('Cy'), cells: ['Cy', '9:41'] },
     guest('Ben'),
-    guest('Ann'),
+    { ...guest('Ann Lee', 'annlee'), cells: ['Ann', 'Lee'] },
   ]);
   assert.deepEqual(labels(rowsIn(id)), ['Dan']);
 });

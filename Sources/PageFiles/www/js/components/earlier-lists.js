@@ -6,16 +6,20 @@ import { bdi, caution, folded, link, paragraph, small } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
 
-const NAMES_SHOWN_MAX = 10;
+const NAMES_SHOWN_MAX = 5;
 
 /** @param {string[]} names */
 export function nameList(names) {
   /** @param {string[]} part */
-  const joined = (part) => paragraph(part.map((name, at) => [at > 0 && ', ', bdi(name)]));
+  const lines = (part) =>
+    paragraph(
+      part.map((name) => html`${bdi(name)}<br>`),
+      'small',
+    );
   const rest = names.slice(NAMES_SHOWN_MAX);
   return [
-    joined(names.slice(0, NAMES_SHOWN_MAX)),
-    rest.length > 0 && folded(`And ${rest.length} more`, joined(rest)),
+    lines(names.slice(0, NAMES_SHOWN_MAX)),
+    rest.length > 0 && folded(`And ${rest.length} more`, lines(rest)),
   ];
 }
 

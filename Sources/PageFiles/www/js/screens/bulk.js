@@ -206,7 +206,7 @@ function otherRuns({ run: { skipped = [], movedRows }, unfinished }) {
       caution(
         'care',
         'Another list from this account is unfinished.',
-        'If this list is meant to continue it, finish that one instead.',
+        'If this list repeats it, finish that one instead.',
         runLinks(unfinished.map((/** @type {Run} */ { id }) => id)),
       ),
   ];

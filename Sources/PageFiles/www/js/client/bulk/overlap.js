@@ -9,39 +9,45 @@ import { statusOf } from './status.js';
 /** @import { Batch, BulkRow, Run } from './journal.js' */
 /** @typedef {{run: Run, batch: Batch, row: BulkRow, isSigned: boolean}} Match */
 
-/** @param {string} [text] */
-const folded = (text = '') => text.normalize().trim().toLowerCase();
+/**
+ * Folds a name as `listGuests` does for `person`.
+ * @param {string} text
+ */
+const folded = (text) => text.normalize().toLowerCase().replace(/['\s]/g, '');
 
 /**
- * What identifies a row. An invitation has an identity and aliases: a list may gain an e-mail
- * column, but two namesakes with different addresses are two people.
- * @type {(row: BulkRow) => {identity: string, aliases: string[]}}
+ * Whom a row pays, or empty. Release 0.3 stored only an invitation's first cell, or else a number.
+ * @param {BulkRow} row
  */
-function namesOf({ action, person, label, cells = [] }) {
-  if (action.to) return { identity: `${action.to} ${action.asset}`, aliases: [] };
-  // Release 0.3 stored a row's first cell as its label, or else a number.
-  const identity = folded(person ?? label.replace(/^Link \d+$/, ''));
-  return { identity, aliases: identity ? [label, cells[0]].map(folded) : [] };
-}
+const identityOf = ({ action, person, label }) =>
+  action.to ? `${action.to} ${action.asset}` : folded(person ?? label.replace(/^Link \d+$/, ''));
 
-/** @type {(map: Map<string, BulkRow[]>, name: string, row: BulkRow) => void} */
-const index = (map, name, row) => void (name && map.set(name, [...(map.get(name) ?? []), row]));
+/** @type {(rows: BulkRow[], namesOf: (row: BulkRow) => string[]) => (name: string) => BulkRow[]} */
+function indexBy(rows, namesOf) {
+  const index = new Map();
+  for (const row of rows) {
+    for (const name of namesOf(row)) index.set(name, [...(index.get(name) ?? []), row]);
+  }
+  return (name) => (name && index.get(name)) || [];
+}
 
 /**
  * @param {BulkRow[]} rows
  * @returns {(other: BulkRow) => BulkRow[]} finds the rows for the same recipient
  */
 function finderOf(rows) {
-  const [byIdentity, byAlias] = [new Map(), new Map()];
-  for (const row of rows) {
-    const { identity, aliases } = namesOf(row);
-    index(byIdentity, identity, row);
-    for (const alias of aliases) index(byAlias, alias, row);
-  }
+  const byIdentity = indexBy(rows, (row) => [identityOf(row)]);
+  const byLabel = indexBy(rows, ({ label }) => [folded(label)]);
+  const byCell = indexBy(rows, ({ cells = [] }) => cells.map(folded));
   return (other) => {
-    const { identity, aliases } = namesOf(other);
-    const found = [identity, ...aliases].flatMap((name) => byIdentity.get(name) ?? []);
-    return [...new Set([...found, ...(byAlias.get(identity) ?? [])])];
+    const identity = identityOf(other);
+    if (other.action.to || !identity) return byIdentity(identity);
+    // A list may gain or lose its e-mail column, but namesakes with two addresses are two people.
+    const aliases =
+      other.person === undefined
+        ? byCell(identity)
+        : [...byLabel(identity), ...byIdentity(folded(other.label))];
+    return [...new Set([...byIdentity(identity), ...aliases])];
   };
 }
 
