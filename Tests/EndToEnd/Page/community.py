@@ -6,8 +6,6 @@ $SCREENSHOTS may name a directory for pictures of each screen.
 import base64
 import csv
 import json
-import os
-import pathlib
 import re
 import subprocess
 import threading
@@ -69,17 +67,7 @@ class Story:
         assert len(ids) == len(set(ids)), ids
         body = browser.text("body")
         assert not re.search(r"undefined|NaN|\[object|Could not verify|false data", body), body
-        if directory := os.environ.get("SCREENSHOTS"):
-            for width in (1280, 360):
-                browser.look(width, "light")
-                height = min(6000, browser.run("return document.documentElement.scrollHeight"))
-                clip = {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}
-                shot = browser.driver.execute_cdp_cmd(
-                    "Page.captureScreenshot", {"captureBeyondViewport": True, "clip": clip}
-                )
-                pathlib.Path(directory, f"{name}-{width}.png").write_bytes(
-                    base64.b64decode(shot["data"])
-                )
+        browser.screenshot(name)
 
     def assert_each_payee_has(self, amount):
         for payee in self.payees:

@@ -1,8 +1,11 @@
 """A browser that is driven by the keyboard alone, and tells what went wrong in it."""
 
+import base64
 import json
 import os
+import pathlib
 import shutil
+import signal
 import time
 import urllib.parse
 
@@ -46,8 +49,11 @@ return [...document.querySelectorAll('body *')].filter((element) =>
 class Browser:
     """One window of headless Chromium; its pages may ask the hosts in `allowed`."""
 
-    def __init__(self):
+    def __init__(self, profile=None):
+        """A browser with a profile directory can be killed, and another can reopen it."""
         options = webdriver.ChromeOptions()
+        if profile:
+            options.add_argument(f"--user-data-dir={profile}")
         for argument in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage",
                          "disable-background-networking", "disable-component-update", "no-first-run",
                          "hide-scrollbars", "ignore-certificate-errors", "window-size=1280,900",
@@ -60,15 +66,22 @@ class Browser:
             options.add_argument("--" + argument)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
         # With a path Selenium looks for no driver elsewhere.
-        self.driver = webdriver.Chrome(
-            options=options, service=webdriver.ChromeService(shutil.which("chromedriver")))
+        self.driver = webdriver.Chrome(options=options, service=webdriver.ChromeService(
+            shutil.which("chromedriver"), popen_kw={"start_new_session": bool(profile)}))
         self.allowed = set()
 
     def __enter__(self):
         return self
 
     def __exit__(self, *_):
-        self.driver.quit()
+        if self.driver.service.process.poll() is None:
+            self.driver.quit()
+
+    def kill(self):
+        """Ends all of the browser's processes at once, so that nothing is flushed."""
+        process = self.driver.service.process
+        os.killpg(process.pid, signal.SIGKILL)
+        process.wait()
 
     # Looking
 
@@ -93,6 +106,18 @@ class Browser:
         self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [
             {"name": "prefers-color-scheme", "value": scheme},
             {"name": "prefers-reduced-motion", "value": "reduce"}]})
+
+    def screenshot(self, name):
+        """Saves the page as a desktop and a phone show it, if $SCREENSHOTS names a directory."""
+        if not (directory := os.environ.get("SCREENSHOTS")):
+            return
+        for width in (1280, 360):
+            self.look(width, "light")
+            height = min(6000, self.run("return document.documentElement.scrollHeight"))
+            clip = {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}
+            shot = self.driver.execute_cdp_cmd(
+                "Page.captureScreenshot", {"captureBeyondViewport": True, "clip": clip})
+            pathlib.Path(directory, f"{name}-{width}.png").write_bytes(base64.b64decode(shot["data"]))
 
     def check(self):
         """Fails if the console has an error, or if a page asked somebody else."""
