@@ -34,10 +34,12 @@ def play_all(net: Devnet, readers: Readers, seed: str) -> None:
     sheets = [sheet for calc in calcs for sheet in exported_sheets(calc, seed)]
     examine(readers, sheets, len(sheets))
     statements = export_statements(net)
+    rows = [["name", "note"], *(["Ada", formula] for formula in FORMULAS)]
+    exports = [*(file for file, _ in statements), web_app("links", rows).encode()]
     for calc in calcs:
         step(f"statements and links in {calc.locale}")
         check_amounts(calc, statements)
-        check_formulas(calc, [file for file, _ in statements] + [resume_invitations(net, calc)])
+        check_formulas(calc, [*exports, resume_invitations(net, calc)])
 
 
 def exported_sheets(calc: Calc, seed: str) -> list[Sheet]:

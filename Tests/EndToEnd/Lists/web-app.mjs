@@ -1,11 +1,11 @@
-// Runs the web app's list reader or statement writer on JSON from standard input.
-// Usage: node web-app.mjs lists|statement
+// Runs the web app's list reader, or one of its CSV writers, on JSON from standard input.
+// Usage: node web-app.mjs lists|links|statement
 
 import { json } from 'node:stream/consumers';
 import { module } from '../Page/app.mjs';
 
 const { AccountList } = await module('client/lists/account-list');
-const { ListError, listFileText } = await module('client/lists/csv');
+const { ListError, listFileText, writeCSV } = await module('client/lists/csv');
 const { listGuests, listPayments } = await module('client/lists/entries');
 const { useChain } = await module('client/session');
 const { statementCSV } = await module('client/statement-csv');
@@ -40,5 +40,7 @@ async function lists(input) {
   return results;
 }
 
-const run = { lists, statement: (input) => statementCSV(...input) }[process.argv[2]];
+const run = { lists, links: writeCSV, statement: (input) => statementCSV(...input) }[
+  process.argv[2]
+];
 process.stdout.write(JSON.stringify(await run(await json(process.stdin))));
