@@ -12,6 +12,7 @@ let package = Package(
             targets: [
                 "AlthingClient", "API", "Chain", "Codec", "Cryptography", "LightClient", "Texts",
             ]),
+        .library(name: "AlthingHTTP", targets: ["AlthingHTTP"]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
@@ -77,11 +78,14 @@ let package = Package(
             name: "API",
             dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger"]),
 
+        // The HTTP client, which the indexer uses without compiling the ledger.
+        .target(name: "AlthingHTTP", dependencies: ["AlthingCurl"]),
+
         // A program's way to a node, for the commands and for strangers' packages.
         .target(
             name: "AlthingClient",
             dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingCurl",
+                "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingHTTP",
             ]),
 
         // The page for people that every node serves, as part of the program.
@@ -304,7 +308,8 @@ let package = Package(
             name: "althingTests",
             dependencies: [
                 "Cryptography", "Chain", "Texts", "API", "Node", "Terminal", "KeyTool",
-                "GenesisTool", "AlthingClient", "althing", "Codec", "StateTree", "Ledger", "Host",
+                "GenesisTool", "AlthingClient", "AlthingHTTP", "althing", "Codec", "StateTree",
+                "Ledger", "Host",
                 "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
                 argumentParser,
             ], exclude: ["Examples"]),

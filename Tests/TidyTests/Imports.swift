@@ -43,11 +43,13 @@ enum Imports {
             "Chain", "CRocksDB", "Host", "Metering", "StateTree",
         ]),
         "Tools/indexer": system.union([
-            "ArgumentParser", "CIndexer", "FoundationEssentials", "PackageDescription",
+            "AlthingHTTP", "ArgumentParser", "CIndexer", "FoundationEssentials",
+            "FoundationNetworking", "PackageDescription",
         ]),
         "Sources/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
+        "Sources/AlthingHTTP": system.union(["AlthingCurl", "FoundationNetworking"]),
         "Sources/AlthingClient": pure.union(system).union([
-            "API", "AlthingCurl", "Chain", "FoundationNetworking", "LightClient", "StateTree",
+            "API", "AlthingHTTP", "Chain", "FoundationNetworking", "LightClient", "StateTree",
         ]),
         "Sources/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import AlthingClient
+@testable import AlthingHTTP
 
 @Suite struct ProxyExemptionTests {
     @Test(arguments: [

@@ -5,19 +5,22 @@ import PackageDescription
 let indexer = Package(
     name: "AlthingIndexer",
     products: [.executable(name: "althing-indexer", targets: ["Indexer"])],
-    dependencies: [.package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2")],
+    dependencies: [
+        .package(name: "Althing", path: "../.."),
+        .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
+    ],
     targets: [
-        .systemLibrary(
-            name: "CIndexer", pkgConfig: "libpq",
-            providers: [.apt(["libpq-dev", "libcurl4-openssl-dev"])]),
+        .systemLibrary(name: "CIndexer", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
         .executableTarget(
             name: "Indexer",
             dependencies: [
-                "CIndexer", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                "CIndexer", .product(name: "AlthingHTTP", package: "Althing"),
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             resources: [.embedInCode("schema.sql"), .embedInCode("ingest.sql")],
             swiftSettings: [
                 .treatAllWarnings(as: .error), .enableUpcomingFeature("ExistentialAny"),
+                .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
             ]),
     ]
 )

@@ -3,6 +3,8 @@
 import itertools
 import json
 import re
+import ssl
+import time
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
@@ -11,6 +13,7 @@ from harness import api, postgres
 from harness.binary import REPOSITORY
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
+from harness.nginx import self_sign
 from harness.postgres import PASSWORD, Database
 from harness.proxy import Request, serve
 from harness.steps import play
@@ -266,6 +269,32 @@ def retries_node_outages_and_rate_limits(f: Fixture) -> None:
         indexer.wait_for_log("behind the index")
 
 
+def connects_like_the_cli(f: Fixture) -> None:
+    self_sign(net.directory)
+    certificate = str(net.directory / "tls.pem")
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(certificate, net.directory / "tls.key")
+    with serve(lambda request: request.relay(API), tls=tls) as url:
+        contains(f.database.index(url, status=1), "SSL_CERT_FILE")
+        f.database.index(url, SSL_CERT_FILE=certificate)
+    with serve(lambda request: request.reply(403)) as url:
+        f.database.index(API, http_proxy=url, no_proxy="", NO_PROXY="")
+
+
+def outlasts_an_idle_transaction_timeout(f: Fixture) -> None:
+    delays = [3]
+
+    def delay(path: str, _: dict) -> None:
+        if path.startswith("balances") and delays:
+            time.sleep(delays.pop())
+
+    database = f.cluster.create_database()
+    with proxy(delay) as url:
+        log = database.index(url, PGOPTIONS="-c idle_in_transaction_session_timeout=2s")
+    contains(log, "Retrying")
+    check_blocks(database)
+
+
 def refuses_inconsistent_history(f: Fixture) -> None:
     before = f.database.height()
     wait_for("a full page", lambda: net.height() >= before + 3)
@@ -398,6 +427,8 @@ TESTS = (
     survives_kill_nine,
     survives_crashes_between_rows_and_cursor,
     retries_node_outages_and_rate_limits,
+    connects_like_the_cli,
+    outlasts_an_idle_transaction_timeout,
     refuses_inconsistent_history,
     refuses_a_second_instance,
     explains_bad_settings_without_the_password,

@@ -38,7 +38,8 @@ def program(name: str) -> Path:
 
 
 def run(*arguments: str | Path, **options: Any) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(arguments, env=ENVIRONMENT, capture_output=True, text=True, **options)
+    options.setdefault("env", ENVIRONMENT)
+    return subprocess.run(arguments, capture_output=True, text=True, **options)
 
 
 @dataclass
@@ -62,9 +63,10 @@ class Database:
     def balances(self) -> dict[tuple[str, int], int]:
         return {(r["account"], r["asset"]): r["amount"] for r in self.rows("TABLE balances")}
 
-    def index(self, node: str, status: int = 0) -> str:
+    def index(self, node: str, status: int = 0, **variables: str) -> str:
         """Runs the indexer with --once and returns its log."""
-        result = run(INDEXER, "--node", node, "--database", self.conninfo, "--once", timeout=600)
+        options = ("--node", node, "--database", self.conninfo, "--once")
+        result = run(INDEXER, *options, timeout=600, env=ENVIRONMENT | variables)
         assert result.returncode == status, f"exit status {result.returncode}\n{result.stderr}"
         assert PASSWORD not in result.stdout + result.stderr
         return result.stderr

@@ -68,7 +68,7 @@ class Request(BaseHTTPRequestHandler):
         self.is_last, self.close_connection = self.close_connection, True
         self.server.respond(self)
 
-    do_POST = do_PUT = do_GET
+    do_POST = do_PUT = do_CONNECT = do_GET
 
     def _send_head(self, status: int, headers: Headers) -> None:
         self.send_response_only(status)

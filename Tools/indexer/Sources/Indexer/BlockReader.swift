@@ -1,6 +1,3 @@
-import Dispatch
-import Synchronization
-
 /// One response of /v1/blocks/range.
 struct BlockPage {
     private struct Heights: Decodable {
@@ -13,9 +10,10 @@ struct BlockPage {
     /// The node may end a page before the end of the requested range.
     let last: UInt64
 
-    init(_ range: ClosedRange<UInt64>, from node: NodeClient) throws {
+    init(_ range: ClosedRange<UInt64>, from node: NodeClient) async throws {
         let first = range.lowerBound
-        let response = try node.get("blocks/range?from=\(first)&to=\(range.upperBound)&limit=100")
+        let response = try await node.get(
+            "blocks/range?from=\(first)&to=\(range.upperBound)&limit=100")
         guard let last = try response.decode(Heights.self).items.last?.block.height,
             range.contains(last)
         else { throw IndexerError.outage("The node did not return block \(first).") }
@@ -31,23 +29,23 @@ struct BlockReader {
     private static let pageBytes: UInt64 = 2 << 20
     private static let pageBlocksMax: UInt64 = 100
 
-    private let clients: [NodeClient]
+    private let node: NodeClient
     private var pageBlocks = pageBlocksMax
 
-    init(url: String) {
-        clients = [NodeClient(url: url), NodeClient(url: url)]
+    init(_ node: NodeClient) {
+        self.node = node
     }
 
     /// Empty once `height` reaches `head`.
-    mutating func pages(after height: UInt64, through head: UInt64) throws -> [BlockPage] {
+    mutating func pages(after height: UInt64, through head: UInt64) async throws -> [BlockPage] {
         var (ranges, end) = ([ClosedRange<UInt64>](), height)
-        while end < head, ranges.count < clients.count {
+        while end < head, ranges.count < 2 {
             let count = min(pageBlocks, head - end)
             ranges.append(end + 1...end + count)
             end += count
         }
         var pages: [BlockPage] = []
-        for (range, page) in zip(ranges, try download(ranges)) {
+        for (range, page) in zip(ranges, try await download(ranges)) {
             pages.append(page)
             let count = page.last - range.lowerBound + 1
             let fitting = count * Self.pageBytes / UInt64(page.text.utf8.count)
@@ -59,14 +57,10 @@ struct BlockReader {
         return pages
     }
 
-    private func download(_ ranges: [ClosedRange<UInt64>]) throws -> [BlockPage] {
-        // Safe because each iteration has its own client.
-        nonisolated(unsafe) let clients = clients
-        let results = Mutex([Result<BlockPage, any Error>?](repeating: nil, count: ranges.count))
-        DispatchQueue.concurrentPerform(iterations: ranges.count) { index in
-            let result = Result { try BlockPage(ranges[index], from: clients[index]) }
-            results.withLock { $0[index] = result }
+    private func download(_ ranges: [ClosedRange<UInt64>]) async throws -> [BlockPage] {
+        try await withThrowingTaskGroup(of: BlockPage.self) { [node] group in
+            for range in ranges { group.addTask { try await BlockPage(range, from: node) } }
+            return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.last < $1.last }
         }
-        return try results.withLock { $0 }.compactMap { try $0?.get() }
     }
 }

@@ -3,9 +3,9 @@ import Foundation
 
 /// A PostgreSQL session that holds the indexer's lock.
 final class Database {
-    /// Connection failure, rollback, lack of resources, shutdown, I/O error, read-only standby and
-    /// lock timeout: prefixes from the PostgreSQL manual's "Error Codes".
-    private static let transientStates = ["08", "40", "53", "57", "58", "25006", "55P03"]
+    /// Connection failure, rollback, lack of resources, shutdown, I/O error, read-only standby, idle
+    /// transaction timeout and lock timeout: prefixes from the PostgreSQL manual's "Error Codes".
+    private static let transientStates = ["08", "40", "53", "57", "58", "25006", "25P03", "55P03"]
 
     private let conninfo: String
     private var connection: OpaquePointer?
@@ -71,10 +71,10 @@ final class Database {
         return rows
     }
 
-    func transaction(_ body: () throws -> Void) throws {
+    func transaction(_ body: () async throws -> Void) async throws {
         try query("BEGIN")
         do {
-            try body()
+            try await body()
         } catch {
             _ = try? query("ROLLBACK")
             throw error

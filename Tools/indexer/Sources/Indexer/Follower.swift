@@ -16,17 +16,17 @@ struct Follower {
 
     init(url: String, database: Database) {
         node = NodeClient(url: url)
-        reader = BlockReader(url: url)
+        reader = BlockReader(node)
         self.database = database
     }
 
-    mutating func run(once: Bool) throws {
+    mutating func run(once: Bool) async throws {
         while true {
             do {
-                let height = try catchUp()
+                let height = try await catchUp()
                 if once { return log("Up to date at block \(height).") }
                 noteProgress(height, of: height)
-                usleep(500_000)
+                try await Task.sleep(for: .milliseconds(500))
             } catch IndexerError.outage(let message) {
                 let start = outageStart ?? .now
                 outageStart = start
@@ -34,42 +34,42 @@ struct Follower {
                 if once, seconds >= 60 { throw IndexerError.fatal(message) }
                 let delay = min(1 + seconds / 2, 15)
                 log("Retrying in \(delay) s. \(message)")
-                sleep(UInt32(delay))
+                try await Task.sleep(for: .seconds(delay))
             }
         }
     }
 
     /// Returns the height reached.
-    private mutating func catchUp() throws -> UInt64 {
+    private mutating func catchUp() async throws -> UInt64 {
         try database.connect()
-        let status = try node.get("status")
+        let status = try await node.get("status")
         let head = try status.decode(Status.self).height
         try database.query("SELECT pg_temp.check_chain($1)", status.text)
         let stored = try database.query("SELECT height FROM indexer").first.flatMap { UInt64($0) }
-        let height = try stored ?? start(status, head: head)
+        let height = if let stored { stored } else { try await start(status, head: head) }
         guard height <= head else {
             throw IndexerError.outage("The node is at block \(head), behind the index (\(height)).")
         }
-        try copyBlocks(after: height, through: head)
-        try copyGovernance()
+        try await copyBlocks(after: height, through: head)
+        try await copyGovernance()
         return head
     }
 
     /// Stores the oldest balances that the node has. The next block is in the same transaction:
     /// if the node prunes it meanwhile, the index must start later.
-    private func start(_ status: Response, head: UInt64) throws -> UInt64 {
+    private func start(_ status: Response, head: UInt64) async throws -> UInt64 {
         // A node that is joining by state sync reports height 0 and will never have block 1.
         guard head > 0 else { throw IndexerError.outage("The node has no blocks yet.") }
         var (height, margin): (UInt64, UInt64) = (0, 0)
         while true {
             do {
-                try database.transaction {
+                try await database.transaction {
                     try database.query("SELECT pg_temp.start($1, $2)", status.text, "\(height)")
-                    try node.list("balances", query: "&height=\(height)") {
+                    try await node.list("balances", query: "&height=\(height)") {
                         try database.query("SELECT pg_temp.add_opening_balances($1)", $0)
                     }
                     guard height < head else { return }
-                    let page = try BlockPage(height + 1...height + 1, from: node)
+                    let page = try await BlockPage(height + 1...height + 1, from: node)
                     try database.query("SELECT pg_temp.add_blocks($1)", page.text)
                 }
                 log("Started with the balances after block \(height).")
@@ -86,43 +86,49 @@ struct Follower {
         }
     }
 
-    private mutating func copyBlocks(after height: UInt64, through head: UInt64) throws {
-        var pages = try reader.pages(after: height, through: head)
+    private mutating func copyBlocks(after height: UInt64, through head: UInt64) async throws {
+        var pages = try await reader.pages(after: height, through: head)
         while let last = pages.last?.last {
             let rows = pages.indices.map { "($\($0 + 1)::jsonb)" }.joined(separator: ", ")
             try database.send(
                 "SELECT pg_temp.add_blocks(page) FROM (VALUES \(rows)) AS pages (page)",
                 pages.map(\.text))
             // The node renders the next pages while PostgreSQL stores these.
-            let prefetched = Result { try reader.pages(after: last, through: head) }
+            var failure: (any Error)?
+            do { pages = try await reader.pages(after: last, through: head) } catch {
+                failure = error
+            }
             try database.receive()
             noteProgress(last, of: head)
-            pages = try prefetched.get()
+            if let failure { throw failure }
         }
     }
 
-    private mutating func copyGovernance() throws {
+    private mutating func copyGovernance() async throws {
         // No event announces a proposal older than the index, or one that the node's archive gains.
         if nextSweep <= .now {
-            try node.list("gov/proposals") { try database.query("SELECT pg_temp.sweep($1)", $0) }
+            try await node.list("gov/proposals") {
+                try database.query("SELECT pg_temp.sweep($1)", $0)
+            }
             nextSweep = .now + .seconds(300)
         }
         while let id = try database.query("SELECT proposal FROM indexer_queue LIMIT 1").first {
-            try database.transaction { try copyProposal(id) }
+            try await database.transaction { try await copyProposal(id) }
             outageStart = nil
         }
     }
 
-    private func copyProposal(_ id: String) throws {
+    private func copyProposal(_ id: String) async throws {
         let path = "gov/proposals/\(id)"
-        if try database.query("SELECT pg_temp.put_proposal($1)", node.get(path).text) == ["t"] {
-            try node.list("\(path)/votes") {
+        if try await database.query("SELECT pg_temp.put_proposal($1)", node.get(path).text) == ["t"]
+        {
+            try await node.list("\(path)/votes") {
                 try database.query("SELECT pg_temp.put_ballots($1, $2::jsonb -> 'items')", id, $0)
             }
         } else {
             let changed = "SELECT voter FROM indexer_queue WHERE proposal = $1 AND voter <> ''"
             for voter in try database.query(changed, id) {
-                try database.query(
+                try await database.query(
                     "SELECT pg_temp.put_ballots($1, jsonb_build_array($2::jsonb -> 'ballot'))",
                     id, node.get("\(path)/votes/\(voter)").text)
             }

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 
 @main
-struct IndexerCommand: ParsableCommand {
+struct IndexerCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "althing-indexer",
         abstract: "Copy a chain's blocks, balance movements and governance into PostgreSQL.",
@@ -47,9 +47,9 @@ struct IndexerCommand: ParsableCommand {
         }
     }
 
-    func run() throws {
+    func run() async throws {
         var follower = Follower(url: node, database: Database(database))
-        try follower.run(once: once)
+        try await follower.run(once: once)
     }
 }
 

@@ -1,47 +1,37 @@
-import CIndexer
+import AlthingHTTP
 import Foundation
+import FoundationNetworking
 
-/// Reads a node's API over one connection. Errors omit the URL, which may contain a password.
-final class NodeClient {
-    private static let responseBytesMax = 128 << 20
+/// Reads a node's API. Errors omit the URL, which may contain a password.
+struct NodeClient {
     private static let rateLimitRetriesMax = 10
 
     private let url: String
-    private let handle = curl_easy_init()
-    private var body = Data()
+    private let http = NodeTransport(timeout: .seconds(30))
 
     init(url: String) {
         self.url = url.hasSuffix("/") ? url : url + "/"
     }
 
-    deinit { curl_easy_cleanup(handle) }
-
-    func get(_ path: String) throws(IndexerError) -> Response {
-        var result = request(path)
+    func get(_ path: String) async throws -> Response {
+        var (head, body) = try await request(path)
         // Retrying here keeps the caller's position in a long list.
-        for _ in 0..<Self.rateLimitRetriesMax where result.status == 429 {
-            sleep(UInt32(min(max(result.retryAfterSeconds, 1), 60)))
-            result = request(path)
+        for _ in 0..<Self.rateLimitRetriesMax where head.status == 429 {
+            let seconds = head.headers["retry-after"].flatMap { Int($0) } ?? 0
+            try await Task.sleep(for: .seconds(min(max(seconds, 1), 60)))
+            (head, body) = try await request(path)
         }
-        let reason = String(cString: curl_easy_strerror(result.code))
-        switch result.code {
-        case CURLE_OK: break
-        case CURLE_WRITE_ERROR: throw .fatal("The response to /v1/\(path) is too large.")
-        case CURLE_URL_MALFORMAT, CURLE_PEER_FAILED_VERIFICATION:
-            throw .fatal("Cannot use the node: \(reason). Check --node.")
-        default: throw .outage("Cannot reach the node: \(reason).")
-        }
-        guard result.status == 200 else { throw failure(of: path, status: result.status) }
-        replaceNulEscapes()
+        guard head.status == 200 else { throw failure(of: path, status: head.status, body) }
+        Self.replaceNulEscapes(in: &body)
         return Response(path: path, body: body)
     }
 
     /// Passes each page of a list to `store`.
-    func list(_ path: String, query: String = "", store: (String) throws -> Void) throws {
+    func list(_ path: String, query: String = "", store: (String) throws -> Void) async throws {
         struct Page: Decodable { let next: String? }
         var cursor = ""
         while true {
-            let response = try get("\(path)?limit=100\(query)\(cursor)")
+            let response = try await get("\(path)?limit=100\(query)\(cursor)")
             let next = try response.decode(Page.self).next
             try store(response.text)
             guard let next = next?.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
@@ -50,19 +40,27 @@ final class NodeClient {
         }
     }
 
-    private func request(_ path: String) -> HTTPResult {
-        body = Data()
-        // Safe because the callback only runs during this call.
-        let context = Unmanaged.passUnretained(self).toOpaque()
-        return http_get(handle, "\(url)v1/\(path)", context) { bytes, _, count, context in
-            guard let bytes, let context else { return 0 }
-            let client = Unmanaged<NodeClient>.fromOpaque(context).takeUnretainedValue()
-            client.body.append(UnsafeBufferPointer(start: bytes, count: count))
-            return client.body.count <= NodeClient.responseBytesMax ? count : 0
+    private func request(_ path: String) async throws -> (NodeTransport.Head, Data) {
+        guard let url = URL(string: "\(url)v1/\(path)") else {
+            throw IndexerError.fatal("Cannot use the node: the URL is malformed. Check --node.")
+        }
+        do {
+            return try await http.fetch(URLRequest(url: url))
+        } catch let error as URLError {
+            let reason = error.localizedDescription.printable
+            switch error.code {
+            case .dataLengthExceedsMaximum:
+                throw IndexerError.fatal("The response to /v1/\(path) is too large.")
+            case .badURL, .serverCertificateUntrusted:
+                throw IndexerError.fatal(
+                    "Cannot use the node: \(reason). Check --node, or set SSL_CERT_FILE for a "
+                        + "private CA.")
+            default: throw IndexerError.outage("Cannot reach the node: \(reason).")
+            }
         }
     }
 
-    private func failure(of path: String, status: Int) -> IndexerError {
+    private func failure(of path: String, status: Int, _ body: Data) -> IndexerError {
         struct Problem: Decodable {
             let detail: String
             let details: [String: String]
@@ -79,7 +77,7 @@ final class NodeClient {
     }
 
     /// PostgreSQL cannot store U+0000, so one memo could otherwise stop the indexer permanently.
-    private func replaceNulEscapes() {
+    private static func replaceNulEscapes(in body: inout Data) {
         body.withUnsafeMutableBytes { (bytes: UnsafeMutableRawBufferPointer) in
             var start = 0
             while let escape = bytes.dropFirst(start).firstIndex(of: UInt8(ascii: "\\")) {

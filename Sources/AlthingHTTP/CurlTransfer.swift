@@ -43,7 +43,7 @@ final class CurlTransfer {
         guard Self.isInitialized, let handle = idle ?? curl_easy_init() else {
             return head.finish(throwing: URLError(.unknown, "cannot initialise libcurl"))
         }
-        let error = run(request, on: handle)
+        let error = run(request, on: handle, isNew: idle == nil)
         let address = UInt(bitPattern: handle)
         let surplus = Self.idleHandles.withLock { idle in
             idle.append(address)
@@ -55,7 +55,7 @@ final class CurlTransfer {
     }
 
     /// Safe because libcurl copies strings, and the handle is reset before the rest is freed.
-    private func run(_ request: URLRequest, on handle: Handle) -> URLError? {
+    private func run(_ request: URLRequest, on handle: Handle, isNew: Bool) -> URLError? {
         let message = UnsafeMutablePointer<CChar>.allocate(capacity: Int(CURL_ERROR_SIZE))
         message.initialize(to: 0)
         var fields = curl_slist_append(nil, "Expect:")
@@ -82,14 +82,20 @@ final class CurlTransfer {
             return URLError(.timedOut, "the request timed out after \(seconds) s")
         }
         // libcurl reconnects if a reused connection dies, so even then the request may be out.
-        let wasSent = curl_get_number(handle, CURLINFO_REQUEST_SIZE) > 0
+        // The size also counts a proxy's CONNECT, which alone precedes a first handshake.
+        let neverConnected =
+            isNew
+            && [.serverCertificateUntrusted, .secureConnectionFailed].contains(
+                Self.code(of: result))
+        let wasSent = curl_get_number(handle, CURLINFO_REQUEST_SIZE) > 0 && !neverConnected
         return URLError(
             wasSent ? .networkConnectionLost : Self.code(of: result),
             String(cString: message.pointee == 0 ? curl_easy_strerror(result) : .init(message)))
     }
 
     private static func configure(_ handle: Handle, for request: URLRequest) {
-        let environment = ProcessInfo.processInfo.environment
+        // As for curl, an empty variable counts as unset.
+        let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         let texts: [(CURLoption, String?)] = [
             (CURLOPT_URL, request.url?.absoluteString),
             (CURLOPT_CUSTOMREQUEST, request.httpMethod),

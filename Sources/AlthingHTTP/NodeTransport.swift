@@ -2,7 +2,7 @@ import Foundation
 import FoundationNetworking
 import Synchronization
 
-/// The HTTP client of the library, the CLI and `althing open` (<doc:AlthingClient#Connections>).
+/// The HTTP client of the library, the CLI, `althing open` and the indexer.
 /// It throws `URLError`s and follows no redirects.
 public struct NodeTransport: Sendable {
     public typealias Body = AsyncThrowingStream<[UInt8], any Error>
@@ -62,7 +62,7 @@ public struct NodeTransport: Sendable {
 }
 
 extension URLError {
-    init(_ code: Code, _ cause: String) {
+    package init(_ code: Code, _ cause: String) {
         self.init(code, userInfo: [NSLocalizedDescriptionKey: cause])
     }
 }

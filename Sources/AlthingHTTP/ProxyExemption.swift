@@ -31,8 +31,11 @@ public enum ProxyExemption {
             name == "localhost" || name.hasSuffix(".localhost") || name == "::1"
             || name.hasPrefix("127.") && name.allSatisfy { $0.isNumber || $0 == "." }
         return isLoopback || name == ProcessInfo.processInfo.hostName.lowercased()
-            || Host.current().addresses.contains(name)
+            || addresses.contains(name)
     }
+
+    /// Foundation fills `Host.addresses` without a lock, so concurrent requests must not read it.
+    private static let addresses = Host.current().addresses
 
     private static func bare(_ host: String) -> String {
         host.hasPrefix("[") && host.hasSuffix("]") ? String(host.dropFirst().dropLast()) : host

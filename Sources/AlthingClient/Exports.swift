@@ -1,0 +1,2 @@
+// `NodeTransport` and `ProxyExemption` are part of this library's API.
+@_exported import AlthingHTTP
