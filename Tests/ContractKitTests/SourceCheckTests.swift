@@ -56,6 +56,11 @@ import Testing
         #expect(try findings(in: source, isRefused: true) == ["Store.x", "a", "b", "d", mixed])
     }
 
+    @Test func `a global may share its number with a table`() throws {
+        let source = "let a = Table<Address, Amount>(77), b = Global<Amount>(77)"
+        #expect(try findings(in: source, isRefused: false) == ["a"])
+    }
+
     @Test func `a type description must match its struct`() throws {
         let source = """
             struct Swapped: Value {

@@ -42,17 +42,24 @@ struct SourceCheck {
     }
 
     private mutating func checkNumbers(_ tables: [Declarations.Table]) {
-        var owners: [String: String] = [:]
+        var owners: [String: [(name: String, isGlobal: Bool)]] = [:]
         for table in tables {
             guard let name = table.property else { continue }
             guard let number = table.number else {
                 warnings.append("cannot check that the table number of `\(name)` is unique")
                 continue
             }
-            guard let other = owners.updateValue(name, forKey: number) else { continue }
-            errors.append(
-                "`\(other)` and `\(name)` both use table number \(number), so they overwrite each "
-                    + "other; give each its own number")
+            defer { owners[number, default: []].append((name, table.key == nil)) }
+            if let other = owners[number]?.last(where: { $0.isGlobal == (table.key == nil) }) {
+                errors.append(
+                    "`\(other.name)` and `\(name)` both use table number \(number), so they can "
+                        + "overwrite each other; give each its own number")
+            } else if let other = owners[number]?.last {
+                // A global's key is empty, so it cannot collide with a table's.
+                warnings.append(
+                    "`\(other.name)` and `\(name)` share table number \(number), so `contract "
+                        + "table` lists them together")
+            }
         }
         guard Set(owners.keys.map { $0.prefix { !$0.isNumber && $0 != "." } }).count > 1 else {
             return
