@@ -5,7 +5,7 @@ import Terminal
 
 /// Delivers notices. A webhook's URL is a secret, so messages name only its host.
 struct Webhook {
-    private static let pauseSecondsMax = 600
+    private static let pauseSecondsMax = 3_600
 
     let url: URL
     private let format: WebhookFormat
@@ -15,9 +15,10 @@ struct Webhook {
     var host: String { url.host ?? "" }
 
     init(_ address: String, format: WebhookFormat?, attemptsMax: Int) throws {
-        guard let url = URL(web: address.trimmingCharacters(in: .whitespacesAndNewlines)) else {
+        let words = address.split(whereSeparator: \.isWhitespace)
+        guard words.count == 1, let url = URL(web: String(words[0])) else {
             throw CommandError(
-                "webhook.address", "the webhook must be an http or https URL", exit: .usage)
+                "webhook.address", "the webhook must be one http or https URL", exit: .usage)
         }
         self.url = url
         self.format = format ?? WebhookFormat(host: url.host ?? "")
@@ -33,12 +34,14 @@ struct Webhook {
         request.setValue("althing-notify", forHTTPHeaderField: "User-Agent")
         var backoff = 1
         for attempt in 1...attemptsMax {
-            let head = try? await http.fetch(request).head
+            let response = try? await http.fetch(request)
+            let head = response?.head
             if let head, (200..<300).contains(head.status) {
                 return try await Task.sleep(for: format.pause)
             }
             let cause =
-                head.map { "\(host) responded with status \($0.status)" } ?? "cannot reach \(host)"
+                response.map { "\(host) responded with status \($0.status)" + reason(in: $1) }
+                ?? "cannot reach \(host)"
             let mayRecover =
                 head.map { [408, 429].contains($0.status) || $0.status >= 500 } ?? true
             guard mayRecover, attempt < attemptsMax else {
@@ -51,6 +54,15 @@ struct Webhook {
             try await Task.sleep(for: .seconds(seconds))
             backoff = min(2 * backoff, 60)
         }
+    }
+
+    /// Slack and Discord name the cause only in the body, which may echo the secret URL.
+    private func reason(in body: Data) -> String {
+        var text = String(decoding: body.prefix(4_096), as: UTF8.self)
+        let secrets = url.pathComponents + (url.query ?? "").components(separatedBy: ["&", "="])
+        for secret in secrets where secret.count >= 6 { text.replace(secret, with: "…") }
+        let line = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        return line.isEmpty ? "" : ": " + printable(String(line.prefix(200)))
     }
 
     /// Rounded up, because Discord sends fractions.

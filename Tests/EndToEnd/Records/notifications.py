@@ -43,6 +43,8 @@ class Webhook:
         self.posts.append(json.loads(request.body))
         if (status := next(self.statuses, 204)) == HANG:
             self.closed.wait()
+        elif status == 404:
+            request.reply(status, f"no_service at {request.path}".encode())
         else:
             request.reply(
                 status, headers={"Retry-After": str(RETRY_AFTER)} if status == 429 else {}
@@ -101,6 +103,7 @@ def retry_transient_failures(net: DAO) -> None:
     with webhook(204, 404) as hook:
         result = net.attempt(f"{hook.command} --since 0")
         assert result.returncode != 0 and "webhook.failed" in result.stderr, result
+        assert "no_service" in result.stderr, result
         assert SECRET not in result.stdout + result.stderr, result
         net.run(f"{hook.command} --once")
     equal(hook.posts, [first, second, second, *rest])
@@ -123,6 +126,8 @@ def refuse_bad_input(net: DAO) -> None:
     with webhook() as hook:
         net.expect_error(f"{hook.command} --once --remind soon", "notify.remind")
         net.expect_error(f"{hook.command} --once --since 999999", "--since")
+        (net.directory / "webhook.txt").write_text(f"{hook.command.split()[-1]}\nsecond")
+        net.expect_error("notify --webhook-file webhook.txt --once", "webhook.address")
         (net.directory / "webhook.txt").write_text(f"\ufeff{hook.command.split()[-1]}\r\n")
         result = net.attempt("notify --webhook-file webhook.txt --once -o table")
         progress = Path(re.search(r"saved in (\S+)", result.stderr)[1])
