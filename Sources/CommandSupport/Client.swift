@@ -130,10 +130,7 @@ package final class Client: Sendable {
     package func send(_ transaction: SignedTransaction) async throws {
         do {
             _ = try await call(request(Routes.submit, carrying: transaction))
-        } catch let error as CommandError
-            where error.code.hasPrefix("http.5")
-            || ["node.unreachable", "node.answer"].contains(error.code)
-        {
+        } catch let error as CommandError where error.isOutage {
             throw CommandError(
                 error.code, error.message,
                 hint: "the transaction may have arrived; before you create a new one, run: "

@@ -70,7 +70,9 @@ package struct TransactionCommand: Decodable {
             let milliseconds = try DurationHint.parse(
                 timeout, "--timeout", code: "timeout.invalid")
             let waiter = TransactionWaiter(client: client, timeoutMilliseconds: milliseconds)
-            let result = try await waiter.result(of: hash)
+            let kept = UnconfirmedTransaction(hash, home: options.home)
+            let result = try await waiter.result(of: hash, sent: kept.signed)
+            kept.remove()
             TransactionView(chain: try await ChainInfo(client)).showResult(result, options)
             try TransactionView.checkSuccess(result.value)
         }

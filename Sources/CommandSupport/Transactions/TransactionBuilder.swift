@@ -284,7 +284,9 @@ package final class TransactionBuilder {
                 if waits {
                     result = try await client.submit(signed, waitingFor: time)
                 } else {
-                    try await client.send(signed)
+                    try await UnconfirmedTransaction.keeping(signed, home: options.client.home) {
+                        try await client.send(signed)
+                    }
                 }
                 if options.client.quiet, !hasOtherID {
                     Console.write(signed.id.hex)
@@ -476,7 +478,11 @@ package final class TransactionBuilder {
                 let signed = one.transaction
                 var result = one.result
                 if result == nil {
-                    result = try await waiter.result(of: signed.id, sent: signed, since: one.time)
+                    result = try await UnconfirmedTransaction.keeping(
+                        signed, home: options.client.home
+                    ) {
+                        try await waiter.result(of: signed.id, sent: signed, since: one.time)
+                    }
                 }
                 if let result { results.append((one.sender, result)) }
             }

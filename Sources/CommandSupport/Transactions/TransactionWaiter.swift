@@ -45,7 +45,7 @@ package struct TransactionWaiter {
                 // A node that had no place for it may have one now, and one that was started anew
                 // has forgotten what waited. It happens once, however often it is sent.
                 if TransactionWaiter.curable.contains(error.code), let sent {
-                    try? await client.send(sent)
+                    try await resubmit(sent)
                 }
             } catch let error as CommandError
                 where error.exit == .notReached || error.code.hasPrefix("http.5")
@@ -74,6 +74,21 @@ package struct TransactionWaiter {
             try await Task.sleep(for: pause)
             pause = min(pause * 3 / 2, .milliseconds(250))
         }
+    }
+
+    /// - Throws: only if another transaction has certainly taken its place.
+    private func resubmit(_ sent: SignedTransaction) async throws {
+        do {
+            try await client.send(sent)
+        } catch let error as CommandError where error.code == "tx.sequence_too_low" {
+            guard let found = try? await client.status(of: sent).value, found.status == .replaced,
+                found.mayRevive != true
+            else { return }
+            throw CommandError(
+                "tx.superseded",
+                "\(sent.id) was replaced by \(found.hash?.hex ?? "another transaction")",
+                hint: printable(found.detail))
+        } catch {}
     }
 
     /// The first sequence before a transaction's that is neither used nor in the node's pool; nil
@@ -107,7 +122,12 @@ package struct TransactionWaiter {
         let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
         guard time != nil || status.height > validUntil else { return }
         // It may have been included in the meantime, or in a block that is pruned by now.
-        guard (try? await client.status(of: sent).status) ?? .expired == .expired else { return }
+        do {
+            guard try await client.status(of: sent).status == .expired else { return }
+        } catch {
+            // Only a node of release 0.2, which has no status route, leaves the height to decide.
+            guard (error as? CommandError)?.exit == .notFound else { return }
+        }
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",

@@ -2,6 +2,7 @@ import base64
 import contextlib
 import http.client
 import itertools
+import re
 import signal
 import ssl
 import threading
@@ -48,6 +49,17 @@ class ConnectionTests(ProxyTestCase):
         quiet(*SEND, url)
         quiet(*SEND, url, "--save", "lost.json")
         self.assertIn("tx status", run("tx", "submit", "lost.json", "--node", url, code=1).stderr)
+
+    def test_lost_request_can_be_resubmitted_or_replaced(self):
+        url = self.serve(lambda r: r.reply(504) if r.path.split("?")[0] == "/v1/txs" else relay(r))
+
+        def lose(*flags):
+            return re.search(r"\w{64}", run(*SEND, url, *flags, code=4).stderr)[0]
+
+        first, second = lose("--wait", "none"), lose("--timeout", "1ms", "--memo", "rival")
+        self.assertTrue(value("tx", "status", second)["unused"])
+        quiet("tx", "wait", first)
+        self.assertIn("tx.superseded", run("tx", "wait", second, code=1).stderr)
 
     def test_lagging_node_is_reported_once(self):
         url = self.serve(lambda r: relay(r, headers={"Althing-Blocks-Behind": "500"}))

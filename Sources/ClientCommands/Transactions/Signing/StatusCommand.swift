@@ -27,10 +27,15 @@ extension TransactionCommand {
 
         package func run() async throws {
             let (client, chain) = try await options.connect()
+            let isFile = TransactionCommand.isFile(transaction)
+            let signed =
+                try await isFile
+                ? TransactionCommand.saved(in: transaction, client, chain)
+                : UnconfirmedTransaction(TransactionCommand.digest(transaction), home: options.home)
+                    .signed
             let answer =
-                if TransactionCommand.isFile(transaction) {
-                    try await client.status(
-                        of: TransactionCommand.saved(in: transaction, client, chain))
+                if let signed {
+                    try await client.status(of: signed)
                 } else {
                     try await client.get(
                         Routes.transactionStatus, TransactionCommand.digest(transaction))
@@ -43,6 +48,8 @@ extension TransactionCommand {
                         (value.status == .replaced ? "by      " : "hash    ") + $0.hex
                     },
                     printable(value.detail),
+                    value.unused && !isFile
+                        ? "to resubmit it: " + NextCommand.text(["tx", "wait", transaction]) : nil,
                 ].compactMap(\.self)
             }
         }
