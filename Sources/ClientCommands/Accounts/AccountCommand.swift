@@ -48,6 +48,7 @@ package struct AccountCommand: ParsableCommand {
                     "bonded    \(chain.text(account.bonded))",
                 ]
                 lines += chain.texts(account.balances).map { "balance   \($0)" }
+                lines += try await Self.streams(of: address, client, chain)
                 if chain.revision.hasCommunityFeatures {
                     lines += try await client.get(Routes.profile, address).value.value.lines
                 }
@@ -58,6 +59,20 @@ package struct AccountCommand: ParsableCommand {
             let keys = (try? Keystore.open(home: options.home).entry(self.account)).map { [$0] }
             await KeyAccounts.note(
                 keys ?? [], except: [address], client, NameBook(chain, home: options.home))
+        }
+
+        /// Vested tokens are not part of the balance until they are claimed.
+        private static func streams(of address: String, _ client: Client, _ chain: ChainInfo)
+            async throws -> [String]
+        {
+            let found = try? await client.trusting.list(
+                Routes.streams, query: [("recipient", address)], limit: 20)
+            let streams = (found ?? []).map(\.value).filter { $0.managed == nil }
+            let book = try await AssetBook(chain).adding(streams.map(\.asset), client)
+            return streams.map {
+                "stream    \($0.id): \(book.text($0.claimable, of: $0.asset)) claimable of "
+                    + book.text($0.unclaimed, of: $0.asset)
+            }
         }
     }
 

@@ -124,7 +124,7 @@ package struct AssetCommand: ParsableCommand {
                 The same as `gov propose create-asset`.
 
                 Example:
-                  althing asset create gold --mintable --supply bob=5 --from alice
+                  althing asset create gold --mintable --supply bob=1000 --from alice
                 """)
 
         @OptionGroup var proposal: ProposeCommand.CreateAsset

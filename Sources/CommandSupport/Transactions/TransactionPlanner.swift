@@ -184,11 +184,13 @@ package struct TransactionPlanner {
         }
         // What is put into an account that a thief can sign for is his.
         if isUrgent { return "Let another account pay: --fee-payer NAME." }
-        guard standing.balance == .zero, standing.parties.sender == nil else {
-            return simulation.hint
-        }
-        return (simulation.hint.map { $0 + " " } ?? "")
-            + "If the key signs for another account (see `account list`), pass that to --from."
+        let hints = [
+            simulation.hint, "Another account can pay the fee: --fee-payer NAME.",
+            standing.balance == .zero && standing.parties.sender == nil
+                ? "If the key signs for another account (see `account list`), pass that to --from."
+                : nil,
+        ]
+        return hints.compactMap(\.self).joined(separator: " ")
     }
 
     /// The ledger's refusal names no topics, so the program finds them by the same rules.
