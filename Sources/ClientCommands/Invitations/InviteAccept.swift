@@ -34,8 +34,9 @@ extension InviteCommand {
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
-            guard options.file == nil, options.feePayer == nil else {
-                throw ValidationError("an invitation cannot use --save, --write-to or --fee-payer")
+            // An unsigned file would lack the signature of the link's key.
+            guard options.file == options.save, options.feePayer == nil else {
+                throw ValidationError("an invitation cannot use --write-to or --fee-payer")
             }
             guard name == nil || options.sender == nil && !options.dryRun else {
                 throw ValidationError("--name cannot be used with --from or --dry-run")

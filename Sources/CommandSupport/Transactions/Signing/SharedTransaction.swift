@@ -51,7 +51,13 @@ package struct SharedTransaction {
                 "tx.wrong_chain", "the file is for the chain with genesis hash \(genesisHash)",
                 hint: "select a node on that chain with --node", exit: .refused)
         }
-        return try await Parties(of: transaction, client, chain)
+        var parties = try await Parties(of: transaction, client, chain)
+        if transaction.acceptedInvitation != nil {
+            // No route finds an invitation by its number, but its key signed when the file was saved.
+            let own = parties.counting(keys, for: transaction)
+            parties.payer = keys.first { !own.contains($0) }.map { SignerSet($0) }
+        }
+        return parties
     }
 
     package var text: String {
