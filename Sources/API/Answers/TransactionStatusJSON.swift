@@ -13,6 +13,8 @@ public struct TransactionStatusJSON: Codable, Sendable {
     public let unused: Bool
     /// Whether it waits for an earlier sequence of its lane, which the node has not received.
     public let queued: Bool
+    /// Present and true if it was replaced, but becomes valid again when its lane expires.
+    public var mayRevive: Bool?
     /// What the status means for the sender.
     public let detail: String
 

@@ -76,10 +76,12 @@ extension Handlers {
         }
         let mayRevive = Queries.liveLanes(of: sender, at: height, over: state)
             .contains { $0.number == lane && $0.validUntil < transaction.validUntil }
-        return Answer(
+        guard mayRevive, !isExpired else { return Answer(.replaced, hash: rival) }
+        var answer = Answer(
             .replaced, hash: rival,
-            note: mayRevive && !isExpired
-                ? "It becomes valid again when its lane expires, unless you cancel it." : nil)
+            note: "It becomes valid again when its lane expires, unless you cancel it.")
+        answer.mayRevive = true
+        return answer
     }
 
     /// An entry of the history costs its whole block, which may have thousands of transactions.
