@@ -125,6 +125,12 @@ static const struct PageFile files[] = {
     {"js/client/lists/amount.js", (const unsigned char[]){
 #embed "www/js/client/lists/amount.js" suffix(, 0)
     }},
+    {"js/client/lists/cells.js", (const unsigned char[]){
+#embed "www/js/client/lists/cells.js" suffix(, 0)
+    }},
+    {"js/client/lists/checks.js", (const unsigned char[]){
+#embed "www/js/client/lists/checks.js" suffix(, 0)
+    }},
     {"js/client/lists/csv.js", (const unsigned char[]){
 #embed "www/js/client/lists/csv.js" suffix(, 0)
     }},
@@ -133,6 +139,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/lists/layout.js", (const unsigned char[]){
 #embed "www/js/client/lists/layout.js" suffix(, 0)
+    }},
+    {"js/client/lists/skipping.js", (const unsigned char[]){
+#embed "www/js/client/lists/skipping.js" suffix(, 0)
     }},
     {"js/client/lookalikes.js", (const unsigned char[]){
 #embed "www/js/client/lookalikes.js" suffix(, 0)

@@ -30,7 +30,7 @@ public enum GivenText {
         try text(of: try bytes(fileOrInput: path, atMost: limit, missing: code), path)
     }
 
-    private static func text(of bytes: [UInt8], _ path: String) throws(CommandError) -> String {
+    static func text(of bytes: [UInt8], _ path: String) throws(CommandError) -> String {
         do {
             return try decode(bytes)
         } catch {

@@ -6,14 +6,18 @@ import Terminal
 import Testing
 
 @Suite struct AccountListTests {
-    private func read(_ file: String, _ flags: String...) throws -> String {
+    private func list(_ file: String, _ flags: [String] = []) throws -> AccountList {
         var text = file.replacing(">", with: "\t")
         for (mark, byte) in [("@A", UInt8(1)), ("@B", 2)] {
             text.replace(
                 mark, with: Address([UInt8](repeating: byte, count: 32)).text(prefix: "alth"))
         }
+        return try AccountList(text: text, name: "list", try ListOptions.parse(flags))
+    }
+
+    private func read(_ file: String, _ flags: String...) throws -> String {
         do {
-            let list = try AccountList(text: text, name: "list", try ListOptions.parse(flags))
+            let list = try list(file, flags)
             let entries = try list.entries(
                 of: list.rows, account: { try Address(text: $0, prefix: "alth") },
                 asset: { _ in (.native, Asset(symbol: "alt", decimals: 6)) })
@@ -46,6 +50,53 @@ import Testing
         #expect(try read("@A,1.2345679", "--round") == "1234567")
         #expect(try read("@A,1\n@B,2\n@A,3", "--sum-duplicates") == "4000000 2000000")
         #expect(try read("to,amount,Start\n@A,1,2020", "--ignore-column", "start") == "1000000")
+        let split = try read("to,amount,note,id\n@A,1,250", "--ignore-column", "id")
+        #expect(split.contains("may be one amount"))
+    }
+
+    @Test func `the decimal mark settles ambiguous amounts, but overrides no other`() throws {
+        #expect(try read("@A,1.250", "--decimal-mark", "point") == "1250000")
+        #expect(try read("@A,1.250", "--decimal-mark", "comma") == "1250000000")
+        #expect(try read("@A,1.250\n@B,0.5", "--decimal-mark", "comma").contains("contradicts"))
+    }
+
+    @Test func `the summary accounts for every row and column`() throws {
+        #expect(
+            try list("March\nname,to,amount\na,@A,1\n# late\nb,@B,20\nTotal,,22").summary == [
+                "read 5 rows, skipped 3", "skipped line 1: title", "skipped line 4: comment",
+                "skipped line 6: a total that differs from its rows", "ignored columns: name",
+            ])
+    }
+
+    @Test(arguments: [
+        ("1,Ann,a@x.org,,5\n2,Ann,A@x.org,,5", "line 3: this e-mail address is already on line 2"),
+        (
+            "1,Ann,a@x.org,@A,5\n2,Ann,a@x.org,,5",
+            "line 3: this e-mail address is already on line 2"
+        ),
+        ("1,Ann,a@x.org,,5\n2,Bob,bob@x,,4", "line 3: `bob@x` is not an e-mail address"),
+        ("1,Ann,a@x.org,,5\n,Approved by the board", "line 3: the row may be a note"),
+        ("1,Ann,a@x.org,,5\n2,Bob,b@x.org,,4\n,Everyone,,,9", "line 4: this row may be a total"),
+        ("1,Ann,,,5\n2,ann,,,4", "line 3: this name is already on line 2"),
+    ])
+    func `each guest is one person`(rows: String, problem: String) {
+        let error = #expect(throws: CommandError.self) {
+            try list("id,name,email,address,amount\n" + rows).guests(\.line)
+        }
+        #expect(error?.message.contains(problem) == true, "\(error?.message ?? "")")
+    }
+
+    @Test(arguments: [
+        (",", "more than 16384 cells"), ("a\n", "at most 250000 lines"), ("a", "too long"),
+    ])
+    func `oversized lists are refused before they are parsed whole`(unit: String, problem: String)
+        throws
+    {
+        let text = "address,amount\n" + String(repeating: unit, count: 300_000)
+        let error = #expect(throws: CommandError.self) {
+            try AccountList(text: text, name: "list", try ListOptions.parse([]))
+        }
+        #expect(error?.message.contains(problem) == true, "\(error?.message ?? "")")
     }
 
     @Test func `a period in months is never read as minutes`() throws {
@@ -54,6 +105,6 @@ import Testing
     }
 
     @Test func `written cells cannot become formulas`() {
-        #expect(DelimitedText.line(["=1+1", "a,\"b\"", "x;=2"]) == #"'=1+1,"a,""b""","x;=2""#)
+        #expect(DelimitedText.line(["=1+1", "a,\"b\"", "x;=2"]) == #"'=1+1,"a,""b""","x;'=2""#)
     }
 }

@@ -36,21 +36,35 @@ extension GenesisCommand {
         @Flag(help: "Replace the balance, stake and vesting of accounts already in the draft.")
         var replace = false
 
+        @Flag(
+            help: "With --replace, remove the accounts that are not in the list, except operators.")
+        var removeUnlisted = false
+
         @OptionGroup var listOptions: ListOptions
         @OptionGroup var options: GenesisOptions
         @OptionGroup var keystore: KeystoreOptions
+
+        func validate() throws {
+            guard replace || !removeUnlisted else {
+                throw ValidationError("--remove-unlisted needs --replace")
+            }
+        }
 
         func run() throws {
             let lock = EditLock(options.genesis)
             defer { lock?.release() }
             var genesis = try options.read()
-            let list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
+            var list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
+            if skipMissing, inviter == nil {
+                list.skip(because: "no address") { [list] in list.cell(.address, of: $0).isEmpty }
+            }
             let members = try members(in: list, genesis)
             let reserve = try reserve(for: list, genesis)
             let listed = Set(members.map(\.address))
             let replaced = genesis.accounts.count { listed.contains($0.address) }
             if replace { genesis.remove(listed) }
             genesis.accounts.removeAll { listed.contains($0.address) }
+            let unlisted = replace ? handleUnlisted(in: &genesis) : []
             try genesis.add(members, from: list)
             var lines = Self.summary(of: members, genesis)
             if replaced > 0 { lines.append("replaced  the earlier balance of \(replaced) of them") }
@@ -66,8 +80,41 @@ extension GenesisCommand {
                 lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
             }
             try genesis.checkSizes()
+            (list.summary.dropFirst(options.quiet ? 1 : 0) + unlisted).forEach(Console.note)
             try options.write(genesis.sorted, lines.joined(separator: "\n"))
-            for note in list.notes { Console.note(note) }
+        }
+
+        /// The draft does not record which import added an account, so the user must decide.
+        ///
+        /// - Parameter genesis: without the listed accounts.
+        /// - Returns: a line for every other holder, which is either removed or kept.
+        private func handleUnlisted(in genesis: inout Genesis) -> [String] {
+            var holdings: [Address: Amount] = [:]
+            let parts =
+                genesis.accounts.map { ($0.address, $0.balances.first?.amount ?? .zero) }
+                + genesis.delegations.map { ($0.delegator, $0.amount) }
+                + genesis.vesting.map {
+                    ($0.plan.recipient, $0.plan.amount.lowered(by: $0.staked.value))
+                }
+            for (owner, amount) in parts {
+                holdings[owner] = amount.advanced(by: holdings[owner]?.value ?? 0)
+            }
+            let operators = Set(genesis.validators.map(\.operatorAddress))
+            let others = Set(holdings.keys).subtracting(operators)
+            let lines = holdings.sorted { $0.key < $1.key }.map { owner, amount in
+                let verb =
+                    !others.contains(owner) ? "kept operator" : removeUnlisted ? "removed" : "kept"
+                return "\(verb) \(owner.text(prefix: genesis.prefix)) with \(genesis.print(amount))"
+            }
+            guard removeUnlisted || others.isEmpty else {
+                return lines + [
+                    "warning: the kept accounts are not in the list; to remove all but the "
+                        + "operators, repeat this command with --remove-unlisted"
+                ]
+            }
+            genesis.remove(others)
+            genesis.authorities.removeAll { others.contains($0.address) }
+            return lines
         }
 
         private func members(in list: AccountList, _ genesis: Genesis) throws -> [MemberAllocation]
@@ -98,16 +145,14 @@ extension GenesisCommand {
 
         /// The total of the rows without an address.
         private func reserve(for list: AccountList, _ genesis: Genesis) throws -> Amount {
-            let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
-            if skipMissing, inviter == nil {
-                Console.note("skipped rows without an address: \(rows.count)")
-                return .zero
-            }
-            return try list.map(rows, row: \.self) { row in
+            try list.guests { row in
                 guard inviter != nil else {
                     throw ListProblem("no address; pass --inviter ACCOUNT or --skip-missing")
                 }
-                guard ["", "0"].contains(list.cell(.vesting, of: row)) else {
+                let terms = [ListColumn.vesting, .cliff, .vestingAmount].map {
+                    list.cell($0, of: row)
+                }
+                guard terms.allSatisfy(["", "0"].contains) else {
                     throw ListProblem("vesting needs an address, because invitations do not vest")
                 }
                 let amount = try list.amount(.amount, of: row, in: genesis.nativeAsset)
@@ -129,7 +174,7 @@ extension GenesisCommand {
             return parts.map {
                 "\($0)  \(genesis.print($1.clampedSum)) for \($1.count) "
                     + ($1.count == 1 ? "account" : "accounts")
-            }
+            } + members.map(\.total).extremes(genesis.print)
         }
     }
 
@@ -248,8 +293,4 @@ extension Genesis {
                 hint: "amounts are whole tokens, not base units; nothing was changed", exit: .usage)
         }
     }
-}
-
-extension [Amount] {
-    public var clampedSum: Amount { reduce(.zero) { $0.advanced(by: $1.value) } }
 }

@@ -34,6 +34,9 @@ extension AccountCommand {
         @Option(help: "Write the statement to this file, for a spreadsheet; - for standard output.")
         var csv: String?
 
+        @Option(help: "The CSV's decimal mark; comma also separates the cells with semicolons.")
+        var decimalMark = DecimalMark.point
+
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
@@ -48,8 +51,10 @@ extension AccountCommand {
                     try await client.statement(of: address, asset: other.description, period))
             }
             let book = try await AssetBook(chain).adding(statements.map(\.asset), client)
-            let text = StatementText(book: book, names: NameBook(chain, home: options.home))
-            if let csv { try Self.export(text.csv(statements), to: csv) }
+            let text = StatementText(
+                book: book, names: NameBook(chain, home: options.home), account: address,
+                decimalMark: decimalMark)
+            if let csv { try Self.export(statements, as: text, to: csv) }
             let json = JSON.object([
                 "account": .string(address), "statements": JSON(sent: statements),
             ])
@@ -63,14 +68,17 @@ extension AccountCommand {
             warn(about: first)
         }
 
-        /// Replaces an earlier statement, but no other file.
-        private static func export(_ csv: String, to file: String) throws {
+        private static func export(
+            _ statements: [StatementJSON], as text: StatementText, to file: String
+        ) throws {
+            let csv = text.csv(statements)
             guard file != "-" else { return Console.write(String(csv.unicodeScalars.dropLast())) }
-            if let start = try? FileHandle(forReadingAtPath: file)?.read(upToCount: 256),
-                !String(decoding: start, as: UTF8.self).contains(StatementText.header)
+            if let old = try? FileHandle(forReadingAtPath: file)?.read(upToCount: 16 << 20),
+                !text.canReplace(Array(old))
             {
                 throw CommandError(
-                    "file.exists", "\(file) exists and is not a statement",
+                    "file.exists",
+                    "\(file) exists and is not an unedited statement of this account",
                     hint: "choose another name", exit: .refused)
             }
             try csv.save(as: file)

@@ -13,10 +13,10 @@ struct StatementText {
         "proposal", "memo", "transaction",
     ]
 
-    static let header = columns.joined(separator: ",")
-
     let book: AssetBook
     let names: NameBook
+    let account: String
+    let decimalMark: DecimalMark
 
     func lines(_ statement: StatementJSON, hasEntries: Bool) -> [String] {
         let (asset, symbol) = (statement.asset, book.symbol(of: statement.asset))
@@ -69,20 +69,38 @@ struct StatementText {
                 Self.columns.map { $0 == "asset" ? asset : row[$0] ?? "" }
             }
         }
-        return "\u{FEFF}" + rows.map { $0.joined(separator: ",") + "\r\n" }.joined()
+        let separator = decimalMark == .point ? "," : ";"
+        return "\u{FEFF}" + rows.map { $0.joined(separator: separator) + "\r\n" }.joined()
     }
+
+    /// Whether a file is a statement of this account to which nobody has added a column or a note.
+    func canReplace(_ bytes: [UInt8]) -> Bool {
+        let text = Array(bytes.trimmingPrefix("\u{FEFF}".utf8))
+        // Large statements exceed a list's limits, so only the first rows are compared.
+        return [DelimitedText.Separator.comma, .semicolon].contains { separator in
+            let rows = (try? DelimitedText.records(in: text, separator: separator, limit: 10_000))
+            return rows?.first?.cells == Self.columns
+                && (rows ?? []).allSatisfy {
+                    $0.cells.count == Self.columns.count
+                        && ($0[2] != "opening" || ["", heading].contains($0[10]))
+                }
+        }
+    }
+
+    /// The memo of each `opening` row.
+    private var heading: String { "Account \(account)" }
 
     private func cells(of statement: StatementJSON) -> [[String: String]] {
         let asset = statement.asset
         func row(_ kind: String, _ position: StatementPositionJSON?) -> [[String: String]] {
             guard let position else { return [] }
-            let (balance, stake) = (number(position.balance, asset), number(position.stake, asset))
+            let (balance, stake) = (cell(position.balance, asset), cell(position.stake, asset))
             return [
                 [
                     "time": position.time.flatMap { TimeText.parse($0.text) }.map(TimeText.print)
                         ?? "",
                     "height": "\(position.height)", "kind": kind, "balance": balance,
-                    "stake": stake,
+                    "stake": stake, "memo": kind == "opening" ? Self.cell(heading) : "",
                 ]
             ]
         }
@@ -96,9 +114,8 @@ struct StatementText {
             [
                 "time": TimeText.print(entry.timeMs), "height": "\(entry.height)",
                 "kind": Self.word(entry.kind),
-                "amount": number(entry.amount, asset),
-                "stake_change": number(entry.stakeChange, asset),
-                "balance": number(entry.balance, asset), "stake": number(entry.stake, asset),
+                "amount": cell(entry.amount, asset), "stake_change": cell(entry.stakeChange, asset),
+                "balance": cell(entry.balance, asset), "stake": cell(entry.stake, asset),
                 "counterparty": Self.word(entry.counterparty?.text ?? ""),
                 "proposal": entry.proposal?.description ?? "",
                 "memo": Self.cell(entry.memo), "transaction": entry.tx?.hex ?? "",
@@ -114,26 +131,19 @@ struct StatementText {
             + AmountText.number(magnitude, decimals: book[asset]?.decimals ?? 0)
     }
 
+    /// Never has three decimals, which a spreadsheet with the other decimal mark reads as thousands.
+    private func cell(_ amount: SignedAmountJSON, _ asset: AssetID) -> String {
+        let text = number(amount, asset)
+        return (text.dropLast(3).last == "." ? text + "0" : text)
+            .replacing(".", with: String(decimalMark.character))
+    }
+
     /// A name from the node, which is not trusted either.
     private static func word(_ text: String) -> String {
         AssetBook.isSymbol(text) && text.first != "-" ? text : cell(text)
     }
 
-    /// Quotes text so that it cannot become a formula, even in a spreadsheet that splits the line
-    /// at semicolons and therefore ignores the quotes.
-    static func cell(_ text: String) -> String {
-        guard !text.isEmpty else { return "" }
-        var (cell, mayStartCell) = ("\"", true)
-        for given in text.unicodeScalars {
-            let isUnsafe =
-                given.properties.generalCategory == .control || given.properties.isBidiControl
-                || Character(given).isNewline
-            let scalar = isUnsafe ? " " : given
-            if mayStartCell, "=+-@".unicodeScalars.contains(scalar) { cell += "'" }
-            cell += scalar == "\"" ? "\"\"" : String(scalar)
-            mayStartCell =
-                scalar == ";" || scalar == "," || mayStartCell && (scalar == " " || scalar == "\"")
-        }
-        return cell + "\""
+    private static func cell(_ text: String) -> String {
+        text.isEmpty ? "" : DelimitedText.quoted(text)
     }
 }

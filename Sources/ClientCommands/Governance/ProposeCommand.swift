@@ -147,8 +147,9 @@ struct ProposeCommand: ParsableCommand {
                     TreasuryPayment(
                         recipient: $0.account, asset: $0.funds.asset, amount: $0.funds.amount)
                 })
-            options.write.note(
-                list.book.listing(Array(zip(list.labels, list.entries.map(\.funds)))))
+            list.book.review(
+                Array(zip(list.labels, list.entries.map(\.funds))), summary: list.summary,
+                options.write)
             try await proposer.submit(spends, title: "Make \(list.entries.count) payments")
         }
 

@@ -13,20 +13,6 @@ package struct InviteCommand: ParsableCommand {
 
     package init() {}
 
-    /// The links in a file from `invite create`, each with the first cell of its row.
-    static func links(in file: String) throws -> [(name: String, link: InvitationLink)] {
-        let text = try GivenText.read(file: file, atMost: GivenText.largeBytesMax)
-        // A mail-merge tool may have added columns or changed the separator.
-        let separator = text.unicodeScalars.first(where: ",;\t".unicodeScalars.contains) ?? ","
-        let rows = (try? DelimitedText.records(in: text, separator: separator)) ?? []
-        return rows.compactMap { row in
-            let name = row.cells.count > 2 ? row.cells.first { InvitationLink($0) == nil } : nil
-            return row.cells.compactMap { InvitationLink($0) }.first.map {
-                (name ?? "line \(row.line)", $0)
-            }
-        }
-    }
-
     struct List: AsyncParsableCommand {
         private struct Item: Encodable, JSONConvertible {
             let id: InvitationID
@@ -56,9 +42,8 @@ package struct InviteCommand: ParsableCommand {
             guard let from = try from ?? Profile.read(home: options.home).from else {
                 throw ValidationError("pass the funding account to --from")
             }
-            let saved = try links.map(InviteCommand.links) ?? []
+            let saved = try links.map(LinksFile.labels) ?? [:]
             if let links, saved.isEmpty { Console.note("warning: \(links) contains no links") }
-            let guests = Dictionary(saved.map { ($0.link.key, $0.name) }) { $1 }
             let (client, chain) = try await options.connect()
             let funder = chain.text(try chain.address(from, home: options.home))
             let open = try await client.list(Routes.invitations, funder, limit: 100_000).map {
@@ -67,7 +52,7 @@ package struct InviteCommand: ParsableCommand {
                     expiresMs: $0.expiresMs)
             }
             var items = (open + (try await ended(of: funder, client))).sorted { $0.id < $1.id }
-            for index in items.indices { items[index].name = guests[items[index].key] }
+            for index in items.indices { items[index].name = saved[items[index].key] }
             let names = NameBook(chain, home: options.home)
             options.output.show(
                 list: items, id: { "\($0.id)" }, header: ["id", "for", "amount", "status"]

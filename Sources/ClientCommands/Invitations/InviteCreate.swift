@@ -10,14 +10,13 @@ import Terminal
 
 extension InviteCommand {
     struct Create: AsyncParsableCommand {
-        private typealias Guest = (cells: [String], amount: Amount)
-
         static let configuration = CommandConfiguration(
             commandName: "create",
             abstract: "Fund invitations, and save their links to a CSV file.",
             discussion: """
                 Anyone with a link can take its tokens. Names and e-mail addresses stay in the \
-                file and never reach the chain. If the command is interrupted, repeat it.
+                file and never reach the chain. Repeat the command with the same --to file after \
+                an interruption, or to add people: nobody is funded twice.
 
                 Example:
                   althing invite create 50alt --count 3 --page https://node.example.org \\
@@ -57,87 +56,58 @@ extension InviteCommand {
         func run() async throws {
             let builder = try await TransactionBuilder(options)
             let lifetime = try PeriodText.parse(expires, "--expires")
-            let (titles, guests) = try guests(builder.chain)
-            let exists = FileManager.default.fileExists(atPath: to)
-            let links = try await exists ? savedLinks(builder) : newLinks(guests.count, builder)
-            let table = zip(guests, links).map {
-                $0.cells + [builder.chain.text($0.amount), $1.text]
-            }
-            let text = ([titles + ["amount", "link"]] + table)
-                .map { DelimitedText.line($0) + "\n" }.joined()
-            guard
-                try !exists
-                    || links.count == guests.count
-                        && GivenText.read(file: to, atMost: GivenText.largeBytesMax) == text
-            else {
-                throw CommandError(
-                    "file.exists", "\(to) already exists with other contents; nothing was changed",
-                    hint: "choose another file with --to", exit: .refused)
-            }
-            let rows = zip(guests, links).enumerated().map { index, pair in
-                let (guest, link) = pair
+            let chain = builder.chain
+            let each = try amount.map { try chain.amount($0, "the amount") }
+            let list =
+                try csv.map { try GuestList(file: $0, listOptions, standard: each, builder) }
+                ?? GuestList(count: count ?? 1, amount: each ?? .zero)
+            let lock = EditLock(to)
+            defer { lock?.release() }
+            let funder = try builder.address(of: builder.onlySender(orElse: "bulk.one_account"))
+            var file = try linksFile(for: list, of: funder, chain)
+            let saved = file.entries.map(\.link.key)
+            let positions = try list.positions(in: file)
+            var fresh = try await newLinks(positions.count { $0 == nil }, of: funder, builder)
+            var rows: [BulkSender.Row] = []
+            for (guest, position) in zip(list.guests, positions) {
+                if position == nil { file.add(guest, fresh.removeLast()) }
+                let index = position ?? file.entries.count - 1
+                file.setAmount(chain.text(guest.amount), of: index)
                 let action = CommunityAction.createInvitation(
-                    key: link.key, amount: guest.amount, lifetime: lifetime)
-                return BulkSender.Row(
-                    action: .community(action), funds: AssetBalance(amount: guest.amount),
-                    label: printable(guest.cells.first ?? "link \(index + 1)"))
+                    key: file.entries[index].link.key, amount: guest.amount, lifetime: lifetime)
+                rows.append(
+                    BulkSender.Row(
+                        action: .community(action), funds: AssetBalance(amount: guest.amount),
+                        label: guest.label))
             }
             let sender = BulkSender(
-                builder: builder, book: AssetBook(builder.chain), rows: rows,
-                available: builder.balance,
-                links: (to, exists))
-            try await sender.send { if !exists { try save(text) } }
+                builder: builder, book: AssetBook(chain), rows: rows, summary: list.summary,
+                available: builder.balance, links: (to, Set(saved)))
+            try await sender.send(prepare: file.save)
             guard !options.dryRun else { return }
             options.note(["the links are in \(to); send each one privately"])
         }
 
-        private func guests(_ chain: ChainInfo) throws -> (titles: [String], guests: [Guest]) {
-            let standard = try amount.map { try chain.amount($0, "the amount") }
-            guard let csv else {
-                return ([], Array(repeating: ([], standard ?? .zero), count: count ?? 1))
+        private func linksFile(for list: GuestList, of funder: String, _ chain: ChainInfo) throws
+            -> LinksFile
+        {
+            guard FileManager.default.fileExists(atPath: to) else {
+                return LinksFile(path: to, titles: list.guests.first?.cells.map(\.title) ?? [])
             }
-            guard !listOptions.sumDuplicates else {
-                throw ValidationError("invitations cannot use --sum-duplicates; merge the rows")
+            let file = try LinksFile(reading: to)
+            let links = file.entries.map(\.link)
+            guard !links.isEmpty, Set(links.map(\.secret)).count == links.count else {
+                throw LinksFile.unusable(to, "it has no links, or one link twice")
             }
-            let list = try AccountList(file: csv, listOptions)
-            let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
-            guard !rows.isEmpty else {
-                throw CommandError(
-                    "list.invalid", "every row of \(csv) has an address, so nobody needs a link",
-                    hint: "pay them with `althing send --csv FILE`. If the column holds postal "
-                        + "addresses, pass it to --ignore-column", exit: .usage)
-            }
-            let (columns, asset) = (
-                list.otherColumns, Asset(symbol: chain.symbol, decimals: chain.decimals)
-            )
-            var lines: [String: Int] = [:]
-            let guests: [Guest] = try list.map(rows, row: \.self) { row in
-                let cells = columns.map { row[$0.index] }
-                let person = cells.joined(separator: "\n").lowercased()
-                if person.contains("@"), let first = lines.updateValue(row.line, forKey: person) {
-                    throw ListProblem("this person is already on line \(first)")
-                }
-                if let standard, list.cell(.amount, of: row).isEmpty { return (cells, standard) }
-                guard list.has(.amount) else {
-                    throw ListProblem(
-                        "no amount; pass one, as in `invite create 50\(chain.symbol)`")
-                }
-                let amount = try list.amount(.amount, of: row, in: asset)
-                let minimum = chain.parameters.minInvitation
-                guard amount >= minimum else {
-                    throw ListProblem("an invitation needs at least \(chain.text(minimum))")
-                }
-                return (cells, amount)
-            }
-            options.note([
-                "inviting the \(rows.count) of \(list.rows.count) rows without an address"
-            ])
-            return (columns.map(\.title), guests)
+            guard links.allSatisfy({ $0.funder == funder && $0.genesisHash == chain.genesisHash })
+            else { throw LinksFile.unusable(to, "it has links of another account or chain") }
+            return file
         }
 
-        private func newLinks(_ count: Int, _ builder: TransactionBuilder) async throws
-            -> [InvitationLink]
+        private func newLinks(_ count: Int, of funder: String, _ builder: TransactionBuilder)
+            async throws -> [InvitationLink]
         {
+            guard count > 0 else { return [] }
             let page = page ?? builder.client.base
             guard let url = URL(string: page), ["http", "https"].contains(url.scheme),
                 url.host != nil, url.user == nil, !page.contains(where: { "#<>\" ".contains($0) })
@@ -147,28 +117,11 @@ extension InviteCommand {
                     "warning: links to \(page) will not work on other devices; pass an https --page"
                 )
             }
-            let funder = try builder.address(of: builder.onlySender(orElse: "bulk.one_account"))
             let checkpoint = try await builder.client.trusting.get(Routes.status).checkpoint
             return (0..<count).map { _ in
                 InvitationLink(
                     page: page, genesisHash: builder.chain.genesisHash, funder: funder,
                     checkpoint: checkpoint, secret: SecureRandom.bytes(count: 32))
-            }
-        }
-
-        /// The links of an interrupted run.
-        private func savedLinks(_ builder: TransactionBuilder) throws -> [InvitationLink] {
-            let funder = try builder.address(of: builder.onlySender(orElse: "bulk.one_account"))
-            return try InviteCommand.links(in: to).map(\.link)
-                .filter { $0.funder == funder && $0.genesisHash == builder.chain.genesisHash }
-        }
-
-        private func save(_ text: String) throws {
-            do {
-                // The byte order mark makes Excel read names as UTF-8.
-                try PrivateFile.create(to, bytes: Array(("\u{FEFF}" + text).utf8))
-            } catch {
-                throw CommandError("file.write", "cannot write \(to): \(error)", exit: .storage)
             }
         }
     }

@@ -1,22 +1,10 @@
-import ArgumentParser
 import Chain
 import Cryptography
 
-/// The flags of every command that reads a list.
-public struct ListOptions: ParsableArguments {
-    @Flag(help: "Round down list amounts that have too many decimals.")
-    public var round = false
-
-    @Flag(help: "Add up list rows that have the same account.")
-    public var sumDuplicates = false
-
-    @Option(help: "Ignore the list column with this name. Repeatable.")
-    public var ignoreColumn: [String] = []
-
-    public init() {}
-}
-
 /// A spreadsheet export of accounts and amounts (<doc:RunADAO#List-files>).
+///
+/// Every cell that could change who receives how much of what is understood, or the list is
+/// refused. The web app's `client/lists` follows the same rules.
 public struct AccountList {
     public typealias Row = DelimitedText.Record
 
@@ -27,27 +15,21 @@ public struct AccountList {
         public var funds: AssetBalance
     }
 
-    private static let problemsShownMax = 20
-    private static let totalWords: Set<Substring> = ["total", "totals", "subtotal"]
-
-    public private(set) var rows: [Row] = []
-    /// What was ignored, for the user to see.
-    public private(set) var notes: [String] = []
+    public let table: ListTable
+    /// The rows that pay or invite someone.
+    public internal(set) var rows: [Row] = []
+    let options: ListOptions
+    let used: [ListColumn]
+    var skipped: [(reason: String, line: Int)] = []
+    private(set) var decimalMark: DecimalMark?
     private let name: String
-    private let layout: ListLayout
-    private let options: ListOptions
-    private let used: [ListColumn]
-    private let separator: Unicode.Scalar
-    /// The line of a last row that looks like a total by its amount alone.
-    private var unlabelledTotal: Int?
-    private var decimalMarks: Set<Character> = []
+    let headings: [ListTitle]
+
+    var layout: ListLayout { table.layout }
 
     /// - Parameter extras: the columns that the command reads besides account, amount and asset.
     public init(file: String, _ options: ListOptions, extras: [ListColumn] = []) throws {
-        guard ![".xlsx", ".xls", ".ods", ".numbers"].contains(where: file.lowercased().hasSuffix)
-        else { throw Self.error(file, [ListProblem("export the spreadsheet as CSV (UTF-8)")]) }
-        let text = try GivenText.read(fileOrInput: file, atMost: 64 << 20)
-        try self.init(text: text, name: file, options, extras: extras)
+        try self.init(text: ListFile.text(at: file), name: file, options, extras: extras)
     }
 
     public init(text: String, name: String, _ options: ListOptions, extras: [ListColumn] = [])
@@ -55,30 +37,23 @@ public struct AccountList {
     {
         (self.name, self.options) = (name, options)
         used = [.address, .amount, .asset, .tokenType] + extras
-        let records: [Row]
         do {
-            var found = try Self.table(in: text)
-            try found.layout.ignore(options.ignoreColumn)
-            (records, layout, separator) = found
+            var table = try ListTable(text: text)
+            try table.layout.ignore(options.ignoreColumn)
+            self.table = table
         } catch {
-            throw Self.error(name, [error])
+            throw CommandError(list: name, [error])
         }
-        notes = records.prefix(layout.header ?? 0).map {
-            "ignored line \($0.line), above the header"
+        headings = table.titles.map(ListTitle.init)
+        let candidates = sortOutText()
+        let marks = Set(candidates.compactMap { ListAmount(cell(.amount, of: $0))?.decimalMark })
+        decimalMark = options.decimalMark ?? (marks.count == 1 ? marks.first : nil)
+        let problems = sortOutTotals(in: candidates) + shapeProblems()
+        guard problems.isEmpty else {
+            throw CommandError(list: name, problems.sorted { $0.line ?? 0 < $1.line ?? 0 })
         }
-        for row in records.dropFirst(layout.header.map { $0 + 1 } ?? 0) {
-            if isTotal(row) {
-                notes.append("ignored line \(row.line), a total")
-            } else {
-                rows.append(row)
-            }
-        }
-        guard !rows.isEmpty else { throw Self.error(name, [ListProblem("the list has no rows")]) }
-        decimalMarks = Set(rows.compactMap { ListAmount(cell(.amount, of: $0))?.decimalMark })
-        if endsWithSum { unlabelledTotal = rows.last?.line }
-        let ignored = zip(layout.titles, layout.columns).filter { !used.contains($1) && $0 != "" }
-        if !ignored.isEmpty {
-            notes.append("ignored columns: " + printable(ignored.map(\.0).joined(separator: ", ")))
+        guard !rows.isEmpty else {
+            throw CommandError(list: name, [ListProblem("the list has no rows")])
         }
     }
 
@@ -89,11 +64,14 @@ public struct AccountList {
     public func cell(_ column: ListColumn, of row: Row) -> String { row[layout[column]] }
 
     /// The unit in a column's title, such as the `days` of `Cliff (days)`.
-    public func unit(of column: ListColumn) -> String { layout.unit(of: column) }
+    public func unit(of column: ListColumn) -> String {
+        layout[column].map { headings[$0].unit } ?? ""
+    }
 
     /// The columns that have no meaning on the chain.
     public var otherColumns: [(index: Int, title: String)] {
-        layout.titles.enumerated().filter { layout.columns[$0.offset] == .other }.map { ($0, $1) }
+        layout.columns.indices.filter { [.other, .ignored].contains(layout.columns[$0]) }
+            .map { ($0, layout.name(of: $0)) }
     }
 
     /// The asset symbol that a row names, in lower case.
@@ -115,14 +93,20 @@ public struct AccountList {
         let text = cell(column, of: row)
         guard !text.isEmpty else { throw ListProblem("the amount is missing") }
         guard let amount = ListAmount(text) else { throw ListProblem("`\(text)` is not an amount") }
-        let named = try symbol(of: row, native: asset.symbol) ?? ""
-        for unit in [amount.unit, unit(of: column), named] where !["", asset.symbol].contains(unit)
-        {
-            throw ListProblem("expected the asset \(asset.symbol), found `\(unit)`")
+        try require(asset, in: row, or: [amount.unit, unit(of: column)])
+        if let mark = options.decimalMark, amount.decimalMark == mark.other {
+            throw ListProblem("`\(text)` contradicts --decimal-mark \(mark.rawValue)")
         }
         return try amount.baseUnits(
-            decimals: asset.decimals, fileMark: decimalMarks.count == 1 ? decimalMarks.first : nil,
-            assumesPoint: separator == "," && decimalMarks.isEmpty, rounds: options.round)
+            decimals: asset.decimals, fileMark: decimalMark, rounds: options.round)
+    }
+
+    /// Fails if the row, or one of `units`, names another asset.
+    public func require(_ asset: Asset, in row: Row, or units: [String] = []) throws(ListProblem) {
+        let named = try symbol(of: row, native: asset.symbol) ?? ""
+        for unit in units + [named] where !["", asset.symbol].contains(unit) {
+            throw ListProblem("expected the asset \(asset.symbol), found `\(unit)`")
+        }
     }
 
     // MARK: Rows
@@ -133,17 +117,15 @@ public struct AccountList {
     ) throws -> [Value] {
         var (values, problems) = ([Value](), [ListProblem]())
         for item in items {
-            let row = row(item)
             do {
-                try checkShape(of: row)
                 values.append(try convert(item))
             } catch let problem as ListProblem {
-                problems.append(ListProblem(problem.message, line: row.line))
+                problems.append(ListProblem(problem.message, line: row(item).line))
             } catch let error as CommandError {
-                problems.append(ListProblem(error.message, line: row.line))
+                problems.append(ListProblem(error.message, line: row(item).line))
             }
         }
-        guard problems.isEmpty else { throw Self.error(name, problems) }
+        guard problems.isEmpty else { throw CommandError(list: name, problems) }
         return values
     }
 
@@ -154,11 +136,13 @@ public struct AccountList {
     ) throws -> [Entry] {
         for (column, title) in [(ListColumn.address, "address"), (.amount, "amount")]
         where !has(column) {
-            throw Self.error(name, [ListProblem("no column is named `\(title)`; rename one")])
+            throw CommandError(
+                list: name, [ListProblem("no column is named `\(title)`; rename one")])
         }
         var entries: [Entry] = []
         var positions: [AssetID: [Address: Int]] = [:]
         _ = try map(rows, row: \.self) { row in
+            try checkUnreadCells(of: row)
             let text = cell(.address, of: row)
             guard !text.isEmpty else { throw ListProblem("the address is missing") }
             let (address, (id, unit)) = (try account(text), try asset(row))
@@ -188,91 +172,66 @@ public struct AccountList {
         }
     }
 
-    private func checkShape(of row: Row) throws(ListProblem) {
-        let extra = row.cells.dropFirst(layout.columns.count)
-        let mayBeSplit = row[layout[.amount].map { $0 + 1 }].first?.isDigit == true
-        guard extra.isEmpty || !mayBeSplit && extra.allSatisfy(\.isEmpty) else {
-            throw ListProblem("the row has too many cells; quote values that contain the separator")
+    /// Converts the rows without an address, each of which must be a different person.
+    public func guests<Value>(_ convert: (Row) throws -> Value) throws -> [Value] {
+        var lines: [String: Int] = [:]
+        let emails = rows.filter { $0[table.emailColumn].isEmail }
+        for row in emails where !cell(.address, of: row).isEmpty {
+            lines[table.person(in: row)] = row.line
         }
-        if separator == ",", let next = layout[.amount].map({ $0 + 1 }),
-            next < layout.columns.count,
-            layout.columns[next] == .other, options.ignoreColumn.isEmpty,
-            case let group = row[next].prefix(while: { $0 != "." }), group.count == 3,
-            row[next - 1].count <= 3, (row[next - 1] + group).allSatisfy(\.isDigit)
-        {
-            throw ListProblem(
-                "`\(row[next - 1]),\(row[next])` may be one amount; quote it, or pass "
-                    + "--ignore-column \(Shell.quoted(layout.titles[next]))")
-        }
-        if cell(.address, of: row).isEmpty, row.cells.contains(where: ListLayout.isAddress) {
-            throw ListProblem("the address must be in a column named `address`")
-        }
-        if row.line == unlabelledTotal {
-            throw ListProblem(
-                "this row looks like a total; remove it, or move it up if it is a member")
-        }
-        for (index, column) in layout.columns.enumerated()
-        where !row[index].isEmpty && !used.contains(column)
-            && ![.other, .stake, .validator].contains(column)
-        {
-            let title = layout.titles[index]
-            throw ListProblem(
-                "`\(title)` looks like vesting or another asset, in a form that is not supported; "
-                    + "to disregard it, pass --ignore-column \(Shell.quoted(title))")
-        }
-    }
-
-    private var endsWithSum: Bool {
-        guard rows.count > 2, let last = rows.last, cell(.address, of: last).isEmpty,
-            !last.cells.contains(where: { $0.contains("@") })
-        else { return false }
-        let amounts = rows.map {
-            try? ListAmount(cell(.amount, of: $0))?.baseUnits(
-                decimals: 6, fileMark: decimalMarks.min() ?? ".", assumesPoint: true, rounds: true)
-        }
-        let sum = amounts.dropLast().reduce(Amount.zero) { $0.advanced(by: $1?.value ?? 0) }
-        return sum > .zero && amounts.last == sum
-    }
-
-    private func isTotal(_ row: Row) -> Bool {
-        let labels = row.cells.filter { !$0.isEmpty && ListAmount($0) == nil }
-        let words = labels.first?.lowercased().split { !$0.isLetter } ?? []
-        return labels.count == 1
-            && words.contains(where: Self.totalWords.contains) && !labels[0].contains("@")
-            && !ListLayout.isAddress(labels[0])
-    }
-
-    // MARK: Files
-
-    private static func table(in text: String) throws(ListProblem) -> (
-        records: [Row], layout: ListLayout, separator: Unicode.Scalar
-    ) {
-        var problem = ListProblem(
-            "expected CSV with a header such as `address,amount` or `name,email`")
-        for separator: Unicode.Scalar in ["\t", ";", ",", " "]
-        where separator == "," || text.unicodeScalars.contains(separator) {
-            do {
-                let records = try DelimitedText.records(in: text, separator: separator)
-                guard let layout = ListLayout(records) else { continue }
-                if layout.columns.count > 1 || separator == "," {
-                    return (records, layout, separator)
-                }
-            } catch {
-                problem = error
+        let hasNames = rows.contains { !table.person(in: $0).isEmpty }
+        return try map(rows.filter { cell(.address, of: $0).isEmpty }, row: \.self) { row in
+            try checkUnreadCells(of: row)
+            let (email, person) = (row[table.emailColumn], table.person(in: row))
+            guard email.isEmpty || email.isEmail else {
+                throw ListProblem("`\(email)` is not an e-mail address")
             }
+            guard !hasNames || !person.isEmpty else {
+                throw ListProblem("the row has no name or e-mail address")
+            }
+            guard emails.isEmpty || !email.isEmpty || !cell(.amount, of: row).isEmpty else {
+                throw ListProblem("the row may be a note; give it an e-mail address or an amount")
+            }
+            if !person.isEmpty, let first = lines.updateValue(row.line, forKey: person) {
+                throw ListProblem(
+                    email.isEmpty
+                        ? "this name is already on line \(first); make the names distinct"
+                        : "this e-mail address is already on line \(first)")
+            }
+            return try convert(row)
         }
-        throw problem
     }
 
-    private static func error(_ name: String, _ problems: [ListProblem]) -> CommandError {
-        var lines = problems.prefix(problemsShownMax).map {
-            ($0.line.map { "line \($0): " } ?? "") + printable(String($0.message.prefix(300)))
+    // MARK: Summary
+
+    /// Removes rows that the command has no use for, and reports them in the summary.
+    public mutating func skip(because reason: String, where isUnused: (Row) -> Bool) {
+        skipped += rows.filter(isUnused).map { (reason, $0.line) }
+        rows.removeAll(where: isUnused)
+    }
+
+    /// Accounts for every row and column.
+    public var summary: [String] {
+        let count = rows.count + skipped.count
+        var reasons: [String] = []
+        for (reason, _) in skipped where !reasons.contains(reason) { reasons.append(reason) }
+        let ignored = layout.columns.indices.filter { index in
+            !used.contains(layout.columns[index]) && rows.contains { !$0[index].isEmpty }
         }
-        if problems.count > lines.count {
-            lines.append("… and \(problems.count - lines.count) more")
-        }
-        return CommandError(
-            "list.invalid", "cannot use \(printable(name)):\n  " + lines.joined(separator: "\n  "),
-            hint: "fix the list and try again; nothing was written or sent", exit: .usage)
+        let names = printable(ignored.map(layout.name).joined(separator: ", "))
+        return ["read \(count) \(count == 1 ? "row" : "rows"), skipped \(skipped.count)"]
+            + reasons.map { reason in
+                "skipped \(linesText(skipped.filter { $0.reason == reason }.map(\.line))): \(reason)"
+            } + (ignored.isEmpty ? [] : ["ignored columns: \(names)"])
+    }
+}
+
+extension [Amount] {
+    public var clampedSum: Amount { reduce(.zero) { $0.advanced(by: $1.value) } }
+
+    /// Extreme amounts reveal a misplaced decimal mark.
+    public func extremes(_ text: (Amount) -> String) -> [String] {
+        guard count > 1, let least = self.min(), let most = self.max() else { return [] }
+        return ["smallest \(text(least)), largest \(text(most))"]
     }
 }

@@ -6,7 +6,7 @@ struct ListAmount {
 
     private let text: String
     private let number: Substring
-    private var exponent = 0
+    private var exponent: Int?
     /// In lower case; empty if the cell names none.
     let unit: String
 
@@ -27,50 +27,67 @@ struct ListAmount {
     }
 
     /// Whether its only mark could separate either thousands or decimals, as in `1,250`.
-    private var isAmbiguous: Bool {
+    var isAmbiguous: Bool {
         let parts = number.split(omittingEmptySubsequences: false, whereSeparator: \.isMark)
         return parts.count == 2 && parts[1].count == 3 && (1...3).contains(parts[0].count)
-            && parts[0].first != "0" && exponent == 0
+            && parts[0].first != "0" && exponent == nil
     }
 
     /// The decimal mark that this amount proves its file to use.
-    var decimalMark: Character? {
+    var decimalMark: DecimalMark? {
         guard let last = number.last(where: \.isMark), !isAmbiguous else { return nil }
-        return number.count { $0 == last } == 1 ? last : last == "." ? "," : "."
+        let mark = last == "." ? DecimalMark.point : .comma
+        return number.count { $0 == last } == 1 ? mark : mark.other
     }
 
-    /// - Parameters:
-    ///   - fileMark: the decimal mark that the other amounts prove.
-    ///   - assumesPoint: whether `1.250` is a decimal number without such proof.
-    func baseUnits(decimals: UInt8, fileMark: Character?, assumesPoint: Bool, rounds: Bool)
-        throws(ListProblem) -> Amount
+    /// - Parameter fileMark: the decimal mark that the user names, or the other amounts prove.
+    func baseUnits(decimals: UInt8, fileMark: DecimalMark?, rounds: Bool) throws(ListProblem)
+        -> Amount
     {
-        guard !isAmbiguous || fileMark != nil || assumesPoint && number.contains(".") else {
-            throw ListProblem(
-                "`\(text)` is ambiguous: remove thousands separators, or add a fourth decimal")
+        let digits = try digits(decimals: decimals, fileMark: fileMark, rounds: rounds)
+        guard let units = UInt64(digits), units <= Limits.supplyMax else {
+            throw ListProblem("`\(text)` is too large")
         }
-        guard exponent <= 0 || decimalMark == nil else {
-            throw ListProblem("`\(text)` may have lost digits: export it as a plain number")
+        return Amount(units)
+    }
+
+    /// In units of 10^-12, for comparing sums before the asset is known. The bound keeps the sum of
+    /// a whole list from overflowing.
+    func approximate(fileMark: DecimalMark?) -> Int128? {
+        (try? digits(decimals: 12, fileMark: fileMark, rounds: true)).flatMap { Int128($0) }
+            .flatMap { $0 < 1 << 104 ? $0 : nil }
+    }
+
+    private func digits(decimals: UInt8, fileMark: DecimalMark?, rounds: Bool) throws(ListProblem)
+        -> String
+    {
+        guard !isAmbiguous || fileMark != nil else {
+            throw ListProblem(
+                "`\(text)` is ambiguous; pass `--decimal-mark point` if the list writes one and a "
+                    + "half as 1.5, or `--decimal-mark comma` for 1,5")
         }
         let parts = number.split(
-            separator: decimalMark ?? fileMark ?? ".", omittingEmptySubsequences: false)
+            separator: (decimalMark ?? fileMark ?? .point).character,
+            omittingEmptySubsequences: false)
         let groups = parts[0].split(omittingEmptySubsequences: false) { !$0.isDigit }
         let fraction = parts.dropFirst().joined()
         guard parts.count <= 2, fraction.allSatisfy(\.isDigit),
             groups.dropFirst().allSatisfy({ $0.count == 3 }),
             groups.count == 1 || (1...3).contains(groups[0].count)
         else { throw ListProblem("`\(text)` is not an amount") }
-        let shift = Int(decimals) + exponent - fraction.count
+        let power = exponent ?? 0
+        let shift = Int(decimals) + power - fraction.count
         let digits = groups.joined() + fraction + String(repeating: "0", count: max(shift, 0))
+        // Spreadsheets round scientific notation to two decimals, and every number from 10^11.
+        guard power <= fraction.count || fraction.count < 2 && power < 11 else {
+            throw ListProblem("`\(text)` may have lost digits: export it as a plain number")
+        }
         let excess = max(-shift, 0)
         guard rounds || digits.suffix(excess).allSatisfy({ $0 == "0" }) else {
             throw ListProblem(
                 "`\(text)` has more than \(decimals) decimals; pass --round to round down")
         }
-        guard let units = UInt64("0" + digits.dropLast(excess)), units <= Limits.supplyMax else {
-            throw ListProblem("`\(text)` is too large")
-        }
-        return Amount(units)
+        return "0" + digits.dropLast(excess)
     }
 }
 

@@ -1,84 +1,95 @@
-/// What a list's column means.
-public enum ListColumn: Sendable {
-    case address, amount, asset, tokenType, stake, validator, vesting, cliff, vestingAmount
-    /// Has no effect on the chain, such as a name or an e-mail address.
-    case other
-    /// Looks like a schedule or another asset, so ignoring it could pay the wrong thing.
-    case suspect
-
-    private static let titles: [(ListColumn, [String])] = [
-        (.address, ["address", "account", "recipient", "receiver", "wallet", "to", "addr"]),
-        (.address, ["recipient address", "receiver address", "wallet address", "account address"]),
-        (.amount, ["amount", "value", "balance", "tokens", "allocation", "token amount"]),
-        (.asset, ["asset", "token", "symbol", "denom", "currency", "unit"]),
-        (.tokenType, ["token type"]), (.stake, ["stake", "staked", "stake amount"]),
-        (.validator, ["validator"]),
-        (.vesting, ["vesting", "vesting period", "vesting duration", "over"]),
-        (.cliff, ["cliff", "vesting cliff"]), (.vestingAmount, ["vesting amount", "locked"]),
-    ]
-    private static let suspectWords: Set<Substring> = [
-        "vest", "vested", "vesting", "cliff", "lock", "locked", "lockup", "unlock", "start", "end",
-        "duration", "schedule", "token", "asset", "amount", "currency", "denom",
-    ]
-
-    /// A unit in parentheses, as in `Amount (ALT)`, is not part of the name.
-    init(title: String) {
-        let words = title.prefix { $0 != "(" }.lowercased().split { !$0.isLetter && !$0.isNumber }
-        let name = words.joined(separator: " ")
-        self =
-            Self.titles.first { $1.contains(name) }?.0
-            ?? (words.contains(where: Self.suspectWords.contains) ? .suspect : .other)
-    }
-}
-
-/// The columns of a list: by name if it has a header, otherwise by the content of its first row.
+/// The columns of a list: by name if it has a header, otherwise by their content.
 struct ListLayout {
-    private static let preambleMax = 20
+    typealias Row = DelimitedText.Record
 
-    private(set) var columns: [ListColumn]
+    /// What shows that the separator is the right one, weakest first.
+    enum Evidence: Comparable {
+        case shape, oneTitle, addresses, titles
+    }
+
+    private static let preambleMax = 20
+    private static let columnsMax = 1_024
+
     let titles: [String]
-    /// Its position among the records; nil without a header.
-    let header: Int?
+    var columns: [ListColumn]
+    let hasHeader: Bool
+    /// The number of records before the rows, including the header.
+    let start: Int
+    var evidence: Evidence
 
     /// Nil if the records do not look like a list, as happens with the wrong separator.
-    init?(_ records: [DelimitedText.Record]) {
+    init?(_ records: [Row], _ separator: DelimitedText.Separator) {
+        guard records.allSatisfy({ $0.cells.count <= Self.columnsMax }) else { return nil }
         let preamble = records.prefix(Self.preambleMax)
-            .prefix { !$0.cells.contains(where: Self.isAddress) }
-        let scores = preamble.map { $0.cells.count(where: Self.isTitle) }
-        header = scores.firstIndex { $0 > 1 } ?? scores.firstIndex { $0 == 1 }
-        if let header {
-            titles = records[header].cells
-            columns = titles.map(ListColumn.init)
-            return
+            .prefix { !$0.cells.contains(where: \.resemblesAddress) }
+        let scores = preamble.map { row in
+            separator.isPadding && row.isComment(separator)
+                ? 0 : row.cells.count { ListTitle($0).marksHeader }
         }
-        guard let cells = records.first?.cells else { return nil }
-        let address = cells.firstIndex(where: Self.isAddress) ?? 0
-        let isAmount = { $0 != address && ListAmount(cells[$0]) != nil }
+        let byContent = Self(headerless: records, separator)
+        if let header = scores.firstIndex(where: { $0 > 1 }) {
+            // Spaces also make two titles of a sentence, or of `Email address`.
+            self.init(records, header: header, separator == .spaces ? .shape : .titles)
+        } else if let header = scores.firstIndex(of: 1), !separator.isPadding,
+            records[header].cells.count(where: { !$0.isEmpty }) > 1
+                || separator == .comma && byContent?.evidence != .addresses
+        {
+            self.init(records, header: header, .oneTitle)
+        } else if let byContent {
+            self = byContent
+        } else {
+            return nil
+        }
+    }
+
+    private init(_ records: [Row], header: Int, _ evidence: Evidence) {
+        titles = records[header].cells
+        columns = titles.map { ListTitle($0).meaning }
+        (hasHeader, start, self.evidence) = (true, header + 1, evidence)
+    }
+
+    private init?(headerless records: [Row], _ separator: DelimitedText.Separator) {
+        let rows = records.drop { row in
+            row.isComment(separator)
+                || row.cells.count { !$0.isEmpty } == 1 && ListAmount(row.firstCell)?.unit != ""
+                    && !row.firstCell.isEmail && row.firstCell.addresses.isEmpty
+        }
+        guard let first = rows.first?.cells else { return nil }
+        let found = first.firstIndex(where: \.resemblesAddress)
+        let address = found ?? 0
+        let isAmount = { $0 != address && ListAmount(first[$0]) != nil }
         // A number before the address may be a row number.
         guard
-            let amount = cells.indices[address...].first(where: isAmount)
-                ?? cells.indices.last(where: isAmount)
+            let amount = first.indices[address...].first(where: isAmount)
+                ?? first.indices.last(where: { isAmount($0) && rows.first?[address + 1] == "" })
         else { return nil }
-        titles = cells.indices.map { "column \($0 + 1)" }
-        columns = cells.indices.map { index in
+        titles = first.indices.map { "column \($0 + 1)" }
+        columns = first.indices.map { index in
             if index == address { return .address }
             if index == amount { return .amount }
-            let cell = cells[index]
-            if cell.contains("@") { return .other }
-            let isWord = cell.first?.isLetter == true && !cell.contains { " +".contains($0) }
+            let cell = rows.lazy.map { $0[index] }.first { !$0.isEmpty } ?? ""
+            if cell.isEmail { return .other }
+            let isWord =
+                cell.first.map { $0.isASCII && $0.isLetter } == true
+                && !cell.contains { " +".contains($0) }
             if isWord, index == amount + 1 || cell == cell.uppercased() { return .asset }
-            return cell.isEmpty || cell.contains(where: \.isDigit) ? .suspect : .other
+            return cell.isEmpty
+                || cell.prefix(index < address ? 1 : .max).contains(where: \.isDigit)
+                ? .suspect : .other
         }
+        (hasHeader, start, evidence) = (false, rows.startIndex, found == nil ? .shape : .addresses)
     }
 
     /// Ignores the named columns, then checks that no meaning appears twice.
     mutating func ignore(_ names: [String]) throws(ListProblem) {
         for name in names {
-            guard let index = titles.firstIndex(where: { $0.lowercased() == name.lowercased() })
+            let index = titles.indices.first { self.name(of: $0).lowercased() == name.lowercased() }
+            guard let index
             else { throw ListProblem("--ignore-column: there is no column `\(name)`") }
-            columns[index] = .other
+            columns[index] = .ignored
         }
-        for (index, column) in columns.enumerated() where column != .other && column != .suspect {
+        for (index, column) in columns.enumerated()
+        where ![.other, .suspect, .ignored].contains(column) {
             guard let first = self[column], first != index else { continue }
             throw ListProblem(
                 "the columns `\(titles[first])` and `\(titles[index])` mean the same; pass one "
@@ -88,19 +99,28 @@ struct ListLayout {
 
     subscript(column: ListColumn) -> Int? { columns.firstIndex(of: column) }
 
-    /// The `alt` of `Amount (ALT)`.
-    func unit(of column: ListColumn) -> String {
-        let title = self[column].map { titles[$0] } ?? ""
-        if title.contains("%") { return "%" }
-        return title.drop { $0 != "(" }.dropFirst().prefix { $0 != ")" }.lowercased()
+    /// The title, or the position of a column that has none.
+    func name(of index: Int) -> String {
+        titles[index].isEmpty ? "column \(index + 1)" : titles[index]
     }
+}
 
-    private static func isTitle(_ cell: String) -> Bool {
-        [.address, .amount].contains(ListColumn(title: cell))
-            || ["name", "email", "emailaddress"].contains(cell.lowercased().filter(\.isLetter))
-    }
+extension DelimitedText.Record {
+    var firstCell: String { cells.first { !$0.isEmpty } ?? "" }
 
-    static func isAddress(_ cell: String) -> Bool {
-        cell.utf8.count >= 40 && cell.allSatisfy { $0.isLetter || $0.isDigit }
+    var hasCommentMark: Bool { firstCell.hasPrefix("#") || firstCell.hasPrefix("//") }
+
+    /// Whether it has a comment mark, and can be neither a member's row nor an error like `#N/A`.
+    func isComment(_ separator: DelimitedText.Separator) -> Bool {
+        guard hasCommentMark else { return false }
+        if separator.isPadding, firstCell == "#" { return true }
+        let code = firstCell.dropFirst()
+        let isError =
+            firstCell.first == "#" && !code.isEmpty
+            && code.allSatisfy { $0.isUppercase || "/!?0".contains($0) }
+        return !isError
+            && !cells.drop(while: \.isEmpty).dropFirst().contains {
+                $0.resemblesAddress || $0.isEmail || !$0.addresses.isEmpty
+            }
     }
 }

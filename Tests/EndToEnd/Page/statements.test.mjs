@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module, responses } from './app.mjs';
 
-const { memoCell, statementCSV } = await module('client/statement-csv');
+const { quoted } = await module('client/lists/csv');
+const { statementCSV } = await module('client/statement-csv');
 const { Statement, periodOf } = await module('client/statements');
 const { loadRewards, rewardHistory } = await module('components/statements');
 const { view } = await module('screens/statement');
@@ -53,7 +54,7 @@ function serve(alter = () => {}) {
   return new Statement('a', 0, {});
 }
 
-const csv = async (alter) => statementCSV([{ statement: await serve(alter).read(9), unit }]);
+const csv = async (alter) => statementCSV([{ statement: await serve(alter).read(9), unit }], 'a');
 const screen = (statement) =>
   mainText(view({ id: 'a', query: new URLSearchParams(), state: {}, data: { statement, unit } }));
 
@@ -62,13 +63,20 @@ test('the CSV has exact amounts and names missing blocks', async () => {
     '\ufefftime,height,kind,asset,amount,stake_change,balance,stake,' +
       'counterparty,proposal,memo,transaction',
     ',,missing,alt,,,,,,,"This node lacks blocks 1 to 7.",',
-    ',7,opening,alt,,,9007199254.740993,0.00001,,,,',
+    ',7,opening,alt,,,9007199254.740993,0.00001,,,"Account a",',
     `${time},9,fee,alt,-0.00004,0,9007199254.740953,0.00001,b,3,"é",ab`,
     `${time},9,reward,alt,0,0.000005,9007199254.740953,0.000015,,,,`,
     `${time},9,claim,alt,0.000002,-0.000002,9007199254.740955,0.000013,,,,`,
     ',9,closing,alt,,,9007199254.740955,0.000013,,,,',
     '',
   ]);
+});
+
+test('no amount has three decimals, with either decimal mark', () => {
+  const items = [{ kind: 'fee', amount: '-1125000', balance: '12500000' }];
+  const parts = [{ statement: { missing: [], items }, unit }];
+  assert.match(statementCSV(parts, 'a'), /,fee,alt,-1\.1250,,12\.5,/);
+  assert.match(statementCSV(parts, 'a', ','), /;fee;alt;-1,1250;;12,5;/);
 });
 
 test('neither a memo nor a node can put a formula in a spreadsheet', async () => {
@@ -78,7 +86,7 @@ test('neither a memo nor a node can put a formula in a spreadsheet', async () =>
     ['a; "+b",--c', `"a; ""'+b"",'--c"`],
     ['\u061c\u2028\u0085=\u0301', `"   '=\u0301"`],
   ])
-    assert.equal(memoCell(memo), cell);
+    assert.equal(quoted(memo), cell);
   for (const kind of ['=1', '-1', 'a,b', 'a\n'])
     await assert.rejects(
       csv(({ pages }) => Object.assign(pages[0][0], { kind })),

@@ -48,6 +48,9 @@ def outlive_the_blocks(net: DAO) -> None:
     for node in (PRUNED, CRASHING):
         wait_for("pruning", lambda node=node: net.get("status", node)["oldestHeight"] > height)
     check_all(net, PRUNED)
+    # A pruned node must not suggest that a paid file can be paid again.
+    result = net.attempt(f"tx submit paid.hex --node {net.apis[PRUNED]}")
+    assert result.returncode != 0 and "may have been executed" in result.stderr, result
 
 
 def reject_forgeries(net: DAO) -> None:

@@ -53,6 +53,8 @@ def trade_and_stake(net: DAO) -> None:
         pool = net.output("contract deploy pool silver-1 native --from alice -q")
         net.run(f"contract call {pool} add 0 --pay 100silver-1 --pay 100alt --from alice")
     net.run(f"contract call {pool} swap 1 --pay 10alt --from erin")
+    net.output("send carol 1alt --from dave --write-to paid.hex")
+    net.run(f"tx wait {net.run('tx submit paid.hex')['hash']}")
     for memo in MEMOS:
         net.run(f"send heidi 1.25alt --memo {shlex.quote(memo)} --from grace")
     net.skip(15)  # Spending proposals wait for the first 14 days.

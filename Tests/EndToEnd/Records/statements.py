@@ -78,6 +78,12 @@ def keep_memos_as_text(net: DAO) -> None:
 def overwrite_only_statements(net: DAO) -> None:
     for _ in range(2):
         net.run("account history heidi --csv heidi.csv")
+    net.expect_error("account history grace --csv heidi.csv", "file.exists")
+    net.run("account history heidi --csv heidi.csv --decimal-mark comma")
+    annotated = net.directory / "heidi.csv"
+    assert ";1,25;" in annotated.read_text()
+    annotated.write_text(annotated.read_text().rstrip() + ";checked\n")
+    net.expect_error("account history heidi --csv heidi.csv", "file.exists")
     payroll = net.directory / "payroll.csv"
     payroll.write_text("bob,5\n")
     net.expect_error(f"account history heidi --csv {payroll}", "file.exists")

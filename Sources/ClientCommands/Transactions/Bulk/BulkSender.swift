@@ -1,4 +1,3 @@
-import API
 import ArgumentParser
 import Chain
 import CommandSupport
@@ -16,12 +15,14 @@ struct BulkSender {
 
     let builder: TransactionBuilder
     let book: AssetBook
-    /// With distinct actions.
+    /// With distinct payees.
     let rows: [Row]
+    /// What the list reader skipped and ignored.
+    let summary: [String]
     /// What the source of the funds can pay now.
     let available: (AssetID) async throws -> Amount
-    /// For invitations: the file of their links, and whether an earlier run wrote it.
-    var links: (file: String, existed: Bool)?
+    /// For invitations: the file of their links, and the keys that it already holds.
+    var links: (file: String, saved: Set<PublicKey>)?
 
     private var options: WriteOptions { builder.options }
 
@@ -38,8 +39,8 @@ struct BulkSender {
         try journal.load()
         let earlier = try await resume(&journal)
         let undecided = earlier.filter { $0.stage == .signed }.compactMap(\.attempts.last)
-        let covered = Set(earlier.flatMap(\.actions))
-        let fresh = rows.map(\.action).filter { !covered.contains($0) }
+        let covered = Set(earlier.flatMap(\.actions).map(\.payee))
+        let fresh = rows.map(\.action).filter { !covered.contains($0.payee) }
         let batches = undecided.map(\.actions) + fresh.batches(of: Limits.transactionActionsMax)
         try await review(batches, from: sender)
         var signed: [Transaction] = []
@@ -85,7 +86,7 @@ struct BulkSender {
     private func review(_ batches: [[Action]], from sender: String) async throws {
         let unpaid = Set(batches.joined())
         let rows = rows.filter { unpaid.contains($0.action) }
-        options.note(book.listing(rows.map { ($0.label, $0.funds) }))
+        book.review(rows.map { ($0.label, $0.funds) }, summary: summary, options)
         for total in rows.map(\.funds).totals {
             let funds = try await available(total.asset)
             guard total.amount > funds else { continue }
@@ -120,86 +121,6 @@ struct BulkSender {
             "bank.insufficient_funds",
             "with fees, the sender needs \(builder.chain.text(needed)), but has only "
                 + builder.chain.text(balance), hint: "nothing was sent")
-    }
-
-    /// The batches of this list that were paid or may still execute.
-    private func resume(_ journal: inout BulkJournal) async throws -> [BulkJournal.Batch] {
-        if let links, links.existed, overlap(in: journal).isEmpty {
-            throw CommandError(
-                "file.exists", "\(links.file) already exists, and was not funded from this home",
-                hint: "choose another file with --to", exit: .refused)
-        }
-        for index in overlap(in: journal).reversed() where journal.batches[index].stage == .signed {
-            if let stage = try await stage(of: journal.batches[index]) {
-                journal.batches[index].stage = stage
-            } else {
-                journal.batches.remove(at: index)
-            }
-        }
-        let earlier = overlap(in: journal).map { journal.batches[$0] }
-        let (wanted, actions) = (Set(rows.map(\.action)), earlier.flatMap(\.actions))
-        guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
-        else {
-            throw CommandError(
-                "bulk.unfinished",
-                "some rows were signed as part of a different list, which can still execute",
-                hint: "cancel its saved file with `althing tx cancel FILE`, finish that list, or "
-                    + "wait until it expires; nothing was sent", exit: .refused)
-        }
-        let paid = earlier.filter { $0.stage != .signed }.flatMap(\.actions)
-        guard wanted.isSuperset(of: actions), paid.count < rows.count,
-            !earlier.contains(where: { $0.stage == .finished })
-        else {
-            throw CommandError(
-                "bulk.already_paid",
-                Set(paid) == wanted
-                    ? "this list has already been paid in full; nothing was sent"
-                    : "some rows have already been paid as part of a different list; "
-                        + "nothing was sent",
-                hint: links.map { "the links are in \($0.file); for new ones, choose another --to" }
-                    ?? "to pay every row again, pass a different --memo, such as the month. "
-                    + "Otherwise, use the original list, or one with only the new rows",
-                exit: .refused)
-        }
-        if !paid.isEmpty {
-            Console.note("resuming: skipping \(paid.count) rows that were already paid")
-        }
-        return earlier
-    }
-
-    /// The positions of the batches that share a row with this list.
-    private func overlap(in journal: BulkJournal) -> [Int] {
-        func identity(_ action: Action) -> Action {
-            guard case .community(.createInvitation(let key, _, _)) = action else { return action }
-            return .community(.createInvitation(key: key, amount: .zero, lifetime: 0))
-        }
-        let wanted = Set(rows.map { identity($0.action) })
-        return journal.batches.indices.filter {
-            journal.batches[$0].actions.contains { wanted.contains(identity($0)) }
-        }
-    }
-
-    /// Nil if none of its attempts can execute any more.
-    private func stage(of batch: BulkJournal.Batch) async throws -> BulkJournal.Batch.Stage? {
-        var statuses: [TransactionStatusJSON] = []
-        // Most pending transactions are final within seconds; the others get a new offer.
-        for round in 0..<20 where round == 0 || statuses.contains(where: { $0.status == .pending })
-        {
-            if round > 0 { try await Task.sleep(for: .milliseconds(500)) }
-            statuses = []
-            for attempt in batch.attempts {
-                let copy = SignedTransaction(transaction: attempt, signatures: [])
-                statuses.append(try await builder.client.status(of: copy).value)
-            }
-        }
-        if statuses.contains(where: { $0.status == .succeeded }) { return .paid }
-        guard !statuses.contains(where: { $0.status == .unknown && !$0.unused }) else {
-            throw CommandError(
-                "bulk.unknown", "the node cannot tell whether earlier rows of this list were paid",
-                hint: "repeat this command with an archive node as --node. For a new payment, "
-                    + "pass a different --memo", exit: .refused)
-        }
-        return statuses.contains { $0.status == .pending || $0.unused } ? .signed : nil
     }
 
     /// `march.json` becomes `march-2.json`.

@@ -17,6 +17,7 @@ struct PaymentListOptions: ParsableArguments {
 struct PaymentList {
     let entries: [AccountList.Entry]
     let book: AssetBook
+    let summary: [String]
     private let builder: TransactionBuilder
 
     /// - Parameter only: the one asset that the source can pay.
@@ -38,8 +39,7 @@ struct PaymentList {
             }
             return (entry.id, Asset(symbol: entry.symbol, decimals: entry.decimals))
         }
-        (self.book, self.builder) = (book, builder)
-        for note in list.notes { Console.note(note) }
+        (self.book, self.builder, summary) = (book, builder, list.summary)
     }
 
     var labels: [String] {
@@ -54,7 +54,9 @@ struct PaymentList {
         let rows = zip(entries, labels).map {
             BulkSender.Row(action: action($0.account, $0.funds), funds: $0.funds, label: $1)
         }
-        try await BulkSender(builder: builder, book: book, rows: rows, available: available).send()
+        try await BulkSender(
+            builder: builder, book: book, rows: rows, summary: summary, available: available
+        ).send()
     }
 }
 
@@ -68,14 +70,22 @@ extension TransactionBuilder {
 }
 
 extension AssetBook {
-    /// Every row, then the count and the total.
-    func listing(_ rows: [(label: String, funds: AssetBalance)]) -> [String] {
-        let totals = rows.map(\.funds).totals.map { text($0.amount, of: $0.asset) }
+    /// Shows every row, then the list's summary and totals, which thus cannot scroll away.
+    func review(
+        _ rows: [(label: String, funds: AssetBalance)], summary: [String], _ options: WriteOptions
+    ) {
         let cells = rows.map { ["  " + $0, text($1.amount, of: $1.asset)] }
+        options.note(TextTable(rows: cells).lines)
+        // With --quiet too, the user must learn what was left out.
+        summary.dropFirst(options.client.quiet ? 1 : 0).forEach(Console.note)
+        let totals = rows.map(\.funds).totals
         let count = rows.count == 1 ? "1 row" : "\(rows.count) rows"
-        return TextTable(rows: cells).lines + [
-            "\(count), total \(totals.joined(separator: " and "))"
-        ]
+        let sums = totals.map { text($0.amount, of: $0.asset) }.joined(separator: " and ")
+        let extremes = totals.flatMap { total in
+            rows.filter { $1.asset == total.asset }.map(\.funds.amount)
+                .extremes { text($0, of: total.asset) }
+        }
+        options.note(["\(count), total \(sums)"] + extremes)
     }
 }
 

@@ -1,6 +1,7 @@
 // Writes statements as CSV, byte for byte as `althing account history --csv` does.
 
 import { exact } from './format.js';
+import { quoted } from './lists/csv.js';
 import { pageProblem } from './node.js';
 import { gapText } from './statements.js';
 
@@ -13,17 +14,6 @@ const HEADER =
   'time,height,kind,asset,amount,stake_change,balance,stake,counterparty,proposal,memo,transaction';
 
 /**
- * Keeps a spreadsheet from running a memo as a formula, even if it splits cells at semicolons.
- * @param {string} memo
- */
-export function memoCell(memo) {
-  const text = memo
-    .replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, ' ')
-    .replace(/((?:^|[;,])[ "]*)([=+@-])/g, "$1'$2");
-  return text && `"${text.replaceAll('"', '""')}"`;
-}
-
-/**
  * Other cells are not quoted, so an untrusted node must not put a formula or separator in them.
  * @param {unknown} value
  */
@@ -33,36 +23,47 @@ function plainCell(value) {
   throw pageProblem('statement', 'The statement has an invalid field.', 'Use another node.');
 }
 
-/** @type {(amount: string | undefined, decimals: number) => string} */
-function amountCell(amount, decimals) {
+/**
+ * Never has three decimals, which a spreadsheet with the other decimal mark reads as thousands.
+ * @type {(amount: string | undefined, decimals: number, mark: string) => string}
+ */
+function amountCell(amount, decimals, mark) {
   if (amount == null) return '';
   const value = BigInt(amount);
-  return (value < 0n ? `-${exact(-value, decimals)}` : exact(value, decimals)).replaceAll(',', '');
+  return (value < 0n ? `-${exact(-value, decimals)}` : exact(value, decimals))
+    .replaceAll(',', '')
+    .replace(/\.\d{3}$/, '$&0')
+    .replace('.', mark);
 }
 
-/** @type {(entry: Fields, unit: Unit) => string} */
-function row(entry, { symbol, decimals }) {
+/** @type {(entry: Fields, unit: Unit, mark: string) => string[]} */
+function row(entry, { symbol, decimals }, mark) {
   const { time, height, kind, amount, stakeChange, balance, stake } = entry;
   return [
     ...[time, height, kind, symbol.toLowerCase()].map(plainCell),
-    ...[amount, stakeChange, balance, stake].map((each) => amountCell(each, decimals)),
+    ...[amount, stakeChange, balance, stake].map((each) => amountCell(each, decimals, mark)),
     ...[entry.counterparty, entry.proposal].map(plainCell),
-    memoCell(entry.memo ?? ''),
+    entry.memo ? quoted(entry.memo) : '',
     plainCell(entry.tx),
-  ].join();
+  ];
 }
 
-/** @param {{statement: Statement, unit: Unit}[]} parts complete statements, by ascending asset */
-export function statementCSV(parts) {
+/**
+ * @param {{statement: Statement, unit: Unit}[]} parts complete statements, by ascending asset
+ * @param {string} account its address
+ * @param {string} mark the decimal mark; a comma also separates the cells with semicolons
+ */
+export function statementCSV(parts, account, mark = '.') {
   const rows = parts.flatMap(({ statement: { missing, opening, items, closing }, unit }) =>
     [
       missing.map((gap) => ({ kind: 'missing', memo: gapText(gap) })),
-      opening ? { ...opening, kind: 'opening' } : [],
+      opening ? { ...opening, kind: 'opening', memo: `Account ${account}` } : [],
       items,
       closing ? { ...closing, kind: 'closing' } : [],
     ]
       .flat()
-      .map((entry) => row(entry, unit)),
+      .map((entry) => row(entry, unit, mark)),
   );
-  return `\ufeff${[HEADER, ...rows].join('\r\n')}\r\n`;
+  const lines = [HEADER.split(','), ...rows].map((cells) => cells.join(mark === '.' ? ',' : ';'));
+  return `\ufeff${lines.join('\r\n')}\r\n`;
 }

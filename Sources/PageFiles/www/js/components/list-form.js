@@ -32,6 +32,16 @@ export const listFields = (hint, required) => [
     'List options',
     column(
       select(
+        'decimalMark',
+        'Decimal mark',
+        [
+          ['', 'As the amounts show'],
+          ['.', 'Point: 1,250.5'],
+          [',', 'Comma: 1.250,5'],
+        ],
+        '',
+      ),
+      select(
         'round',
         'Amounts with too many decimals',
         [
@@ -63,6 +73,7 @@ export async function chosenList(form) {
   const [file] = form.list.files;
   if (!file) return null;
   return new AccountList(await listFileText(file), {
+    decimalMark: form.decimalMark.value,
     round: Boolean(form.round.value),
     sumDuplicates: Boolean(form.sumDuplicates.value),
     ignored: String(form.ignored.value).split(',').map(trimInvisible).filter(Boolean),

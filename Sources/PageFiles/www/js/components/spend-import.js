@@ -2,7 +2,7 @@
 
 import { chunked } from '../client/bulk/journal.js';
 import { ListError } from '../client/lists/csv.js';
-import { listPayments, nativeAsset } from '../client/lists/entries.js';
+import { listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { chosenList, listFields, reportingList } from './list-form.js';
 import { bold, button, column, folded, note, paragraph, small } from './parts.js';
 import { totals } from './say.js';
@@ -38,10 +38,11 @@ export function spendImport(page, onChange) {
     reportingList(page, async () => {
       const payees = await chosenList(form);
       if (!payees) throw new ListError('no file is chosen');
-      const payments = listPayments(payees, [nativeAsset(), ...page.data.assets]);
+      const assets = [nativeAsset(), ...page.data.assets];
+      const payments = listPayments(payees, assets);
       if (payments.length > PAYMENTS_MAX)
         throw new ListError(`a proposal holds at most ${PAYMENTS_MAX} payments; split the list`);
-      keep(form, { payments, notes: payees.notes });
+      keep(form, { payments, notes: listSummary(payees, payments, assets) });
     });
   if (!imported)
     return folded(

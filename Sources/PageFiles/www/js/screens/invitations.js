@@ -5,7 +5,7 @@ import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../client/bulk/jour
 import { date, grouped } from '../client/format.js';
 import { endedInvitations, invitationURL } from '../client/invitations.js';
 import { checkInvitation, provenList } from '../client/light/community.js';
-import { listGuests } from '../client/lists/entries.js';
+import { listGuests, listSummary } from '../client/lists/entries.js';
 import { gather, get } from '../client/node.js';
 import { parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { chain, me } from '../client/session.js';
@@ -65,7 +65,10 @@ async function guestsIn(typed, element) {
     return {
       titles,
       guests,
-      notes: [`${guests.length} of ${members.rows.length} rows have no address.`, ...members.notes],
+      notes: [
+        `${guests.length} of ${members.rows.length} rows have no address.`,
+        ...listSummary(members, guests),
+      ],
     };
   }
   const count = Number(parseField(typed, 'count', parseInteger));

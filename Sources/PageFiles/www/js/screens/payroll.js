@@ -4,7 +4,7 @@ import { rightsOf } from '../client/authority.js';
 import { openRun } from '../client/bulk/sender.js';
 import { checkStream } from '../client/light/community.js';
 import { proven, unitOf } from '../client/light/seal.js';
-import { listPayments, nativeAsset } from '../client/lists/entries.js';
+import { listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
 import { me } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
@@ -38,12 +38,14 @@ export async function load({ query, data }) {
 async function review({ stream, sender, assets }, element) {
   const payees = await chosenList(element);
   if (!payees) return;
-  const rows = listPayments(payees, assets).map(({ line, recipient, asset, amount }) => ({
+  const payments = listPayments(payees, assets);
+  const notes = listSummary(payees, payments, assets);
+  const rows = payments.map(({ line, recipient, asset, amount }) => ({
     label: `Line ${line}`,
     action: { type: stream ? 'payFromStream' : 'transfer', stream, to: recipient, asset, amount },
   }));
   const memo = element.memo.value.trim();
-  location.hash = `#/bulk/${await openRun({ sender, memo, notes: payees.notes, rows })}`;
+  location.hash = `#/bulk/${await openRun({ sender, memo, notes, rows })}`;
 }
 
 /** @param {Fields} page */

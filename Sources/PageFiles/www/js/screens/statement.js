@@ -89,8 +89,8 @@ function taskStatus({ state }, place) {
   return html`<div role="status">${state.place === place && status}</div>`;
 }
 
-/** @type {(page: Fields, assets: number[]) => Promise<void>} */
-async function download(page, assets) {
+/** @type {(page: Fields, assets: number[], mark?: string) => Promise<void>} */
+async function download(page, assets, mark) {
   const { address, period } = page.data.statement;
   const parts = [];
   for (const asset of assets) {
@@ -105,7 +105,7 @@ async function download(page, assets) {
     parts.push({ statement, unit });
   }
   const name = ['statement', page.id, ...Object.values(daysOf(page))].filter(Boolean).join('-');
-  save(`${name}.csv`, statementCSV(parts));
+  save(`${name}.csv`, statementCSV(parts, address, mark));
 }
 
 /** @param {Fields} page */
@@ -144,11 +144,11 @@ function summary(page) {
         each.height ? `After block ${each.height}` : 'At genesis',
       ],
   );
-  /** @type {(label: string, ids: number[], tone?: string) => unknown} */
-  const exporter = (label, ids, tone) =>
+  /** @type {(label: string, ids: number[], tone?: string, mark?: string) => unknown} */
+  const exporter = (label, ids, tone, mark) =>
     button(
       label,
-      exclusively(page, 'summary', () => download(page, ids)),
+      exclusively(page, 'summary', () => download(page, ids, mark)),
       tone,
     );
   const result = isComplete
@@ -161,6 +161,7 @@ function summary(page) {
       [
         exporter('Download CSV', assets, ''),
         assets.length > 1 && exporter(`Download ${unit.symbol.toUpperCase()} only`, [asset]),
+        exporter('Download with decimal commas', assets, undefined, ','),
       ],
       'row',
     ),

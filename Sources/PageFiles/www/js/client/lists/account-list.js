@@ -1,23 +1,37 @@
-// A spreadsheet export of accounts and amounts.
+// A spreadsheet export of accounts and amounts. Every cell that could change who receives how much
+// of what is understood, or the list is refused.
 
 import { chain } from '../session.js';
 import { baseUnits, scanAmount } from './amount.js';
+import { shapeProblems } from './checks.js';
 import { ListError } from './csv.js';
-import { findTable, ignoreColumns, resemblesAddress } from './layout.js';
+import { findTable, ignoreColumns } from './layout.js';
+import { sortOutText, sortOutTotals } from './skipping.js';
 
 /** @typedef {import('./csv.js').Row} Row */
 /** @typedef {import('../numbers.js').Unit} Unit */
 
-/** @typedef {{round?: boolean, sumDuplicates?: boolean, ignored?: string[]}} ListOptions */
+/**
+ * @typedef {object} ListOptions
+ * @property {boolean} [round]
+ * @property {boolean} [sumDuplicates]
+ * @property {string[]} [ignored]
+ * @property {string} [decimalMark] `.` or `,`
+ */
 
-const PROBLEMS_SHOWN_MAX = 20;
+/** @typedef {{line: number, text: string}} Finding why a row is skipped or refused; line 0 is none */
+
+const SHOWN_MAX = 20;
 const USED = ['address', 'amount', 'asset', 'tokenType'];
 
-/** @param {Row} row */
-function isTotal({ cells }) {
-  const [label = '', ...others] = cells.filter((cell) => cell && !scanAmount(cell));
-  const hasWord = /(?<!\p{L})(totals?|subtotal)(?!\p{L})/iu.test(label);
-  return hasWord && !others.length && !label.includes('@') && !resemblesAddress(label);
+/** @param {Finding[]} problems */
+function refuse(problems) {
+  const lines = problems
+    .sort((one, other) => one.line - other.line)
+    .slice(0, SHOWN_MAX)
+    .map(({ line, text }) => (line ? `line ${line}: ` : '') + text.slice(0, 300));
+  if (problems.length > SHOWN_MAX) lines.push(`… and ${problems.length - SHOWN_MAX} more`);
+  if (problems.length) throw new ListError(lines.join('\n'));
 }
 
 export class AccountList {
@@ -29,21 +43,37 @@ export class AccountList {
     this.options = options;
     this.table = findTable(text);
     ignoreColumns(this.table, options.ignored ?? []);
-    const { records, header, titles, columns } = this.table;
-    const body = records.slice(header + 1);
-    this.rows = body.filter((row) => !isTotal(row));
+    this.unit = this.table.headings[this.table.columns.indexOf('amount')]?.unit;
+    const { candidates, skipped } = sortOutText(this);
+    const marks = new Set(
+      candidates.flatMap((row) => scanAmount(this.cell('amount', row))?.mark ?? []),
+    );
+    /** @type {string | undefined} */
+    this.mark = options.decimalMark || (marks.size === 1 ? [...marks][0] : undefined);
+    const totals = sortOutTotals(this, candidates);
+    /** @type {Row[]} the rows that pay or invite someone */
+    this.rows = totals.rows;
+    /** @type {Finding[]} */
+    this.skipped = [...skipped, ...totals.skipped];
+    refuse([...totals.problems, ...shapeProblems(this)]);
     if (!this.rows.length) throw new ListError('the list has no rows');
-    this.marks = [
-      ...new Set(this.rows.flatMap((row) => scanAmount(this.cell('amount', row))?.mark ?? [])),
-    ].sort();
-    this.unlabelledTotal = this.#findUnlabelledTotal();
-    const ignored = titles.filter((title, at) => title && !USED.includes(columns[at]));
-    /** What was ignored, for the user to see. */
-    this.notes = [
-      ...records
-        .slice(0, Math.max(header, 0))
-        .map(({ line }) => `Ignored line ${line}, above the header.`),
-      ...body.filter(isTotal).map(({ line }) => `Ignored line ${line}, a total.`),
+  }
+
+  /** Accounts for every row and column. */
+  get notes() {
+    const { rows, skipped, table } = this;
+    const reasons = [...new Set(skipped.map(({ text }) => text))].map((reason) => {
+      const lines = skipped.filter(({ text }) => text === reason).map(({ line }) => line);
+      const more = lines.length > SHOWN_MAX ? ` and ${lines.length - SHOWN_MAX} more` : '';
+      const shown = lines.slice(0, SHOWN_MAX).join(', ');
+      return `Skipped ${lines.length > 1 ? 'lines' : 'line'} ${shown}${more}: ${reason}.`;
+    });
+    const ignored = table.names.filter(
+      (_, at) => !USED.includes(table.columns[at]) && rows.some(({ cells }) => cells[at]),
+    );
+    return [
+      `Rows read: ${rows.length + skipped.length}, skipped: ${skipped.length}.`,
+      ...reasons,
       ...(ignored.length ? [`Columns that do not reach the chain: ${ignored.join(', ')}.`] : []),
     ];
   }
@@ -53,35 +83,42 @@ export class AccountList {
     return cells[this.table.columns.indexOf(column)] ?? '';
   }
 
+  /** @type {(row: Row) => string} */
+  email({ cells }) {
+    return cells[this.table.emailColumn] ?? '';
+  }
+
   /**
-   * The asset that a row names, in lower case.
-   * @type {(row: Row) => string | undefined}
+   * The assets that a row names, in lower case.
+   * @type {(row: Row) => string[]}
    */
-  symbol(row) {
-    const { titles, columns } = this.table;
-    const title = titles[columns.indexOf('amount')] ?? '';
+  symbols(row) {
     const named = [
       scanAmount(this.cell('amount', row))?.unit,
       this.cell('asset', row),
-      title.includes('%') ? '%' : /\(([^)]*)/.exec(title)?.[1],
+      this.unit,
       this.cell('tokenType', row).replace(/^native$/i, chain.symbol),
     ];
-    const symbols = [...new Set(named.flatMap((each) => each?.toLowerCase() || []))];
-    if (symbols.length > 1) throw new ListError(`conflicting assets: ${symbols.join(' and ')}`);
-    return symbols[0];
+    return [...new Set(named.flatMap((each) => each?.toLowerCase() || []))];
+  }
+
+  /** @type {(row: Row, unit: Unit) => void} */
+  requireAsset(row, { symbol }) {
+    const named = this.symbols(row);
+    if (named.length > 1) throw new ListError(`conflicting assets: ${named.join(' and ')}`);
+    if (named.length && named[0] !== symbol.toLowerCase())
+      throw new ListError(`expected the asset ${symbol.toUpperCase()}, found “${named[0]}”`);
   }
 
   /** @type {(row: Row, unit: Unit) => bigint} */
-  amount(row, { symbol, decimals }) {
-    const [text, named] = [this.cell('amount', row), this.symbol(row)];
+  amount(row, unit) {
+    const text = this.cell('amount', row);
+    const { decimalMark, round } = this.options;
     if (!text) throw new ListError('the amount is missing');
-    if (named && named !== symbol.toLowerCase())
-      throw new ListError(`expected the asset ${symbol.toUpperCase()}, found “${named}”`);
-    const amount = baseUnits(text, decimals, {
-      fileMark: this.marks.length === 1 ? this.marks[0] : undefined,
-      assumesPoint: this.table.separator === ',' && !this.marks.length,
-      round: this.options.round,
-    });
+    this.requireAsset(row, unit);
+    if (decimalMark && (scanAmount(text)?.mark ?? decimalMark) !== decimalMark)
+      throw new ListError(`“${text}” contradicts the decimal mark under List options`);
+    const amount = baseUnits(text, unit.decimals, { fileMark: this.mark, round });
     if (!amount) throw new ListError('the amount is 0');
     return amount;
   }
@@ -94,66 +131,12 @@ export class AccountList {
     const problems = [];
     for (const row of rows) {
       try {
-        this.#checkShape(row);
         visit(row);
       } catch (error) {
         if (!(error instanceof ListError)) throw error;
-        problems.push(`line ${row.line}: ${error.message.slice(0, 300)}`);
+        problems.push({ line: row.line, text: error.message });
       }
     }
-    const hidden = problems.splice(PROBLEMS_SHOWN_MAX).length;
-    if (hidden) problems.push(`… and ${hidden} more`);
-    if (problems.length) throw new ListError(problems.join('\n'));
-  }
-
-  /** @param {Row} row */
-  #checkShape(row) {
-    const { titles, columns, separator } = this.table;
-    const at = columns.indexOf('amount');
-    const [amount = '', next = ''] = at < 0 ? [] : row.cells.slice(at);
-    const extra = row.cells.slice(columns.length);
-    if (extra.length && (/^\d/.test(next) || extra.some(Boolean))) {
-      throw new ListError('the row has too many cells; quote values that contain the separator');
-    }
-    const pair = amount + separator + next;
-    if (
-      columns[at + 1] === 'other' &&
-      !this.options.ignored?.length &&
-      /^\d{0,3},\d{3}(\.|$)/.test(pair)
-    ) {
-      throw new ListError(
-        `“${pair}” may be one amount; quote it, or ignore “${titles[at + 1]}” under List options`,
-      );
-    }
-    if (!this.cell('address', row) && row.cells.some(resemblesAddress))
-      throw new ListError('the address must be in a column named “address”');
-    if (row === this.unlabelledTotal)
-      throw new ListError(
-        'this row looks like a total; remove it, or move it up if it is a member',
-      );
-    const suspect = titles.find((_, index) => columns[index] === 'suspect' && row.cells[index]);
-    if (suspect)
-      throw new ListError(
-        `“${suspect}” looks like vesting or another asset; you can ignore it under List options`,
-      );
-  }
-
-  /** @returns {Row | null} a last row that looks like a total by its amount alone */
-  #findUnlabelledTotal() {
-    const last = this.rows[this.rows.length - 1];
-    if (this.rows.length < 3 || this.cell('address', last) || last.cells.join().includes('@'))
-      return null;
-    const amounts = this.rows.map((row) => {
-      try {
-        return baseUnits(this.cell('amount', row), 6, {
-          fileMark: this.marks[0] ?? '.',
-          round: true,
-        });
-      } catch {
-        return 0n;
-      }
-    });
-    const total = amounts.pop();
-    return total && total === amounts.reduce((sum, each) => sum + each) ? last : null;
+    refuse(problems);
   }
 }

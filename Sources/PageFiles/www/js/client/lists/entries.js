@@ -1,7 +1,10 @@
 // Reads a list as payments, or as people to invite.
 
 import { addressBytes } from '../address.js';
+import { inUnits } from '../format.js';
 import { book, chain } from '../session.js';
+import { isEmail } from './cells.js';
+import { checkUnreadCells } from './checks.js';
 import { ListError } from './csv.js';
 
 /** @typedef {import('../numbers.js').Unit} Unit */
@@ -19,9 +22,10 @@ export function listPayments(list, assets) {
   /** @type {Map<string, {line: number, recipient: string, asset: number, amount: string}>} */
   const payments = new Map();
   list.each(list.rows, (row) => {
+    checkUnreadCells(list, row);
     const recipient = recipientIn(list.cell('address', row));
     const unit =
-      assets.find(({ symbol }) => symbol.toLowerCase() === list.symbol(row)) ?? assets[0];
+      assets.find(({ symbol }) => symbol.toLowerCase() === list.symbols(row)[0]) ?? assets[0];
     const [asset, amount] = [unit.asset, list.amount(row, unit)];
     const id = `${recipient} ${asset}`;
     const first = payments.get(id);
@@ -33,6 +37,24 @@ export function listPayments(list, assets) {
       );
   });
   return [...payments.values()];
+}
+
+/**
+ * The list's notes, and the extreme amounts, which reveal a misplaced decimal mark.
+ * @param {import('./account-list.js').AccountList} list
+ * @param {{asset?: number, amount: string}[]} entries
+ * @param {(Unit & {asset: number})[]} assets
+ */
+export function listSummary(list, entries, assets = [nativeAsset()]) {
+  const extremes = [...new Map(assets.map((unit) => [unit.asset, unit]))].flatMap(([id, unit]) => {
+    const amounts = entries
+      .filter(({ asset = 0 }) => asset === id)
+      .map(({ amount }) => BigInt(amount))
+      .sort((one, other) => Number(one - other));
+    if (amounts.length < 2) return [];
+    return `Smallest: ${inUnits(amounts[0], unit)}, largest: ${inUnits(amounts.at(-1), unit)}.`;
+  });
+  return [...list.notes, ...extremes];
 }
 
 /**
@@ -49,31 +71,59 @@ function recipientIn(text) {
 }
 
 /**
- * The rows without an address, with the cells that have no meaning on the chain.
+ * A row's label, and the `person` that identifies it: the e-mail address, or else the name.
+ * @type {(list: import('./account-list.js').AccountList, row: import('./csv.js').Row) =>
+ *   {label: string, person: string}}
+ */
+function identity(list, row) {
+  const names = list.table.nameColumns.map((at) => row.cells[at]).filter(Boolean);
+  const [name, email] = [names.join(' '), list.email(row)];
+  const person = (email || name).normalize().toLowerCase().replace(/['\s]/g, '');
+  return { label: name || email, person };
+}
+
+/**
+ * The rows without an address, each a different person, with the cells that have no meaning on the
+ * chain.
  * @param {import('./account-list.js').AccountList} list
  * @param {string} [standard] the amount for rows without one
  */
 export function listGuests(list, standard) {
-  const { titles, columns } = list.table;
-  const kept = [...columns.keys()].filter((at) => columns[at] === 'other');
-  const rows = list.rows.filter((row) => !list.cell('address', row));
-  if (!rows.length)
-    throw new ListError(
-      'every row has an address; ignore a column of postal addresses under List options',
-    );
-  /** @type {{cells: string[], amount: string}[]} */
-  const guests = [];
+  const { names, columns } = list.table;
+  const kept = [...columns.keys()].filter((at) => ['other', 'ignored'].includes(columns[at]));
+  const members = list.rows.filter((row) => list.cell('address', row));
   const lines = new Map();
-  list.each(rows, (row) => {
-    const cells = kept.map((at) => row.cells[at] ?? '');
-    const person = cells.join('\n').toLowerCase();
-    if (person.includes('@') && lines.has(person))
-      throw new ListError(`this person is already on line ${lines.get(person)}`);
-    lines.set(person, row.line);
-    guests.push({
-      cells,
-      amount: standard && !list.cell('amount', row) ? standard : String(list.amount(row, chain)),
-    });
+  list.each(members, (row) => {
+    const text = list.cell('address', row);
+    if (!addressBytes(text, chain.prefix) && !Object.values(book()).includes(text))
+      throw new ListError(
+        `“${text}” is not an account; empty the cell to invite this person, or ignore a column ` +
+          'of postal addresses under List options',
+      );
+    if (isEmail(list.email(row))) lines.set(identity(list, row).person, row.line);
   });
-  return { titles: kept.map((at) => titles[at]), guests };
+  const rows = list.rows.filter((row) => !list.cell('address', row));
+  if (!rows.length) throw new ListError('every row has an address, so nobody needs a link');
+  const hasEmails = list.rows.some((row) => isEmail(list.email(row)));
+  const hasNames = list.rows.some((row) => identity(list, row).person);
+  /** @type {{cells: string[], amount: string, label: string, person: string}[]} */
+  const guests = [];
+  list.each(rows, (row) => {
+    checkUnreadCells(list, row);
+    const [email, hasAmount] = [list.email(row), list.cell('amount', row)];
+    const { label, person } = identity(list, row);
+    if (email && !isEmail(email)) throw new ListError(`“${email}” is not an e-mail address`);
+    if (hasNames && !person) throw new ListError('the row has no name or e-mail address');
+    if (hasEmails && !email && !hasAmount)
+      throw new ListError('the row may be a note; give it an e-mail address or an amount');
+    if (person && lines.has(person))
+      throw new ListError(
+        `this ${email ? 'e-mail address' : 'name'} is already on line ${lines.get(person)}`,
+      );
+    lines.set(person, row.line);
+    list.requireAsset(row, chain);
+    const amount = standard && !hasAmount ? standard : String(list.amount(row, chain));
+    guests.push({ cells: kept.map((at) => row.cells[at] ?? ''), amount, label, person });
+  });
+  return { titles: kept.map((at) => names[at]), guests };
 }

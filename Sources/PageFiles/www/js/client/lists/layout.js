@@ -1,111 +1,188 @@
-// Finds a list's separator and columns: by name if it has a header, otherwise by its first row.
-// An `other` column has no effect on the chain. A `suspect` column looks like a schedule or another
-// asset, so ignoring it could pay the wrong thing.
+// Finds a list's separator and columns: by name if it has a header, otherwise by their content.
 
 import { scanAmount } from './amount.js';
-import { ListError, parseCSV } from './csv.js';
+import {
+  addressesIn,
+  hasCommentMark,
+  isEmail,
+  readTitle,
+  resemblesAddress,
+  wordsOf,
+} from './cells.js';
+import { isPadding, ListError, parseCSV, SEPARATORS } from './csv.js';
 
 /** @typedef {import('./csv.js').Row} Row */
 
-/** @typedef {{header: number, titles: string[], columns: string[]}} Layout `header` may be -1 */
+/**
+ * @typedef {object} Layout
+ * @property {string[]} titles
+ * @property {string[]} columns their meanings
+ * @property {boolean} hasHeader
+ * @property {number} start the number of records before the rows, including the header
+ * @property {number} evidence that the separator is the right one
+ */
 
-const TITLES = {
-  address: /^((account|recipient|receiver|wallet)( address)?|address|addr|to)$/,
-  amount: /^(amount|value|balance|tokens|allocation|token amount)$/,
-  asset: /^(asset|token|symbol|denom|currency|unit)$/,
-  tokenType: /^token type$/,
-  staking: /^(staked?|stake amount|validator)$/,
-};
-const SCHEDULE = /^over$|\b(vest(ed|ing)?|cliff|lock(ed|up)?|unlock|start|end|duration|schedule)\b/;
-const ASSET = /\b(token|asset|amount|currency|denom)\b/;
-const PREAMBLE_MAX = 20;
+/** @typedef {ReturnType<typeof findTable>} Table */
 
-/** @param {string} title may end with a unit, as in `Amount (ALT)` */
-function meaningOf(title) {
-  const name =
-    title
-      .split('(')[0]
-      .toLowerCase()
-      .match(/[\p{L}\p{N}]+/gu)
-      ?.join(' ') ?? '';
-  const known = Object.entries(TITLES).find(([, pattern]) => pattern.test(name));
-  return known?.[0] ?? (SCHEDULE.test(name) || ASSET.test(name) ? 'suspect' : 'other');
+const EVIDENCE = { shape: 0, oneTitle: 1, addresses: 2, titles: 3 };
+const [PREAMBLE_MAX, SAMPLE_MAX, COLUMNS_MAX] = [20, 60, 1_024];
+
+/**
+ * Whether a row starts with `#` or `//`, and can be neither a member's row nor an error such as `#N/A`.
+ * @type {(row: Row, separator: string) => boolean}
+ */
+export function isComment({ cells }, separator) {
+  const [first, ...rest] = cells.filter(Boolean);
+  if (!hasCommentMark(first)) return false;
+  if (isPadding(separator) && first === '#') return true;
+  return (
+    !/^#[\p{Lu}/!?0]+$/u.test(first) &&
+    !rest.some((cell) => resemblesAddress(cell) || isEmail(cell) || addressesIn(cell).length)
+  );
 }
 
-/** @param {string} cell */
-export const resemblesAddress = (cell) => /^[\p{L}\d]{40,}$/u.test(cell);
-
-/** @param {string} cell */
-const isTitle = (cell) =>
-  ['address', 'amount'].includes(meaningOf(cell)) ||
-  /^(name|email|emailaddress)$/i.test(cell.replace(/\P{L}/gu, ''));
-
-/** @type {(rows: Row[]) => Layout | null} */
-function byHeader(rows) {
-  const scores = [];
-  for (const { cells } of rows.slice(0, PREAMBLE_MAX)) {
-    if (cells.some(resemblesAddress)) break;
-    scores.push(cells.filter(isTitle).length);
-  }
-  const best = scores.findIndex((score) => score > 1);
-  const header = best < 0 ? scores.indexOf(1) : best;
-  const titles = rows[header]?.cells;
-  return titles ? { header, titles, columns: titles.map(meaningOf) } : null;
+/** @type {(records: Row[], header: number, evidence: number) => Layout} */
+function byHeader(records, header, evidence) {
+  const titles = records[header].cells;
+  const columns = titles.map((title) => readTitle(title).meaning);
+  return { titles, columns, hasHeader: true, start: header + 1, evidence };
 }
 
-/** @type {(cells: string[]) => Layout | null} */
-function byContent(cells) {
-  const address = Math.max(0, cells.findIndex(resemblesAddress));
-  const numbers = [...cells.keys()].filter((at) => at !== address && scanAmount(cells[at]));
+/** @type {(records: Row[], separator: string) => Layout | null} */
+function byContent(records, separator) {
+  /** @param {string} cell */
+  const isData = (cell) =>
+    isEmail(cell) || addressesIn(cell).length || scanAmount(cell)?.unit === '';
+  const start = records.findIndex(
+    (row) =>
+      !isComment(row, separator) &&
+      (row.cells.filter(Boolean).length > 1 || row.cells.some(isData)),
+  );
+  const first = records[start]?.cells ?? [];
+  const found = first.findIndex(resemblesAddress);
+  const address = Math.max(0, found);
+  const numbers = [...first.keys()].filter((at) => at !== address && scanAmount(first[at]));
   // A number before the address may be a row number.
-  const amount = numbers.find((at) => at > address) ?? numbers.at(-1);
+  const amount = numbers.find((at) => at > address) ?? (first[address + 1] ? null : numbers.at(-1));
   if (amount == null) return null;
-  const columns = cells.map((cell, at) => {
+  const columns = first.map((_, at) => {
     if (at === address) return 'address';
     if (at === amount) return 'amount';
-    if (cell.includes('@')) return 'other';
-    if (/^\p{L}[^ +]*$/u.test(cell) && (at === amount + 1 || cell === cell.toUpperCase()))
+    const cell = records.slice(start).find(({ cells }) => cells[at])?.cells[at] ?? '';
+    if (isEmail(cell)) return 'other';
+    if (/^[a-z][^ +]*$/i.test(cell) && (at === amount + 1 || cell === cell.toUpperCase()))
       return 'asset';
-    return /^$|\d/.test(cell) ? 'suspect' : 'other';
+    return (at < address ? /^$|^\d/ : /^$|\d/).test(cell) ? 'suspect' : 'other';
   });
-  return { header: -1, titles: cells.map((_, at) => `column ${at + 1}`), columns };
+  const titles = first.map((_, at) => `column ${at + 1}`);
+  const evidence = found < 0 ? EVIDENCE.shape : EVIDENCE.addresses;
+  return { titles, columns, hasHeader: false, start, evidence };
+}
+
+/** @type {(records: Row[], separator: string) => Layout | null} */
+function findLayout(records, separator) {
+  if (records.some(({ cells }) => cells.length > COLUMNS_MAX)) return null;
+  const scores = [];
+  for (const row of records.slice(0, PREAMBLE_MAX)) {
+    if (row.cells.some(resemblesAddress)) break;
+    const cells = isPadding(separator) && isComment(row, separator) ? [] : row.cells;
+    scores.push(cells.filter((cell) => readTitle(cell).marksHeader).length);
+  }
+  const sure = scores.findIndex((score) => score > 1);
+  // Spaces also make two titles of a sentence, or of `Email address`.
+  if (sure >= 0) return byHeader(records, sure, EVIDENCE[separator === ' ' ? 'shape' : 'titles']);
+  const headerless = byContent(records, separator);
+  const header = scores.indexOf(1);
+  if (header < 0 || isPadding(separator)) return headerless;
+  const isWide = records[header].cells.filter(Boolean).length > 1;
+  if (!isWide && (separator !== ',' || headerless?.evidence === EVIDENCE.addresses))
+    return headerless;
+  return byHeader(records, header, EVIDENCE.oneTitle);
+}
+
+/** @param {string} text */
+function findDialect(text) {
+  /** @type {(Layout & {separator: string, score: number}) | undefined} */
+  let best;
+  let problem;
+  for (const separator of SEPARATORS) {
+    try {
+      const sample = parseCSV(text, separator, SAMPLE_MAX);
+      const layout = findLayout(sample, separator);
+      if (!layout) continue;
+      // The same header is the same evidence, however it was split.
+      if (layout.hasHeader && best?.titles.join() === layout.titles.join())
+        layout.evidence = best.evidence;
+      const [at, width] = [layout.columns.indexOf('amount'), layout.columns.length];
+      const fitting = sample
+        .slice(layout.start)
+        .filter(
+          ({ cells }) =>
+            cells.length === width || (cells.length < width && scanAmount(cells[at] ?? '')),
+        );
+      const score = layout.evidence * (SAMPLE_MAX + 1) + fitting.length;
+      if (!best || score > best.score) best = { ...layout, separator, score };
+    } catch (error) {
+      if (!(error instanceof ListError)) throw error;
+      problem ??= error;
+    }
+  }
+  if (best && (!problem || best.evidence > EVIDENCE.shape)) return best;
+  throw (
+    problem ?? new ListError('expected CSV with a header such as “address,amount” or “name,email”')
+  );
+}
+
+/**
+ * The columns that say who a row's person is; `emailColumn` is -1 if there is none.
+ * @type {(layout: Layout, rows: Row[]) => {emailColumn: number, nameColumns: number[]}}
+ */
+function findPeople({ titles, columns }, rows) {
+  /** @type {(at: number, pattern: RegExp) => boolean} */
+  const isTitled = (at, pattern) => wordsOf(titles[at]).some((word) => pattern.test(word));
+  /** @type {(at: number, test: (cell: string) => boolean) => boolean} */
+  const holds = (at, test) => rows.some(({ cells }) => test(cells[at] ?? ''));
+  const others = [...columns.keys()].filter((at) => columns[at] === 'other');
+  const emails = others.filter((at) =>
+    holds(at, isTitled(at, /mail$|^courriel$/) ? (cell) => cell.includes('@') : isEmail),
+  );
+  const names = others.filter((at) => isTitled(at, /(name|nom|^member)$/));
+  // A form's export starts with a timestamp, and other sheets with a row number.
+  const texts = others.filter(
+    (at) => !emails.includes(at) && holds(at, (cell) => /^\p{L}/u.test(cell)),
+  );
+  return {
+    emailColumn: emails.find((at) => isTitled(at, /mail$/)) ?? emails[0] ?? -1,
+    nameColumns: names.length ? names : texts.slice(0, 1),
+  };
 }
 
 /** @param {string} text */
 export function findTable(text) {
-  let problem = new ListError(
-    'expected CSV with a header such as “address,amount” or “name,email”',
-  );
-  for (const separator of '\t;, ') {
-    if (separator !== ',' && !text.includes(separator)) continue;
-    try {
-      const records = parseCSV(text, separator);
-      const layout = byHeader(records) ?? byContent(records[0]?.cells ?? []);
-      if (layout && (layout.columns.length > 1 || separator === ','))
-        return { ...layout, records, separator };
-    } catch (error) {
-      if (!(error instanceof ListError)) throw error;
-      problem = error;
-    }
-  }
-  throw problem;
+  const dialect = findDialect(text);
+  const records = parseCSV(text, dialect.separator);
+  const names = dialect.titles.map((title, at) => title || `column ${at + 1}`);
+  const preamble = records.slice(0, dialect.start - Number(dialect.hasHeader));
+  const body = records.slice(dialect.start);
+  const headings = dialect.titles.map(readTitle);
+  return { ...dialect, names, headings, records, preamble, body, ...findPeople(dialect, body) };
 }
 
 /**
  * Ignores the named columns, then checks that no meaning appears twice.
- * @type {(layout: Layout, names: string[]) => void}
+ * @type {(table: Table, ignored: string[]) => void}
  */
-export function ignoreColumns({ titles, columns }, names) {
-  for (const name of names) {
-    const at = titles.findIndex((title) => title.toLowerCase() === name.toLowerCase());
+export function ignoreColumns({ names, columns }, ignored) {
+  for (const name of ignored) {
+    const at = names.findIndex((title) => title.toLowerCase() === name.toLowerCase());
     if (at < 0) throw new ListError(`there is no column “${name}” to ignore`);
-    columns[at] = 'other';
+    columns[at] = 'ignored';
   }
   for (const [at, meaning] of columns.entries()) {
     const first = columns.indexOf(meaning);
-    if (first === at || ['other', 'suspect', 'staking'].includes(meaning)) continue;
+    if (first === at || ['other', 'suspect', 'ignored'].includes(meaning)) continue;
     throw new ListError(
-      `“${titles[first]}” and “${titles[at]}” mean the same; ignore one under List options`,
+      `“${names[first]}” and “${names[at]}” mean the same; ignore one under List options`,
     );
   }
 }

@@ -1,0 +1,97 @@
+import ArgumentParser
+import Chain
+import CommandSupport
+import Ledger
+import Terminal
+
+/// Someone to invite.
+struct Guest {
+    /// As in `ListTable.person(in:)`.
+    var person = ""
+    var label = ""
+    var cells: [(title: String, text: String)] = []
+    let amount: Amount
+}
+
+/// The people whom `invite create` funds.
+struct GuestList {
+    private(set) var guests: [Guest]
+    private(set) var summary: [String] = []
+    /// Those on the list who need no link, because they have an address.
+    private var members: Set<String> = []
+
+    init(count: Int, amount: Amount) {
+        guests = (1...count).map { Guest(label: "link \($0)", amount: amount) }
+    }
+
+    /// - Parameter standard: the amount for rows without one.
+    init(file: String, _ options: ListOptions, standard: Amount?, _ builder: TransactionBuilder)
+        throws
+    {
+        guard !options.sumDuplicates else {
+            throw ValidationError("invitations cannot use --sum-duplicates; merge the rows")
+        }
+        var list = try AccountList(file: file, options)
+        let (chain, table, columns) = (builder.chain, list.table, list.otherColumns)
+        let asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
+        let addressed = list.rows.filter { !list.cell(.address, of: $0).isEmpty }
+        members = Set(
+            try list.map(addressed, row: \.self) { row in
+                let text = list.cell(.address, of: row)
+                guard (try? builder.address(named: text)) != nil else {
+                    throw ListProblem(
+                        "`\(text)` is not an account; empty the cell to invite this person, or "
+                            + "pass a column of postal addresses to --ignore-column")
+                }
+                return table.person(in: row)
+            })
+        guests = try list.guests { row in
+            try list.require(asset, in: row)
+            guard list.has(.amount) || standard != nil else {
+                throw ListProblem("no amount; pass one, as in `invite create 50\(chain.symbol)`")
+            }
+            let amount =
+                try (list.cell(.amount, of: row).isEmpty ? standard : nil)
+                ?? list.amount(.amount, of: row, in: asset)
+            let (minimum, label) = (chain.parameters.minInvitation, table.label(of: row))
+            guard amount >= minimum else {
+                throw ListProblem("an invitation needs at least \(chain.text(minimum))")
+            }
+            return Guest(
+                person: table.person(in: row), label: "line \(row.line): \(printable(label))",
+                cells: columns.map { ($0.title, row[$0.index]) }, amount: amount)
+        }
+        guard !guests.isEmpty else {
+            throw CommandError(
+                "list.invalid", "every row of \(file) has an address, so nobody needs a link",
+                hint: "pay them with `althing send --csv FILE`", exit: .usage)
+        }
+        let lines = Set(addressed.map(\.line))
+        list.skip(because: "has an address") { lines.contains($0.line) }
+        summary = list.summary
+    }
+
+    /// Each guest's position in the links file; nil for a guest who has no link yet.
+    func positions(in file: LinksFile) throws -> [Int?] {
+        // Guests without a name are interchangeable, so they match in order.
+        var unmatched = Dictionary(grouping: file.entries.indices) { file.entries[$0].person }
+            .mapValues { $0[...] }
+        let positions = guests.map { unmatched[$0.person]?.popFirst() }
+        let absent = unmatched.filter { $0.key.isEmpty || !members.contains($0.key) }.values
+            .joined().sorted().map { printable(file.entries[$0].label) }
+        guard !absent.isEmpty else { return positions }
+        let names = absent.prefix(20).joined(separator: ", ") + (absent.count > 20 ? ", …" : "")
+        // A corrected name or e-mail address looks like one person leaving and another joining.
+        guard !positions.contains(nil) else {
+            throw CommandError(
+                "file.exists",
+                "the list has new people, while \(file.path) has links for people who are not on "
+                    + "it: \(names)",
+                hint: "if you corrected a name or e-mail address, correct it in \(file.path) too. "
+                    + "Otherwise invite only the new people, from their own list with another --to",
+                exit: .refused)
+        }
+        Console.note("warning: no longer on the list: \(names); a funded link still works")
+        return positions
+    }
+}

@@ -1,0 +1,148 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// What the journal says about a list that was started before.
+extension BulkSender {
+    /// The batches of this list that were paid or may still execute.
+    func resume(_ journal: inout BulkJournal) async throws -> [BulkJournal.Batch] {
+        try checkLinks(against: overlap(in: journal).flatMap { journal.batches[$0].actions })
+        for index in overlap(in: journal).reversed() where journal.batches[index].stage == .signed {
+            if let stage = try await stage(of: journal.batches[index]) {
+                journal.batches[index].stage = stage
+            } else {
+                journal.batches.remove(at: index)
+            }
+        }
+        let earlier = overlap(in: journal).map { journal.batches[$0] }
+        let wanted = Set(rows.map(\.action))
+        guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
+        else { throw Self.unfinished }
+        let paid = earlier.filter { $0.stage != .signed }.flatMap(\.actions)
+        let payees = Set(paid.map(\.payee))
+        let repeated = rows.filter { payees.contains($0.action.payee) }
+        if let links {
+            try checkAmounts(of: repeated, funded: paid, in: links.file)
+        } else if !wanted.isSuperset(of: paid)
+            || repeated.count < rows.count && earlier.contains(where: { $0.stage == .finished })
+        {
+            throw refusal(
+                "some rows have already been paid as part of a different list, possibly with "
+                    + "other amounts", repeated,
+                hint: "remove these rows to pay the rest. Pass a different --memo only if every "
+                    + "row is a new payment, as in the next month's payroll")
+        }
+        guard repeated.count < rows.count else {
+            throw refusal(
+                "this list has already been paid in full", [],
+                hint: links.map { "the links are in \($0.file)" }
+                    ?? "for a new payment to the same accounts, pass a different --memo")
+        }
+        if !repeated.isEmpty {
+            Console.note("resuming: skipping \(repeated.count) rows that were already paid")
+        }
+        return earlier
+    }
+
+    /// The positions of the batches that concern this list.
+    ///
+    /// An unfinished batch matches by payee alone, because a corrected list has other amounts.
+    func overlap(in journal: BulkJournal) -> [Int] {
+        let wanted = Set(rows.map(\.action))
+        let payees = Set(wanted.map(\.payee) + (links?.saved ?? []).map(Action.invitation))
+        return journal.batches.indices.filter { index in
+            let batch = journal.batches[index]
+            return batch.stage == .finished && links == nil
+                ? batch.actions.contains(where: wanted.contains)
+                : batch.actions.contains { payees.contains($0.payee) }
+        }
+    }
+
+    /// Only the links file says who has a link, and only the journal which links are funded.
+    private func checkLinks(against signed: [Action]) throws {
+        guard let links, !links.saved.isEmpty else { return }
+        guard !signed.isEmpty else {
+            throw CommandError(
+                "file.exists", "\(links.file) already exists, and was not funded from this home",
+                hint: "continue from the home that created it. If `invite list --links FILE` "
+                    + "names nobody, no link was funded and you can delete the file", exit: .refused
+            )
+        }
+        let saved = Set(links.saved.map(Action.invitation))
+        guard signed.contains(where: { !saved.contains($0.payee) }),
+            rows.contains(where: { !saved.contains($0.action.payee) })
+        else { return }
+        throw LinksFile.unusable(links.file, "rows with funded links have been removed from it")
+    }
+
+    private func checkAmounts(of repeated: [Row], funded: [Action], in file: String) throws {
+        var amounts: [Action: Amount] = [:]
+        for case .community(.createInvitation(let key, let amount, _)) in funded {
+            amounts[.invitation(key)] = amount
+        }
+        let changed = repeated.filter { amounts[$0.action.payee] != $0.funds.amount }
+        guard !changed.isEmpty else { return }
+        throw refusal(
+            "some invitations have already been paid with other amounts", changed,
+            hint: "restore the amounts in \(file), and send any difference after they join")
+    }
+
+    private func refusal(_ message: String, _ rows: [Row], hint: String) -> CommandError {
+        let labels = rows.map { "\n  " + $0.label }.joined()
+        return CommandError(
+            "bulk.already_paid", "\(message); nothing was sent\(labels)", hint: hint,
+            exit: .refused)
+    }
+
+    private static let unfinished = CommandError(
+        "bulk.unfinished",
+        "some rows were signed as part of a different list, which can still execute",
+        hint: "cancel its saved file with `althing tx cancel FILE`, finish that list, or wait "
+            + "until it expires; nothing was sent", exit: .refused)
+
+    /// Nil if none of its attempts can execute any more.
+    private func stage(of batch: BulkJournal.Batch) async throws -> BulkJournal.Batch.Stage? {
+        var statuses: [TransactionStatusJSON] = []
+        // Most pending transactions are final within seconds; the others get a new offer.
+        for round in 0..<20 where round == 0 || statuses.contains(where: { $0.status == .pending })
+        {
+            if round > 0 { try await Task.sleep(for: .milliseconds(500)) }
+            statuses = []
+            for attempt in batch.attempts {
+                let copy = SignedTransaction(transaction: attempt, signatures: [])
+                statuses.append(try await builder.client.status(of: copy).value)
+            }
+        }
+        if statuses.contains(where: { $0.status == .succeeded }) { return .paid }
+        guard !statuses.contains(where: { $0.status == .unknown && !$0.unused }) else {
+            throw CommandError(
+                "bulk.unknown", "the node cannot tell whether earlier rows of this list were paid",
+                hint: "repeat this command with an archive node as --node. Another --memo would "
+                    + "pay every row again", exit: .refused)
+        }
+        guard !statuses.contains(where: { $0.mayRevive == true }) else { throw Self.unfinished }
+        return statuses.contains { $0.status == .pending || $0.unused } ? .signed : nil
+    }
+}
+
+extension Action {
+    /// The same for all payments of one asset from one source to one recipient.
+    var payee: Action {
+        if case .transfer(let recipient, let asset, _) = self {
+            return .transfer(to: recipient, asset: asset, amount: .zero)
+        }
+        if case .community(.createInvitation(let key, _, _)) = self { return .invitation(key) }
+        guard case .community(.payFromStream(let stream, let recipient, let funds, _)) = self
+        else { return self }
+        return .community(
+            .payFromStream(
+                stream, to: recipient, AssetBalance(asset: funds.asset, amount: .zero),
+                paidBefore: nil))
+    }
+
+    fileprivate static func invitation(_ key: PublicKey) -> Action {
+        .community(.createInvitation(key: key, amount: .zero, lifetime: 0))
+    }
+}

@@ -1,0 +1,90 @@
+/// What a list's column means.
+public enum ListColumn: Sendable {
+    case address, amount, asset, tokenType, stake, validator, vesting, cliff, vestingAmount
+    /// Has no effect on the chain, such as a name or an e-mail address.
+    case other
+    /// Looks like a schedule or another asset, so ignoring it could pay the wrong thing.
+    case suspect
+    /// Named by `--ignore-column`.
+    case ignored
+}
+
+/// A column's title, understood: `Amount (ALT)` has the meaning `amount` and the unit `alt`.
+struct ListTitle {
+    private static let names: [(ListColumn, [String])] = [
+        (.address, ["address", "account", "recipient", "receiver", "wallet", "to", "addr"]),
+        (.address, ["recipient address", "receiver address", "wallet address", "account address"]),
+        (.address, ["adresse", "empfänger", "destinataire", "bénéficiaire"]),
+        (.amount, ["amount", "value", "balance", "tokens", "allocation", "token amount"]),
+        (.amount, ["betrag", "montant"]),
+        (.asset, ["asset", "token", "symbol", "denom", "currency", "unit", "coin", "ticker"]),
+        (.asset, ["token symbol", "asset symbol", "ccy", "währung", "devise", "monnaie", "jeton"]),
+        (.tokenType, ["token type"]), (.stake, ["stake", "staked", "stake amount"]),
+        (.validator, ["validator"]),
+        (.vesting, ["vesting", "vesting period", "vesting duration", "over"]),
+        (.cliff, ["cliff", "vesting cliff"]), (.vestingAmount, ["vesting amount", "locked"]),
+    ]
+    private static let suspectWords: Set = [
+        "start", "end", "duration", "schedule", "release", "coin", "symbol", "laufzeit", "durée",
+    ]
+    private static let suspectPrefixes = [
+        "vest", "cliff", "lock", "unlock", "token", "asset", "amount", "currenc", "denom", "betrag",
+        "montant", "sperr", "bloca",
+    ]
+    private static let textWords: Set = [
+        "nom", "member", "membre", "mitglied", "courriel", "note", "notes", "notiz", "memo",
+        "comment", "comments", "description", "remark", "remarks", "team", "role", "group", "tx",
+        "hash",
+    ]
+    private static let numberWords: Set = [
+        "no", "nr", "id", "number", "phone", "mobile", "tel", "zip", "postcode", "date",
+        "timestamp", "joined", "year", "age", "hours", "days", "invoice", "ticket",
+    ]
+
+    let meaning: ListColumn
+    /// Whether the title explains numbers that are not amounts.
+    let isNumeric: Bool
+    /// Whether the title is known to have no effect, so that its cells need less scrutiny.
+    let isFamiliar: Bool
+    /// In lower case. It holds all that follows the name, so that no qualifier is dropped.
+    let unit: String
+    /// Whether only a header has such a cell.
+    let marksHeader: Bool
+
+    init(_ title: String) {
+        let name = title.prefix { $0 != "(" && $0 != "[" }
+        var words = name.words
+        // Hyphens stay, because a user's token has a symbol such as `gold-1`.
+        var unit = title[name.endIndex...].lowercased()
+            .split { !$0.isLetter && !$0.isNumber && $0 != "-" }.map(String.init)
+        let isSymbol = name.split { !$0.isLetter && !$0.isNumber }.last?.allSatisfy(\.isUppercase)
+        // `Amount in ALT` and `Amount ALT`, but not `Amount due`.
+        for length in [2, 1] where Self.meaning(of: words) == nil {
+            guard Self.meaning(of: words.dropLast(length)) == .amount,
+                length == 2 ? words.suffix(2).first == "in" : isSymbol == true
+            else { continue }
+            unit = words.suffix(length) + unit
+            words.removeLast(length)
+        }
+        let signs = title.filter { $0.isCurrencySymbol || $0 == "%" || $0 == "‰" }.map(String.init)
+        self.unit = (unit.drop { $0 == "in" } + signs).joined(separator: " ")
+        let isSuspect = title.words.contains {
+            Self.suspectWords.contains($0) || Self.suspectPrefixes.contains(where: $0.hasPrefix)
+        }
+        meaning = Self.meaning(of: words) ?? (isSuspect ? .suspect : .other)
+        isNumeric = title == "#" || words.contains(where: Self.numberWords.contains)
+        isFamiliar =
+            isNumeric
+            || words.contains {
+                Self.textWords.contains($0) || $0.hasSuffix("name") || $0.hasSuffix("mail")
+            }
+        marksHeader =
+            meaning == .address || meaning == .amount
+            || ["name", "nom", "email", "emailaddress", "courriel"].contains(words.joined())
+    }
+
+    private static func meaning(of words: some Sequence<String>) -> ListColumn? {
+        let name = words.joined(separator: " ")
+        return names.first { $1.contains(name) }?.0
+    }
+}

@@ -1,0 +1,26 @@
+import ArgumentParser
+
+/// The flags of every command that reads a list.
+public struct ListOptions: ParsableArguments {
+    @Flag(help: "Round down list amounts that have too many decimals.")
+    public var round = false
+
+    @Flag(help: "Add up list rows that have the same account.")
+    public var sumDuplicates = false
+
+    @Option(help: "Ignore the list column with this name. Repeatable.")
+    public var ignoreColumn: [String] = []
+
+    @Option(help: "The list's decimal mark, for amounts such as 1.250 (default: from other rows).")
+    public var decimalMark: DecimalMark?
+
+    public init() {}
+}
+
+public enum DecimalMark: String, CaseIterable, ExpressibleByArgument, Sendable {
+    case point, comma
+
+    public var character: Character { self == .point ? "." : "," }
+
+    var other: Self { self == .point ? .comma : .point }
+}

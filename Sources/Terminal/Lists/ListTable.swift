@@ -1,0 +1,96 @@
+/// A file's rows and columns, with the separator that fits it best.
+public struct ListTable {
+    public typealias Row = DelimitedText.Record
+
+    /// The separator is chosen from this many records.
+    private static let sampleMax = 60
+
+    var layout: ListLayout
+    let separator: DelimitedText.Separator
+    let records: [Row]
+    let emailColumn: Int?
+    private let nameColumns: [Int]
+
+    public init(text: String) throws(ListProblem) {
+        let bytes = Array(text.utf8)
+        (layout, separator) = try Self.dialect(of: bytes)
+        records = try DelimitedText.records(in: bytes, separator: separator)
+        let (rows, words) = (records[layout.start...], layout.titles.map(\.words))
+        let others = layout.columns.indices.filter { [layout] in layout.columns[$0] == .other }
+        let withEmails = others.filter { index in
+            let isTitled = words[index].contains { $0.hasSuffix("mail") || $0 == "courriel" }
+            return rows.contains { isTitled ? $0[index].contains("@") : $0[index].isEmail }
+        }
+        emailColumn =
+            withEmails.first { words[$0].contains { $0.hasSuffix("mail") } } ?? withEmails.first
+        let named = others.filter { index in
+            words[index].contains { $0.hasSuffix("name") || $0.hasSuffix("nom") || $0 == "member" }
+        }
+        // A form's export starts with a timestamp, and other sheets with a row number.
+        let firstText = others.first { index in
+            !withEmails.contains(index) && words[index] != ["link"]
+                && rows.contains { $0[index].first?.isLetter == true }
+        }
+        nameColumns = named.isEmpty ? firstText.map { [$0] } ?? [] : named
+    }
+
+    private static func dialect(of text: [UInt8]) throws(ListProblem)
+        -> (ListLayout, DelimitedText.Separator)
+    {
+        var problem: ListProblem?
+        var best: (layout: ListLayout, separator: DelimitedText.Separator, fitting: Int)?
+        for separator in DelimitedText.Separator.allCases {
+            do {
+                let rows = try DelimitedText.records(
+                    in: text, separator: separator, limit: sampleMax)
+                guard var layout = ListLayout(rows, separator) else { continue }
+                // The same header is the same evidence, however it was split.
+                if layout.hasHeader, let best, best.layout.titles == layout.titles {
+                    layout.evidence = best.layout.evidence
+                }
+                let width = layout.columns.count
+                let fitting = rows[layout.start...].count {
+                    $0.cells.count == width
+                        || $0.cells.count < width && ListAmount($0[layout[.amount]]) != nil
+                }
+                if best.map({ (layout.evidence, fitting) > ($0.layout.evidence, $0.fitting) })
+                    ?? true
+                {
+                    best = (layout, separator, fitting)
+                }
+            } catch {
+                problem = problem ?? error
+            }
+        }
+        guard let best, problem == nil || best.layout.evidence > .shape else {
+            throw problem
+                ?? ListProblem(
+                    "expected CSV with a header such as `address,amount` or `name,email`")
+        }
+        return (best.layout, best.separator)
+    }
+
+    public var titles: [String] { layout.titles }
+
+    /// The records after the header.
+    public var body: ArraySlice<Row> { records[layout.start...] }
+
+    /// What to call the person in a row; empty if it has no name or e-mail address.
+    public func label(of row: Row) -> String {
+        let name = name(in: row)
+        return name.isEmpty ? row[emailColumn] : name
+    }
+
+    /// Identifies the person in a row, also after a spreadsheet has saved it again: the e-mail
+    /// address, or else the name. Empty if the row has neither.
+    public func person(in row: Row) -> String {
+        let email = row[emailColumn]
+        return (email.isEmpty ? name(in: row) : email).lowercased().filter {
+            $0 != "'" && !$0.isWhitespace
+        }
+    }
+
+    private func name(in row: Row) -> String {
+        nameColumns.map { row[$0] }.filter { !$0.isEmpty }.joined(separator: " ")
+    }
+}

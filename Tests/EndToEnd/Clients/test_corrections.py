@@ -1,0 +1,115 @@
+"""Corrected, reordered and re-saved lists do what they say, and fund nobody twice."""
+
+import csv
+import json
+import re
+import unittest
+from pathlib import Path
+
+from addresses import address
+from cli import net, quiet, run
+from harness import api
+
+
+def balance(account):
+    return sum(int(each["amount"]) for each in net.get(f"accounts/{account}")["balances"])
+
+
+class GenesisTests(unittest.TestCase):
+    def test_replace_names_or_removes_unlisted_accounts(self):
+        def load(numbers, *flags):
+            rows = [f"{address(n)},100,4 years" for n in numbers]
+            Path("draft.csv").write_text("\n".join(["address,amount,vesting", *rows]))
+            return run("genesis", "add-accounts", "draft.csv", "--genesis", "draft.json", *flags)
+
+        def holders():
+            return [n for n in (1, 2, 3) if address(n) in Path("draft.json").read_text()]
+
+        quiet("genesis", "new", "--chain-id", "draft", "--kind", "main", "--output", "draft.json")
+        self.assertIn("smallest 100 ALT, largest 100 ALT", load([1, 2]).stdout)
+        self.assertIn(f"kept {address(2)} with 100 ALT", load([1, 3], "--replace", "-q").stderr)
+        self.assertEqual(holders(), [1, 2, 3])
+        removal = load([1, 3], "--replace", "--remove-unlisted")
+        self.assertIn(f"removed {address(2)} with 100 ALT", removal.stderr)
+        self.assertEqual(holders(), [1, 3])
+
+
+class InvitationTests(unittest.TestCase):
+    def invite(self, *rows, code=0):
+        lines = ["Timestamp,Name,Email,Address,Amount", *(f"1/2/2027,{row}" for row in rows)]
+        Path("people.csv").write_text("\n".join(lines))
+        command = ("invite", "create", "--csv", "people.csv", "--to", "people-links.csv")
+        return run(*command, "--from", "heidi", code=code).stderr
+
+    def funded(self):
+        listed = run("invite", "list", "--from", "heidi", "--links", "people-links.csv").stdout
+        return sorted(json.loads(line)["name"] for line in listed.splitlines())
+
+    def resave(self, edit):
+        """Saves the links as a German Excel would, after a mail merge has added a column."""
+        path = Path("people-links.csv")
+        header, *rows = csv.reader(path.read_text("utf-8-sig").splitlines())
+        with path.open("w", encoding="cp1252", newline="") as file:
+            lines = [[*header, "Sent"], *([*row, "Ja"] for row in edit(rows))]
+            csv.writer(file, delimiter=";").writerows(lines)
+
+    def test_links_are_matched_to_people(self):
+        ann, zoe, late = "Ann,ann@example.org,,5", "Zoë,,,4", "Late,late@example.org,,7"
+        self.invite(ann, zoe)
+        self.resave(reversed)
+        self.assertIn("paid in full", self.invite(zoe, ann, code=6))
+        self.assertIn("1 row, total 7 ALT", self.invite(late, zoe, ann.replace("ann@", "ANN@")))
+        self.assertEqual(self.funded(), ["Ann", "Late", "Zoë"])
+        self.assertIn("Sent", Path("people-links.csv").read_text())
+
+        new = "New,new@example.org,,5"
+        self.assertIn("not on it: Ann", self.invite(ann.replace("@", "e@"), zoe, late, code=6))
+        self.assertIn("other amounts", self.invite(ann + "0", zoe, late, new, code=6))
+        self.assertIn("not an account", self.invite(ann, new.replace(",,", ",TBD,"), code=64))
+        self.invite(ann.replace(",,", f",{address(1)},"), zoe, late, new)
+
+        self.resave(lambda rows: [row for row in rows if "Ann" not in row])
+        self.assertIn("have been removed", self.invite(ann, zoe, late, new, code=6))
+        self.assertEqual(len(run("invite", "list", "--from", "heidi").stdout.splitlines()), 4)
+
+    def test_multisig_accepts_from_a_file(self):
+        keys = ("--keys", "frank,grace", "--threshold", "2")
+        quiet("account", "create", *keys, "--name", "pair", "--from", "frank")
+        quiet("invite", "create", "9alt", "--to", "pair.csv", "--from", "grace")
+        Path("pair.txt").write_text(Path("pair.csv").read_text().split(",")[-1])
+        accept = ("invite", "accept", "--link-file", "pair.txt", "--from", "pair")
+        quiet(*accept, "--key", "frank", "--save", "accept.json")
+        quiet("tx", "sign", "accept.json", "--key", "grace")
+        quiet("tx", "wait", quiet("tx", "submit", "accept.json"))
+        self.assertAlmostEqual(balance(net.address("pair")), 9_000_000, delta=10_000)
+
+
+class PayrollTests(unittest.TestCase):
+    def test_list_that_was_misread_and_paid_in_part(self):
+        # Release 0.3 read these amounts as with `--decimal-mark point`.
+        payees = [address(n) for n in range(4000, 4066)]
+        Path("misread.csv").write_text("".join(f"{payee},1.250\n" for payee in payees))
+        pay = ("send", "--csv", "misread.csv", "--memo", "Misread", "--from", "erin")
+        quiet(*pay, "--decimal-mark", "point", "--save", "misread.json")
+        quiet("tx", "wait", quiet("tx", "submit", "misread-1.json"))
+        self.assertIn("ambiguous", run(*pay, code=64).stderr)
+        self.assertIn("bulk.unfinished", run(*pay, "--decimal-mark", "comma", code=6).stderr)
+        quiet("tx", "cancel", "misread-2.json")
+        refusal = run(*pay, "--decimal-mark", "comma", code=6).stderr
+        self.assertIn("line 64:", refusal)
+        self.assertNotIn("line 65:", refusal)
+        self.assertIn("2 rows, total 2.5 ALT", run(*pay, "--decimal-mark", "point").stderr)
+        self.assertEqual({balance(payee) for payee in payees}, {1_250_000})
+
+    def test_replaced_file_that_can_revive_is_not_paid_again(self):
+        Path("revive.csv").write_text(f"{address(4100)},1\n")
+        pay = ("send", "--csv", "revive.csv", "--memo", "Revive", "--from", "dave")
+        lane = int(re.search(r"lane (\d+)", run(*pay, "--save", "revive.json").stderr)[1])
+        # Its lane is forgotten when this shorter-lived rival expires.
+        transfer = {"type": "transfer", "to": net.address("dave"), "amount": "1"}
+        intent = {"sender": net.address("dave"), "lane": lane, "actions": [transfer]}
+        Path("rival.json").write_text(json.dumps(api.post(net.node, "txs/build", intent)))
+        quiet("tx", "sign", "rival.json", "--key", "dave")
+        quiet("tx", "wait", quiet("tx", "submit", "rival.json"))
+        self.assertIn("bulk.unfinished", run(*pay, code=6).stderr)
+        self.assertEqual(balance(address(4100)), 0)
