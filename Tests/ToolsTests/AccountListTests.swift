@@ -87,12 +87,15 @@ import Testing
     }
 
     @Test(arguments: [
-        (",", "more than 16384 cells"), ("a\n", "at most 250000 lines"), ("a", "too long"),
+        (",", 20_000, "more than 16384 cells"), ("a\n", 300_000, "at most 250000 lines"),
+        ("a", 70_000, "too long"),
     ])
-    func `oversized lists are refused before they are parsed whole`(unit: String, problem: String)
+    func `oversized lists are refused before they are parsed whole`(
+        unit: String, count: Int, problem: String
+    )
         throws
     {
-        let text = "address,amount\n" + String(repeating: unit, count: 300_000)
+        let text = "address,amount\n" + String(repeating: unit, count: count)
         let error = #expect(throws: CommandError.self) {
             try AccountList(text: text, name: "list", try ListOptions.parse([]))
         }

@@ -131,7 +131,7 @@ struct StatementText {
             + AmountText.number(magnitude, decimals: book[asset]?.decimals ?? 0)
     }
 
-    /// Never has three decimals, which a spreadsheet with the other decimal mark reads as thousands.
+    /// Never has three decimals, which a spreadsheet in another locale reads as thousands.
     private func cell(_ amount: SignedAmountJSON, _ asset: AssetID) -> String {
         let text = number(amount, asset)
         return (text.dropLast(3).last == "." ? text + "0" : text)

@@ -5,27 +5,30 @@ extension AccountList {
         let areNumbered = rows.allSatisfy {
             $0.firstCell.first == "#" && ListAmount(String($0.firstCell.dropFirst())) != nil
         }
-        // In aligned text, a number moves left into an empty cell. A space also splits `Amount (k)`.
+        // In aligned text, a number moves left into an empty cell. Spaces also split `Amount (k)`.
         let canShift =
-            table.separator.isPadding
-            && (table.separator == .spaces || !has(.amount)
-                || rows.contains {
+            table.separator == .spaces
+            || table.separator.isPadding
+                && rows.contains {
                     $0.cells.count { ListAmount($0) != nil && !$0.resemblesAddress } > 1
-                })
+                }
         var problems = table.records.filter { $0.multilineCells.contains(where: swallowsRows) }.map
         {
             ListProblem(
-                "a quoted cell seems to contain other rows; remove the stray quote or the line break",
+                "a quoted cell seems to contain other rows; remove the quote or the line break",
                 line: $0.line)
         }
         for row in rows {
             let message: String? =
                 if row.cells.count > layout.columns.count {
                     "the row has too many cells; quote values that contain the separator"
-                } else if canShift, row.cells.count < layout.columns.count {
+                } else if table.separator.isPadding, row.cells.count < layout.columns.count,
+                    canShift || ListAmount(cell(.amount, of: row)) == nil
+                {
                     "the row has too few cells; export the list as CSV"
                 } else if row.hasCommentMark, !areNumbered {
-                    "`\(row.firstCell)` may be a comment or a spreadsheet error; remove the row or the mark"
+                    "`\(row.firstCell)` may be a comment or a spreadsheet error; "
+                        + "remove the row or the mark"
                 } else { nil }
             if let message { problems.append(ListProblem(message, line: row.line)) }
         }

@@ -221,7 +221,8 @@ public struct AccountList {
         let names = printable(ignored.map(layout.name).joined(separator: ", "))
         return ["read \(count) \(count == 1 ? "row" : "rows"), skipped \(skipped.count)"]
             + reasons.map { reason in
-                "skipped \(linesText(skipped.filter { $0.reason == reason }.map(\.line))): \(reason)"
+                let lines = skipped.filter { $0.reason == reason }.map(\.line)
+                return "skipped \(linesText(lines)): \(reason)"
             } + (ignored.isEmpty ? [] : ["ignored columns: \(names)"])
     }
 }

@@ -31,6 +31,9 @@ struct ListTitle {
         "vest", "cliff", "lock", "unlock", "token", "asset", "amount", "currenc", "denom", "betrag",
         "montant", "sperr", "bloca",
     ]
+    private static let personTitles: Set = [
+        "name", "nom", "email", "emailaddress", "emailadresse", "adresseemail", "courriel",
+    ]
     private static let textWords: Set = [
         "nom", "member", "membre", "mitglied", "courriel", "note", "notes", "notiz", "memo",
         "comment", "comments", "description", "remark", "remarks", "team", "role", "group", "tx",
@@ -80,7 +83,7 @@ struct ListTitle {
             }
         marksHeader =
             meaning == .address || meaning == .amount
-            || ["name", "nom", "email", "emailaddress", "courriel"].contains(words.joined())
+            || Self.personTitles.contains(words.joined())
     }
 
     private static func meaning(of words: some Sequence<String>) -> ListColumn? {

@@ -4,7 +4,7 @@ struct ListLayout {
 
     /// What shows that the separator is the right one, weakest first.
     enum Evidence: Comparable {
-        case shape, oneTitle, addresses, titles
+        case shape, words, oneTitle, addresses, titles
     }
 
     private static let preambleMax = 20
@@ -22,17 +22,21 @@ struct ListLayout {
         guard records.allSatisfy({ $0.cells.count <= Self.columnsMax }) else { return nil }
         let preamble = records.prefix(Self.preambleMax)
             .prefix { !$0.cells.contains(where: \.resemblesAddress) }
-        let scores = preamble.map { row in
-            separator.isPadding && row.isComment(separator)
+        let scores = preamble.enumerated().map { index, row in
+            // `#` is a title if it has a column of its own.
+            let next = records.dropFirst(index + 1).first
+            let isRemark = row.isComment(separator) && row.cells.count != next?.cells.count
+            return separator.isPadding && isRemark
                 ? 0 : row.cells.count { ListTitle($0).marksHeader }
         }
         let byContent = Self(headerless: records, separator)
         if let header = scores.firstIndex(where: { $0 > 1 }) {
             // Spaces also make two titles of a sentence, or of `Email address`.
-            self.init(records, header: header, separator == .spaces ? .shape : .titles)
+            self.init(records, header: header, separator == .spaces ? .words : .titles)
         } else if let header = scores.firstIndex(of: 1), !separator.isPadding,
             records[header].cells.count(where: { !$0.isEmpty }) > 1
-                || separator == .comma && byContent?.evidence != .addresses
+                || (separator == .comma || records[header].cells.count > 1)
+                    && byContent?.evidence != .addresses
         {
             self.init(records, header: header, .oneTitle)
         } else if let byContent {
@@ -51,7 +55,8 @@ struct ListLayout {
     private init?(headerless records: [Row], _ separator: DelimitedText.Separator) {
         let rows = records.drop { row in
             row.isComment(separator)
-                || row.cells.count { !$0.isEmpty } == 1 && ListAmount(row.firstCell)?.unit != ""
+                || row.cells.count { !$0.isEmpty } == 1
+                    && ListAmount(row.firstCell)?.unit.contains(" ") != false
                     && !row.firstCell.isEmail && row.firstCell.addresses.isEmpty
         }
         guard let first = rows.first?.cells else { return nil }
@@ -59,7 +64,7 @@ struct ListLayout {
         let address = found ?? 0
         let isAmount = { $0 != address && ListAmount(first[$0]) != nil }
         // A number before the address may be a row number.
-        guard
+        guard !first[address].isEmpty,
             let amount = first.indices[address...].first(where: isAmount)
                 ?? first.indices.last(where: { isAmount($0) && rows.first?[address + 1] == "" })
         else { return nil }
@@ -78,6 +83,14 @@ struct ListLayout {
                 ? .suspect : .other
         }
         (hasHeader, start, evidence) = (false, rows.startIndex, found == nil ? .shape : .addresses)
+    }
+
+    func fits(_ row: Row, _ separator: DelimitedText.Separator) -> Bool {
+        guard row.cells.count <= columns.count, !row[self[.address]].contains(" ") else {
+            return false
+        }
+        return row.cells.count == columns.count || !separator.isPadding
+            || ListAmount(row[self[.amount]]) != nil
     }
 
     /// Ignores the named columns, then checks that no meaning appears twice.

@@ -26,7 +26,7 @@ extension CommandError {
 }
 
 /// `line 3`, or `lines 3, 5, 8`; a long list is cut short.
-public func linesText(_ lines: [Int]) -> String {
+func linesText(_ lines: [Int]) -> String {
     let shown = lines.prefix(20).map(String.init)
     return (lines.count == 1 ? "line " : "lines ") + shown.joined(separator: ", ")
         + (lines.count > shown.count ? " and \(lines.count - shown.count) more" : "")

@@ -48,11 +48,7 @@ public struct ListTable {
                 if layout.hasHeader, let best, best.layout.titles == layout.titles {
                     layout.evidence = best.layout.evidence
                 }
-                let width = layout.columns.count
-                let fitting = rows[layout.start...].count {
-                    $0.cells.count == width
-                        || $0.cells.count < width && ListAmount($0[layout[.amount]]) != nil
-                }
+                let fitting = rows[layout.start...].count { layout.fits($0, separator) }
                 if best.map({ (layout.evidence, fitting) > ($0.layout.evidence, $0.fitting) })
                     ?? true
                 {
@@ -62,7 +58,7 @@ public struct ListTable {
                 problem = problem ?? error
             }
         }
-        guard let best, problem == nil || best.layout.evidence > .shape else {
+        guard let best, problem == nil || best.layout.evidence > .words else {
             throw problem
                 ?? ListProblem(
                     "expected CSV with a header such as `address,amount` or `name,email`")

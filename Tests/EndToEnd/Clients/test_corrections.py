@@ -108,7 +108,10 @@ class PayrollTests(unittest.TestCase):
         # Its lane is forgotten when this shorter-lived rival expires.
         transfer = {"type": "transfer", "to": net.address("dave"), "amount": "1"}
         intent = {"sender": net.address("dave"), "lane": lane, "actions": [transfer]}
-        Path("rival.json").write_text(json.dumps(api.post(net.node, "txs/build", intent)))
+        unsigned = api.post(net.node, "txs/build", intent)["unsigned"]
+        rival = json.loads(Path("revive.json").read_text())
+        rival |= {"transaction": unsigned, "signatures": []}
+        Path("rival.json").write_text(json.dumps(rival))
         quiet("tx", "sign", "rival.json", "--key", "dave")
         quiet("tx", "wait", quiet("tx", "submit", "rival.json"))
         self.assertIn("bulk.unfinished", run(*pay, code=6).stderr)

@@ -53,7 +53,7 @@ package struct SharedTransaction {
         }
         var parties = try await Parties(of: transaction, client, chain)
         if transaction.acceptedInvitation != nil {
-            // No route finds an invitation by its number, but its key signed when the file was saved.
+            // No route finds an invitation by its number, but its key has signed the file.
             let own = parties.counting(keys, for: transaction)
             parties.payer = keys.first { !own.contains($0) }.map { SignerSet($0) }
         }

@@ -99,6 +99,6 @@ export function readTitle(title) {
     unit: [...unit, ...(title.match(/[\p{Sc}%‰]/gu) ?? [])].join(' '),
     marksHeader:
       ['address', 'amount'].includes(meaning) ||
-      /^(name|nom|email(address)?|courriel)$/.test(words.join('')),
+      /^(name|nom|(adresse)?email(address|adresse)?|courriel)$/.test(words.join('')),
   };
 }

@@ -71,15 +71,14 @@ export function shapeProblems(list) {
   const hasTwoNumbers = ({ cells }) =>
     cells.filter((cell) => scanAmount(cell) && !resemblesAddress(cell)).length > 1;
   // In aligned text, a number moves left into an empty cell. A space also splits `Amount x1000`.
-  const canShift =
-    isPadding(table.separator) &&
-    (table.separator === ' ' || !table.columns.includes('amount') || rows.some(hasTwoNumbers));
+  const canShift = table.separator === ' ' || rows.some(hasTwoNumbers);
   /** @param {Row} row */
   const problemOf = (row) => {
     const [{ cells }, first] = [row, firstCell(row)];
     if (cells.length > table.columns.length)
       return 'the row has too many cells; quote values that contain the separator';
-    if (canShift && cells.length < table.columns.length)
+    const isShort = isPadding(table.separator) && cells.length < table.columns.length;
+    if (isShort && (canShift || !scanAmount(list.cell('amount', row))))
       return 'the row has too few cells; export the list as CSV';
     if (hasCommentMark(first) && !areNumbered)
       return `“${first}” may be a comment or a spreadsheet error; remove the row or the mark`;
@@ -89,7 +88,7 @@ export function shapeProblems(list) {
     .filter(({ multiline }) => multiline.some((cell) => swallowsRows(table, cell)))
     .map(({ line }) => ({
       line,
-      text: 'a quoted cell seems to contain other rows; remove the stray quote or the line break',
+      text: 'a quoted cell seems to contain other rows; remove the quote or the line break',
     }));
   const shifted = rows.map((row) => ({ line: row.line, text: problemOf(row) }));
   return [...swallowing, ...shifted.filter(({ text }) => text), ...meaningProblems(list)];

@@ -24,11 +24,11 @@ import { isPadding, ListError, parseCSV, SEPARATORS } from './csv.js';
 
 /** @typedef {ReturnType<typeof findTable>} Table */
 
-const EVIDENCE = { shape: 0, oneTitle: 1, addresses: 2, titles: 3 };
+const EVIDENCE = { shape: 0, words: 1, oneTitle: 2, addresses: 3, titles: 4 };
 const [PREAMBLE_MAX, SAMPLE_MAX, COLUMNS_MAX] = [20, 60, 1_024];
 
 /**
- * Whether a row starts with `#` or `//`, and can be neither a member's row nor an error such as `#N/A`.
+ * Whether a row has a comment mark, and can be neither a member's row nor an error like `#N/A`.
  * @type {(row: Row, separator: string) => boolean}
  */
 export function isComment({ cells }, separator) {
@@ -52,7 +52,7 @@ function byHeader(records, header, evidence) {
 function byContent(records, separator) {
   /** @param {string} cell */
   const isData = (cell) =>
-    isEmail(cell) || addressesIn(cell).length || scanAmount(cell)?.unit === '';
+    isEmail(cell) || addressesIn(cell).length || scanAmount(cell)?.unit.includes(' ') === false;
   const start = records.findIndex(
     (row) =>
       !isComment(row, separator) &&
@@ -64,7 +64,7 @@ function byContent(records, separator) {
   const numbers = [...first.keys()].filter((at) => at !== address && scanAmount(first[at]));
   // A number before the address may be a row number.
   const amount = numbers.find((at) => at > address) ?? (first[address + 1] ? null : numbers.at(-1));
-  if (amount == null) return null;
+  if (amount == null || !first[address]) return null;
   const columns = first.map((_, at) => {
     if (at === address) return 'address';
     if (at === amount) return 'amount';
@@ -83,21 +83,33 @@ function byContent(records, separator) {
 function findLayout(records, separator) {
   if (records.some(({ cells }) => cells.length > COLUMNS_MAX)) return null;
   const scores = [];
-  for (const row of records.slice(0, PREAMBLE_MAX)) {
+  for (const [at, row] of records.slice(0, PREAMBLE_MAX).entries()) {
     if (row.cells.some(resemblesAddress)) break;
-    const cells = isPadding(separator) && isComment(row, separator) ? [] : row.cells;
+    // `#` is a title if it has a column of its own.
+    const isRemark =
+      isComment(row, separator) && row.cells.length !== records[at + 1]?.cells.length;
+    const cells = isPadding(separator) && isRemark ? [] : row.cells;
     scores.push(cells.filter((cell) => readTitle(cell).marksHeader).length);
   }
   const sure = scores.findIndex((score) => score > 1);
   // Spaces also make two titles of a sentence, or of `Email address`.
-  if (sure >= 0) return byHeader(records, sure, EVIDENCE[separator === ' ' ? 'shape' : 'titles']);
+  if (sure >= 0) return byHeader(records, sure, EVIDENCE[separator === ' ' ? 'words' : 'titles']);
   const headerless = byContent(records, separator);
   const header = scores.indexOf(1);
   if (header < 0 || isPadding(separator)) return headerless;
   const isWide = records[header].cells.filter(Boolean).length > 1;
-  if (!isWide && (separator !== ',' || headerless?.evidence === EVIDENCE.addresses))
-    return headerless;
+  const isSplit = separator === ',' || records[header].cells.length > 1;
+  if (!isWide && (!isSplit || headerless?.evidence === EVIDENCE.addresses)) return headerless;
   return byHeader(records, header, EVIDENCE.oneTitle);
+}
+
+/** @type {(row: Row, layout: Layout, separator: string) => boolean} */
+function fits({ cells }, { columns }, separator) {
+  const [address = '', amount = ''] = ['address', 'amount'].map(
+    (name) => cells[columns.indexOf(name)],
+  );
+  if (cells.length > columns.length || address.includes(' ')) return false;
+  return cells.length === columns.length || !isPadding(separator) || Boolean(scanAmount(amount));
 }
 
 /** @param {string} text */
@@ -113,13 +125,7 @@ function findDialect(text) {
       // The same header is the same evidence, however it was split.
       if (layout.hasHeader && best?.titles.join() === layout.titles.join())
         layout.evidence = best.evidence;
-      const [at, width] = [layout.columns.indexOf('amount'), layout.columns.length];
-      const fitting = sample
-        .slice(layout.start)
-        .filter(
-          ({ cells }) =>
-            cells.length === width || (cells.length < width && scanAmount(cells[at] ?? '')),
-        );
+      const fitting = sample.slice(layout.start).filter((row) => fits(row, layout, separator));
       const score = layout.evidence * (SAMPLE_MAX + 1) + fitting.length;
       if (!best || score > best.score) best = { ...layout, separator, score };
     } catch (error) {
@@ -127,7 +133,7 @@ function findDialect(text) {
       problem ??= error;
     }
   }
-  if (best && (!problem || best.evidence > EVIDENCE.shape)) return best;
+  if (best && (!problem || best.evidence > EVIDENCE.words)) return best;
   throw (
     problem ?? new ListError('expected CSV with a header such as “address,amount” or “name,email”')
   );
