@@ -71,7 +71,7 @@ package struct TransactionCommand: Decodable {
                 timeout, "--timeout", code: "timeout.invalid")
             let waiter = TransactionWaiter(client: client, timeoutMilliseconds: milliseconds)
             let kept = UnconfirmedTransaction(hash, home: options.home)
-            let result = try await waiter.result(of: hash, sent: kept.signed)
+            let result = try await waiter.result(of: hash, sent: kept.signed(on: client))
             kept.remove()
             TransactionView(chain: try await ChainInfo(client)).showResult(result, options)
             try TransactionView.checkSuccess(result.value)

@@ -280,13 +280,11 @@ package final class TransactionBuilder {
             announce(signed.id)
             let start = ContinuousClock.now
             do {
-                var result: Answered<TransactionJSON>?
-                if waits {
-                    result = try await client.submit(signed, waitingFor: time)
-                } else {
-                    try await UnconfirmedTransaction.keeping(signed, home: options.client.home) {
-                        try await client.send(signed)
-                    }
+                let result = try await UnconfirmedTransaction.keeping(signed, self) {
+                    () -> Answered<TransactionJSON>? in
+                    if waits { return try await client.submit(signed, waitingFor: time) }
+                    try await client.send(signed)
+                    return nil
                 }
                 if options.client.quiet, !hasOtherID {
                     Console.write(signed.id.hex)
@@ -478,9 +476,7 @@ package final class TransactionBuilder {
                 let signed = one.transaction
                 var result = one.result
                 if result == nil {
-                    result = try await UnconfirmedTransaction.keeping(
-                        signed, home: options.client.home
-                    ) {
+                    result = try await UnconfirmedTransaction.keeping(signed, self) {
                         try await waiter.result(of: signed.id, sent: signed, since: one.time)
                     }
                 }

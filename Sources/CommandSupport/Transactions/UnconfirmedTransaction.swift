@@ -18,28 +18,35 @@ package struct UnconfirmedTransaction {
         (directory, self.hash) = (Home.path(home) + "/unconfirmed", hash)
     }
 
-    /// Runs `step`, and keeps the transaction if an error leaves its outcome open.
+    /// Keeps the transaction during `step`, and afterwards if an error leaves its outcome open.
     static func keeping<Value>(
-        _ signed: SignedTransaction, home: String?, _ step: () async throws -> Value
+        _ signed: SignedTransaction, _ builder: TransactionBuilder, _ step: () async throws -> Value
     ) async throws -> Value {
+        let kept = Self(signed.id, home: builder.options.client.home)
+        // If this fails, the user still has the hash.
+        try? FileManager.default.createDirectory(
+            atPath: kept.directory, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
+        try? Data(builder.chain.genesisHash.bytes + signed.encoded()).write(
+            to: URL(fileURLWithPath: kept.path))
+        var isOpen = false
+        defer { if !isOpen { kept.remove() } }
         do {
             return try await step()
         } catch let error as CommandError where error.exit == .timedOut || error.isOutage {
-            let kept = Self(signed.id, home: home)
-            // If this fails, the user still has the hash.
-            try? FileManager.default.createDirectory(
-                atPath: kept.directory, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
-            try? PrivateFile.replace(kept.path, bytes: signed.encoded())
+            isOpen = true
             throw error
         }
     }
 
-    package var signed: SignedTransaction? {
-        let bytes = try? GivenText.bytes(file: path, atMost: GivenText.smallBytesMax)
-        return bytes.flatMap { try? SignedTransaction(decoding: $0) }.flatMap {
-            $0.id == hash ? $0 : nil
-        }
+    /// Nil on another chain, whose node would report that it was never executed.
+    package func signed(on client: Client) async throws -> SignedTransaction? {
+        guard let bytes = try? GivenText.bytes(file: path, atMost: GivenText.smallBytesMax),
+            let signed = try? SignedTransaction(decoding: Array(bytes.dropFirst(32))),
+            signed.id == hash,
+            try await bytes.starts(with: ChainInfo(client).genesisHash.bytes)
+        else { return nil }
+        return signed
     }
 
     package func remove() { unlink(path) }

@@ -32,7 +32,7 @@ extension TransactionCommand {
                 try await isFile
                 ? TransactionCommand.saved(in: transaction, client, chain)
                 : UnconfirmedTransaction(TransactionCommand.digest(transaction), home: options.home)
-                    .signed
+                    .signed(on: client)
             let answer =
                 if let signed {
                     try await client.status(of: signed)
