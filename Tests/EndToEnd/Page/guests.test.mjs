@@ -104,3 +104,8 @@ test('invitations of release 0.3 are matched by their labels', async () => {
   ]);
   assert.deepEqual(labels(rowsIn(id)), ['Dan']);
 });
+
+test('a corrected e-mail address is not a new person', async () => {
+  await fund([guest('Ann', 'ann@exmaple.test')]);
+  await assert.rejects(open([guest('Ann', 'ann@a.test')]), { code: 'page.already_invited' });
+});

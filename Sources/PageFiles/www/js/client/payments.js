@@ -20,6 +20,7 @@ import * as wire from './wire.js';
  * @property {string} signed its signed bytes in hexadecimal
  * @property {number} atMs when it was signed, by this computer's clock
  * @property {string} [paidBy] its hash, once it has succeeded
+ * @property {Attempt} [previous] the attempt to remember instead, if this one pays nothing
  */
 
 /** After this long, the same payment is more likely a recurring one than a mistake. */
@@ -77,7 +78,8 @@ export const recordAttempt = (payment, { transaction, bytes }, reviewed) =>
       throw pageProblem('repeated', 'This browser has already signed the same payment.');
     }
     const file = fileText(chain.genesisHash, bytesOf(transaction), []);
-    const attempt = { id, file, signed: toHex(bytes), atMs: Date.now() };
+    const previous = latest && { ...latest, previous: undefined };
+    const attempt = { id, file, signed: toHex(bytes), atMs: Date.now(), previous };
     await updateAttempts((all) => [...all.filter((old) => old.id !== id), attempt]);
     return attempt;
   });
@@ -93,15 +95,18 @@ export async function sendAttempt(attempt, { isRetry, onSilence }) {
     updateAttempts((all) =>
       all.flatMap((old) => (old.signed === attempt.signed ? result : old)),
     ).catch(() => {});
+  const previous = attempt.previous ? [attempt.previous] : [];
   try {
     const result = await send(fromHex(attempt.signed), onSilence);
-    await (result.status === 'ok' ? settle({ ...attempt, paidBy: result.hash }) : settle());
+    await (result.status === 'ok'
+      ? settle({ ...attempt, paidBy: result.hash })
+      : settle(...previous));
     return result;
   } catch (error) {
     const problem = /** @type {Fields} */ (error);
     // A rejection says nothing about an earlier submission of the same bytes.
     if (isRetry) problem.outcome ??= { state: 'unknown' };
-    if (!problem.outcome) await settle();
+    if (!problem.outcome) await settle(...previous);
     throw error;
   }
 }

@@ -42,11 +42,13 @@ function finderOf(rows) {
   return (other) => {
     const identity = identityOf(other);
     if (other.action.to || !identity) return byIdentity(identity);
-    // A list may gain or lose its e-mail column, but namesakes with two addresses are two people.
+    // A list may gain or lose its e-mail column, or correct an address. A namesake is another
+    // person only if the list has both.
+    const corrected = byIdentity(identity).length ? [] : byLabel(folded(other.label));
     const aliases =
       other.person === undefined
         ? byCell(identity)
-        : [...byLabel(identity), ...byIdentity(folded(other.label))];
+        : [...byLabel(identity), ...byIdentity(folded(other.label)), ...corrected];
     return [...new Set([...byIdentity(identity), ...aliases])];
   };
 }
