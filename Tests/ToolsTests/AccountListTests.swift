@@ -62,9 +62,9 @@ import Testing
 
     @Test func `the summary accounts for every row and column`() throws {
         #expect(
-            try list("March\nname,to,amount\na,@A,1\n# late\nb,@B,20\nTotal,,22").summary == [
+            try list("March\nname,to,amount\na,@A,1\n# late\nb,@B,20\nTotal,,21").summary == [
                 "read 5 rows, skipped 3", "skipped line 1: title", "skipped line 4: comment",
-                "skipped line 6: a total that differs from its rows", "ignored columns: name",
+                "skipped line 6: total", "ignored columns: name",
             ])
     }
 
@@ -100,6 +100,11 @@ import Testing
             try AccountList(text: text, name: "list", try ListOptions.parse([]))
         }
         #expect(error?.message.contains(problem) == true, "\(error?.message ?? "")")
+    }
+
+    @Test func `a wide header above many short rows is refused`() throws {
+        let text = "address,amount" + String(repeating: ",x", count: 1_000)
+        #expect(try read(text + String(repeating: "\nt", count: 4_000)).contains("4000000 cells"))
     }
 
     @Test func `a period in months is never read as minutes`() throws {

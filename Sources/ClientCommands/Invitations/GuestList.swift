@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import CommandSupport
+import Cryptography
 import Ledger
 import Terminal
 
@@ -72,23 +73,25 @@ struct GuestList {
     }
 
     /// Each guest's position in the links file; nil for a guest who has no link yet.
-    func positions(in file: LinksFile) throws -> [Int?] {
+    func positions(in file: LinksFile, refunded: Set<PublicKey>) throws -> [Int?] {
         // Guests without a name are interchangeable, so they match in order.
         var unmatched = Dictionary(grouping: file.entries.indices) { file.entries[$0].person }
             .mapValues { $0[...] }
         let positions = guests.map { unmatched[$0.person]?.popFirst() }
         let absent = unmatched.filter { $0.key.isEmpty || !members.contains($0.key) }.values
-            .joined().sorted().map { printable(file.entries[$0].label) }
+            .joined().sorted().filter { !refunded.contains(file.entries[$0].key) }.map {
+                printable(file.entries[$0].label)
+            }
         guard !absent.isEmpty else { return positions }
         let names = absent.prefix(20).joined(separator: ", ") + (absent.count > 20 ? ", …" : "")
         // A corrected name or e-mail address looks like one person leaving and another joining.
-        guard !positions.contains(nil) else {
+        if let new = positions.firstIndex(of: nil) {
             throw CommandError(
                 "file.exists",
-                "the list has new people, while \(file.path) has links for people who are not on "
-                    + "it: \(names)",
+                "the list has new people (\(guests[new].label)), while \(file.path) has links for "
+                    + "people who are not on it: \(names)",
                 hint: "if you corrected a name or e-mail address, correct it in \(file.path) too. "
-                    + "Otherwise invite only the new people, from their own list with another --to",
+                    + "If someone has left, cancel their invitation, or keep their row on the list",
                 exit: .refused)
         }
         Console.note("warning: no longer on the list: \(names); a funded link still works")

@@ -9,7 +9,7 @@ struct InvitationLink {
     let genesisHash: Digest
     let funder: String
     let checkpoint: Checkpoint?
-    let secret: [UInt8]
+    var secret: [UInt8]
 
     var key: PublicKey { SigningKey(seed: secret).publicKey }
 

@@ -14,7 +14,7 @@ package struct InviteCommand: ParsableCommand {
     package init() {}
 
     struct List: AsyncParsableCommand {
-        private struct Item: Encodable, JSONConvertible {
+        struct Item: Encodable, JSONConvertible {
             let id: InvitationID
             let status: String
             let key: PublicKey
@@ -51,7 +51,7 @@ package struct InviteCommand: ParsableCommand {
                     id: $0.id, status: "open", key: $0.key, amount: $0.amount,
                     expiresMs: $0.expiresMs)
             }
-            var items = (open + (try await ended(of: funder, client))).sorted { $0.id < $1.id }
+            var items = (open + (try await Self.ended(of: funder, client))).sorted { $0.id < $1.id }
             for index in items.indices { items[index].name = saved[items[index].key] }
             let names = NameBook(chain, home: options.home)
             options.output.show(
@@ -68,7 +68,7 @@ package struct InviteCommand: ParsableCommand {
         }
 
         /// Ended invitations leave no state, so they come from the funder's history.
-        private func ended(of funder: String, _ client: Client) async throws -> [Item] {
+        static func ended(of funder: String, _ client: Client) async throws -> [Item] {
             let first = try await client.get(Routes.history, funder, query: [("limit", "1")])
                 .completeFrom
             if first > Height(1) {

@@ -61,31 +61,67 @@ extension InviteCommand {
             let list =
                 try csv.map { try GuestList(file: $0, listOptions, standard: each, builder) }
                 ?? GuestList(count: count ?? 1, amount: each ?? .zero)
-            let lock = EditLock(to)
-            defer { lock?.release() }
             let funder = try builder.address(of: builder.onlySender(orElse: "bulk.one_account"))
+            var people = InvitedPeople(of: funder, builder)
+            let lock = EditLock(people.path)
+            defer { lock?.release() }
+            try await people.load()
             var file = try linksFile(for: list, of: funder, chain)
-            let saved = file.entries.map(\.link.key)
-            let positions = try list.positions(in: file)
-            var fresh = try await newLinks(positions.count { $0 == nil }, of: funder, builder)
-            var rows: [BulkSender.Row] = []
-            for (guest, position) in zip(list.guests, positions) {
-                if position == nil { file.add(guest, fresh.removeLast()) }
-                let index = position ?? file.entries.count - 1
-                file.setAmount(chain.text(guest.amount), of: index)
+            let saved = Set(file.entries.map(\.key))
+            let rows = try await assignLinks(to: list, in: &file, people, of: funder, builder).map {
                 let action = CommunityAction.createInvitation(
-                    key: file.entries[index].link.key, amount: guest.amount, lifetime: lifetime)
-                rows.append(
-                    BulkSender.Row(
-                        action: .community(action), funds: AssetBalance(amount: guest.amount),
-                        label: guest.label))
+                    key: $1, amount: $0.amount, lifetime: lifetime)
+                return BulkSender.Row(
+                    action: .community(action), funds: AssetBalance(amount: $0.amount),
+                    label: $0.label)
             }
             let sender = BulkSender(
                 builder: builder, book: AssetBook(chain), rows: rows, summary: list.summary,
-                available: builder.balance, links: (to, Set(saved)))
-            try await sender.send(prepare: file.save)
+                available: builder.balance, links: (to, saved, people.keys))
+            try await sender.send {
+                try file.save()
+                try people.record(file)
+            }
             guard !options.dryRun else { return }
             options.note(["the links are in \(to); send each one privately"])
+        }
+
+        /// Gives a new link to each guest who has none, or whose invitation was refunded.
+        ///
+        /// - Returns: the guests and their keys, without those whom another file has invited.
+        private func assignLinks(
+            to list: GuestList, in file: inout LinksFile, _ people: InvitedPeople,
+            of funder: String, _ builder: TransactionBuilder
+        ) async throws -> [(Guest, PublicKey)] {
+            let positions = try list.positions(in: file, refunded: people.refunded)
+            let keys = positions.map { $0.map { file.entries[$0].key } }
+            let others = try await people.otherLinks(of: list.guests, own: keys)
+            var (assigned, origin) = ([(Guest, PublicKey)](), InvitationLink?.none)
+            for (number, guest) in list.guests.enumerated() {
+                if let other = others[number] {
+                    Console.note(
+                        "skipped \(guest.label): already invited in \(printable(other)); to "
+                            + "replace a lost link, cancel its invitation first")
+                    continue
+                }
+                let index = positions[number] ?? file.entries.count
+                // A link without a name belongs to nobody who could need another.
+                let isSpent =
+                    keys[number].map(people.refunded.contains) == true && guest.person != ""
+                if isSpent { Console.note("new link for \(guest.label): the old one was refunded") }
+                if isSpent || keys[number] == nil {
+                    let link = try await newLink(like: origin, of: funder, builder)
+                    origin = link
+                    if isSpent {
+                        file.replaceLink(of: index, with: link)
+                    } else {
+                        file.add(guest, link)
+                    }
+                }
+                file.setAmount(builder.chain.text(guest.amount), of: index)
+                assigned.append((guest, file.entries[index].key))
+            }
+            return assigned
         }
 
         private func linksFile(for list: GuestList, of funder: String, _ chain: ChainInfo) throws
@@ -104,10 +140,16 @@ extension InviteCommand {
             return file
         }
 
-        private func newLinks(_ count: Int, of funder: String, _ builder: TransactionBuilder)
-            async throws -> [InvitationLink]
+        /// - Parameter earlier: a link from this run, whose page and checkpoint are reused.
+        private func newLink(
+            like earlier: InvitationLink?, of funder: String, _ builder: TransactionBuilder
+        )
+            async throws -> InvitationLink
         {
-            guard count > 0 else { return [] }
+            if var link = earlier {
+                link.secret = SecureRandom.bytes(count: 32)
+                return link
+            }
             let page = page ?? builder.client.base
             guard let url = URL(string: page), ["http", "https"].contains(url.scheme),
                 url.host != nil, url.user == nil, !page.contains(where: { "#<>\" ".contains($0) })
@@ -118,11 +160,9 @@ extension InviteCommand {
                 )
             }
             let checkpoint = try await builder.client.trusting.get(Routes.status).checkpoint
-            return (0..<count).map { _ in
-                InvitationLink(
-                    page: page, genesisHash: builder.chain.genesisHash, funder: funder,
-                    checkpoint: checkpoint, secret: SecureRandom.bytes(count: 32))
-            }
+            return InvitationLink(
+                page: page, genesisHash: builder.chain.genesisHash, funder: funder,
+                checkpoint: checkpoint, secret: SecureRandom.bytes(count: 32))
         }
     }
 }

@@ -12,8 +12,10 @@ struct LinksFile {
         /// As in `ListTable.person(in:)`.
         let person: String
         let label: String
-        let link: InvitationLink
+        var link: InvitationLink
         var cells: [String]
+
+        var key: PublicKey { link.key }
     }
 
     let path: String
@@ -28,7 +30,7 @@ struct LinksFile {
 
     init(reading path: String) throws {
         self.path = path
-        guard let table = try? ListTable(text: ListFile.text(at: path)) else {
+        guard let table = try? Self.table(ListFile.text(at: path)) else {
             throw Self.unusable(path, "it is not a file from `invite create`")
         }
         titles = table.titles
@@ -43,9 +45,14 @@ struct LinksFile {
     /// Whom each link is for. Rows without a link are skipped, because nothing is funded from this.
     static func labels(in path: String) throws -> [PublicKey: String] {
         let text = try ListFile.text(at: path)
-        guard let table = try? ListTable(text: text) else { return [:] }
+        guard let table = try? table(text) else { return [:] }
         let pairs = table.body.compactMap { entry($0, of: table) }.map { ($0.link.key, $0.label) }
         return Dictionary(pairs) { $1 }
+    }
+
+    /// A link contains `=`, so only a spreadsheet's separators are considered.
+    private static func table(_ text: String) throws -> ListTable {
+        try ListTable(text: text, separators: [.tab, .semicolon, .comma])
     }
 
     private static func entry(_ row: ListTable.Row, of table: ListTable) -> Entry? {
@@ -60,8 +67,8 @@ struct LinksFile {
     static func unusable(_ path: String, _ cause: String) -> CommandError {
         CommandError(
             "file.exists", "cannot use \(path): \(cause)",
-            hint: "restore the file if it holds this list's links. Another --to file would fund "
-                + "everyone on the list again", exit: .refused)
+            hint: "if it holds this list's links, restore it; only for other people, choose "
+                + "another file with --to", exit: .refused)
     }
 
     mutating func add(_ guest: Guest, _ link: InvitationLink) {
@@ -73,6 +80,13 @@ struct LinksFile {
             if column == nil { titles.append(title) }
             written.insert(column ?? titles.count - 1)
             set(cell, column: column ?? titles.count - 1, of: entries.count - 1)
+        }
+    }
+
+    mutating func replaceLink(of index: Int, with link: InvitationLink) {
+        entries[index].link = link
+        entries[index].cells = entries[index].cells.map {
+            InvitationLink($0) == nil ? $0 : link.text
         }
     }
 

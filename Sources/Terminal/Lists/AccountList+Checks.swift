@@ -48,12 +48,17 @@ extension AccountList {
     /// Other places where a sheet has its amounts or assets: a title, or an unfamiliar column.
     private func meaningProblems() -> [ListProblem] {
         let lacksAssets = rows.contains { (try? symbol(of: $0, native: "native")) == nil }
-        let titles = preamble.filter {
-            lacksAssets && has(.amount) && $0.cells.contains(where: \.namesCurrency)
-        }.map {
-            ListProblem(
-                "the title mentions a currency; remove it, or name the asset in a column `asset`",
-                line: $0.line)
+        let titles = remarks.compactMap { row -> ListProblem? in
+            let text = row.cells.joined(separator: " ")
+            if !row.hasCommentMark, !text.addresses.isEmpty {
+                return ListProblem(
+                    "this line has an address but is above the rows; move or remove it",
+                    line: row.line)
+            }
+            guard lacksAssets, has(.amount), text.namesCurrency else { return nil }
+            return ListProblem(
+                "the line mentions a currency; remove it, or name the asset in a column `asset`",
+                line: row.line)
         }
         return titles
             + layout.columns.indices.compactMap { index in
@@ -74,11 +79,12 @@ extension AccountList {
         {
             return .amount
         }
-        let areSymbols = cells.allSatisfy { cell in
-            let isTicker = cell.wholeMatch(of: /[A-Z]{3,5}|[a-z]{3,5}|[A-Za-z]+-[0-9]+/) != nil
+        let symbols = cells.count { cell in
+            let isTicker = cell.wholeMatch(of: /[A-Z]{3,12}|[a-z]{3,5}|[A-Za-z]+-[0-9]+/) != nil
             return isTicker && !isFamiliar || cell.count <= 4 && cell.namesCurrency
         }
-        return lacksAssets && areSymbols && !cells.isEmpty ? .asset : nil
+        return lacksAssets && symbols > 0 && (symbols == cells.count || !layout.hasHeader)
+            ? .asset : nil
     }
 
     func checkUnreadCells(of row: Row) throws(ListProblem) {

@@ -5,6 +5,12 @@ extension AccountList {
         table.records[..<layout.start].dropLast(layout.hasHeader ? 1 : 0)
     }
 
+    /// The skipped titles and comments.
+    var remarks: [Row] {
+        let lines = Set(skipped.filter { ["title", "comment"].contains($0.reason) }.map(\.line))
+        return table.records.filter { lines.contains($0.line) }
+    }
+
     /// - Returns: the remaining rows.
     mutating func sortOutText() -> [Row] {
         skipped = preamble.map { ($0.hasCommentMark ? "comment" : "title", $0.line) }
@@ -47,9 +53,12 @@ extension AccountList {
                 sums.map { $0.rows(summedBy: amount, line: row.line) }
             }.max()
             // A member can have the same amount as one neighbour.
-            if count ?? 0 > (candidates.count - rows.count > 1 ? 0 : 1) || label == .certain {
-                skipped.append(
-                    (count == 0 ? "a total that differs from its rows" : "total", row.line))
+            let isVerified = count ?? 0 > (candidates.count - rows.count > 1 ? 0 : 1)
+            let hasAmount = table.separator.isPadding || !cell(.amount, of: row).isEmpty
+            if label == .certain, count == 0, hasAmount {
+                problems.append(ListProblem(Self.wrongTotal, line: row.line))
+            } else if isVerified || label == .certain {
+                skipped.append(("total", row.line))
             } else {
                 problems.append(ListProblem(Self.mayBeTotal, line: row.line))
             }
@@ -57,6 +66,8 @@ extension AccountList {
         return problems
     }
 
+    private static let wrongTotal =
+        "the total differs from its rows; check the decimal mark, then correct or remove it"
     private static let mayBeTotal =
         "this row may be a total; remove it, or give it an address or e-mail address"
 

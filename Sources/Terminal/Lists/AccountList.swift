@@ -22,6 +22,8 @@ public struct AccountList {
     let used: [ListColumn]
     var skipped: [(reason: String, line: Int)] = []
     private(set) var decimalMark: DecimalMark?
+    /// From a title such as `All amounts in GOLD`.
+    private var statedUnits: Set<String> = []
     private let name: String
     let headings: [ListTitle]
 
@@ -46,6 +48,14 @@ public struct AccountList {
         }
         headings = table.titles.map(ListTitle.init)
         let candidates = sortOutText()
+        statedUnits = Set(
+            remarks.compactMap {
+                $0.cells.joined(separator: " ").lowercased()
+                    .firstMatch(
+                        of: /(?:amounts?|values|beträge|montants) (?:are )?(?:in|en) ([\w-]+)/)
+            }.map { String($0.1) })
+        // Two already conflict, and every row is compared with them.
+        statedUnits = Set(statedUnits.sorted().prefix(2))
         let marks = Set(candidates.compactMap { ListAmount(cell(.amount, of: $0))?.decimalMark })
         decimalMark = options.decimalMark ?? (marks.count == 1 ? marks.first : nil)
         let problems = sortOutTotals(in: candidates) + shapeProblems()
@@ -80,7 +90,7 @@ public struct AccountList {
         let symbols = Set([
             ListAmount(cell(.amount, of: row))?.unit ?? "", cell(.asset, of: row).lowercased(),
             unit(of: .amount), type == "native" ? native : type,
-        ]).subtracting([""]).sorted()
+        ]).union(statedUnits).subtracting([""]).sorted()
         guard symbols.count <= 1 else {
             throw ListProblem("conflicting assets: \(symbols.joined(separator: " and "))")
         }

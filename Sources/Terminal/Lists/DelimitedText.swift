@@ -44,7 +44,8 @@ public enum DelimitedText {
     /// Spreadsheets have 16,384 columns and 32,767 characters per cell. The other limits leave
     /// twice the space that the largest genesis needs.
     private static let (columnsMax, cellBytesMax) = (16_384, 1 << 16)
-    private static let (linesMax, cellsMax) = (250_000, 4_000_000)
+    private static let linesMax = 250_000
+    static let cellsMax = 4_000_000
 
     /// The records that are not blank, with trimmed cells.
     ///

@@ -19,7 +19,9 @@ struct ListAmount {
         guard digits.last?.isDigit == true else { return nil }
         number = digits
         let power = rest.dropFirst().prefix { $0.isDigit || $0 == "-" || $0 == "+" }
-        if rest.first == "e" || rest.first == "E", let value = Int8(power) {
+        if rest.first == "e" || rest.first == "E", power.count(where: \.isDigit) <= 2,
+            let value = Int8(power)
+        {
             (exponent, rest) = (Int(value), rest[power.endIndex...])
         }
         unit = String(rest).trimmingInvisible.lowercased()

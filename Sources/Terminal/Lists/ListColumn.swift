@@ -18,7 +18,13 @@ struct ListTitle {
         (.amount, ["amount", "value", "balance", "tokens", "allocation", "token amount"]),
         (.amount, ["betrag", "montant"]),
         (.asset, ["asset", "token", "symbol", "denom", "currency", "unit", "coin", "ticker"]),
-        (.asset, ["token symbol", "asset symbol", "ccy", "währung", "devise", "monnaie", "jeton"]),
+        (
+            .asset,
+            [
+                "token symbol", "asset symbol", "ccy", "währung", "devise", "monnaie", "jeton",
+                "einheit",
+            ]
+        ),
         (.tokenType, ["token type"]), (.stake, ["stake", "staked", "stake amount"]),
         (.validator, ["validator"]),
         (.vesting, ["vesting", "vesting period", "vesting duration", "over"]),

@@ -86,11 +86,10 @@ struct ListLayout {
     }
 
     func fits(_ row: Row, _ separator: DelimitedText.Separator) -> Bool {
-        guard row.cells.count <= columns.count, !row[self[.address]].contains(" ") else {
-            return false
-        }
-        return row.cells.count == columns.count || !separator.isPadding
-            || ListAmount(row[self[.amount]]) != nil
+        guard row.cells.count <= columns.count else { return false }
+        guard separator.isPadding else { return true }
+        return !row[self[.address]].contains(" ")
+            && (row.cells.count == columns.count || ListAmount(row[self[.amount]]) != nil)
     }
 
     /// Ignores the named columns, then checks that no meaning appears twice.
@@ -123,14 +122,14 @@ extension DelimitedText.Record {
 
     var hasCommentMark: Bool { firstCell.hasPrefix("#") || firstCell.hasPrefix("//") }
 
-    /// Whether it has a comment mark, and can be neither a member's row nor an error like `#N/A`.
+    /// Whether it has a comment mark, and can be neither a member's row nor `#N/A` or `#12`.
     func isComment(_ separator: DelimitedText.Separator) -> Bool {
         guard hasCommentMark else { return false }
         if separator.isPadding, firstCell == "#" { return true }
         let code = firstCell.dropFirst()
         let isError =
             firstCell.first == "#" && !code.isEmpty
-            && code.allSatisfy { $0.isUppercase || "/!?0".contains($0) }
+            && code.allSatisfy { $0.isUppercase || $0.isDigit || "/!?".contains($0) }
         return !isError
             && !cells.drop(while: \.isEmpty).dropFirst().contains {
                 $0.resemblesAddress || $0.isEmail || !$0.addresses.isEmpty

@@ -11,10 +11,16 @@ public struct ListTable {
     let emailColumn: Int?
     private let nameColumns: [Int]
 
-    public init(text: String) throws(ListProblem) {
+    public init(
+        text: String, separators: [DelimitedText.Separator] = DelimitedText.Separator.allCases
+    ) throws(ListProblem) {
         let bytes = Array(text.utf8)
-        (layout, separator) = try Self.dialect(of: bytes)
+        (layout, separator) = try Self.dialect(of: bytes, among: separators)
         records = try DelimitedText.records(in: bytes, separator: separator)
+        // Short rows cost as much to check as full ones.
+        guard records.count * layout.columns.count <= DelimitedText.cellsMax else {
+            throw ListProblem("a list has at most \(DelimitedText.cellsMax) cells")
+        }
         let (rows, words) = (records[layout.start...], layout.titles.map(\.words))
         let others = layout.columns.indices.filter { [layout] in layout.columns[$0] == .other }
         let withEmails = others.filter { index in
@@ -34,12 +40,13 @@ public struct ListTable {
         nameColumns = named.isEmpty ? firstText.map { [$0] } ?? [] : named
     }
 
-    private static func dialect(of text: [UInt8]) throws(ListProblem)
+    private static func dialect(of text: [UInt8], among separators: [DelimitedText.Separator])
+        throws(ListProblem)
         -> (ListLayout, DelimitedText.Separator)
     {
         var problem: ListProblem?
-        var best: (layout: ListLayout, separator: DelimitedText.Separator, fitting: Int)?
-        for separator in DelimitedText.Separator.allCases {
+        var best: (layout: ListLayout, separator: DelimitedText.Separator, misfits: Int)?
+        for separator in separators {
             do {
                 let rows = try DelimitedText.records(
                     in: text, separator: separator, limit: sampleMax)
@@ -48,11 +55,11 @@ public struct ListTable {
                 if layout.hasHeader, let best, best.layout.titles == layout.titles {
                     layout.evidence = best.layout.evidence
                 }
-                let fitting = rows[layout.start...].count { layout.fits($0, separator) }
-                if best.map({ (layout.evidence, fitting) > ($0.layout.evidence, $0.fitting) })
+                let misfits = rows[layout.start...].count { !layout.fits($0, separator) }
+                if best.map({ (layout.evidence, -misfits) > ($0.layout.evidence, -$0.misfits) })
                     ?? true
                 {
-                    best = (layout, separator, fitting)
+                    best = (layout, separator, misfits)
                 }
             } catch {
                 problem = problem ?? error

@@ -35,10 +35,10 @@ class GenesisTests(unittest.TestCase):
 
 
 class InvitationTests(unittest.TestCase):
-    def invite(self, *rows, code=0):
+    def invite(self, *rows, code=0, to="people-links.csv"):
         lines = ["Timestamp,Name,Email,Address,Amount", *(f"1/2/2027,{row}" for row in rows)]
         Path("people.csv").write_text("\n".join(lines))
-        command = ("invite", "create", "--csv", "people.csv", "--to", "people-links.csv")
+        command = ("invite", "create", "--csv", "people.csv", "--to", to)
         return run(*command, "--from", "heidi", code=code).stderr
 
     def funded(self):
@@ -68,9 +68,21 @@ class InvitationTests(unittest.TestCase):
         self.assertIn("not an account", self.invite(ann, new.replace(",,", ",TBD,"), code=64))
         self.invite(ann.replace(",,", f",{address(1)},"), zoe, late, new)
 
-        self.resave(lambda rows: [row for row in rows if "Ann" not in row])
-        self.assertIn("have been removed", self.invite(ann, zoe, late, new, code=6))
-        self.assertEqual(len(run("invite", "list", "--from", "heidi").stdout.splitlines()), 4)
+        # Neither an outdated links file nor another one funds anyone again.
+        self.resave(lambda rows: [row for row in rows if "New" not in row])
+        self.assertIn("New: already invited", self.invite(ann, zoe, late, new, code=6))
+        self.assertIn("Late: already invited", self.invite(late, to="other.csv", code=6))
+        listed = run("invite", "list", "--from", "heidi").stdout.splitlines()
+        self.assertEqual(len(listed), 4)
+
+        quiet("invite", "cancel", json.loads(listed[0])["id"], "--from", "heidi")
+        self.assertIn("1 row, total 5 ALT", self.invite(ann, zoe, late, new))
+        self.invite(ann, zoe, late, new, code=6)
+
+    def test_links_without_names_resume(self):
+        create = ("invite", "create", "5alt", "--to", "count.csv", "--from", "carol", "--count")
+        quiet(*create, "2")
+        self.assertIn("1 row, total 5 ALT", run(*create, "3").stderr)
 
     def test_multisig_accepts_from_a_file(self):
         keys = ("--keys", "frank,grace", "--threshold", "2")
@@ -100,6 +112,18 @@ class PayrollTests(unittest.TestCase):
         self.assertNotIn("line 65:", refusal)
         self.assertIn("2 rows, total 2.5 ALT", run(*pay, "--decimal-mark", "point").stderr)
         self.assertEqual({balance(payee) for payee in payees}, {1_250_000})
+
+    def test_refusal_names_every_paid_recipient(self):
+        def pay(amounts, code=0):
+            rows = [f"{address(number)},{amount}" for number, amount in amounts.items()]
+            Path("bonus.csv").write_text("\n".join(rows))
+            command = ("send", "--csv", "bonus.csv", "--memo", "Bonus", "--from", "erin")
+            return run(*command, code=code).stderr
+
+        pay({4200: 1})
+        pay({4201: 1})
+        self.assertIn("paid 1 ALT, but the list has 2 ALT", pay({4200: 1, 4201: 2}, code=6))
+        self.assertIn("warning: this pays accounts again", pay({4201: 2}))
 
     def test_replaced_file_that_can_revive_is_not_paid_again(self):
         Path("revive.csv").write_text(f"{address(4100)},1\n")

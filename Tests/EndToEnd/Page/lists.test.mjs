@@ -50,13 +50,13 @@ test('the decimal mark settles ambiguous amounts, but overrides no other', () =>
 });
 
 test('the summary accounts for every row and column', () => {
-  const list = new AccountList(expand('March|name,to,amount|a,@A,1|# late|b,@B,20|Total,,22'));
+  const list = new AccountList(expand('March|name,to,amount|a,@A,1|# late|b,@B,20|Total,,21'));
   assert.deepEqual(listSummary(list, listPayments(list, [nativeAsset()])), [
     'Rows read: 5, skipped: 3.',
     'Skipped line 1: title.',
     'Skipped line 4: comment.',
-    'Skipped line 6: a total that differs from its rows.',
-    'Columns that do not reach the chain: name.',
+    'Skipped line 6: total.',
+    'Ignored columns: name.',
     'Smallest: 1 ALT, largest: 20 ALT.',
   ]);
 });

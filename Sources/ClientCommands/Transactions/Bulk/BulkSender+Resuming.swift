@@ -10,7 +10,7 @@ extension BulkSender {
     func resume(_ journal: inout BulkJournal) async throws -> [BulkJournal.Batch] {
         try checkLinks(against: overlap(in: journal).flatMap { journal.batches[$0].actions })
         for index in overlap(in: journal).reversed() where journal.batches[index].stage == .signed {
-            if let stage = try await stage(of: journal.batches[index]) {
+            if let stage = try await builder.stage(of: journal.batches[index]) {
                 journal.batches[index].stage = stage
             } else {
                 journal.batches.remove(at: index)
@@ -19,26 +19,45 @@ extension BulkSender {
         let earlier = overlap(in: journal).map { journal.batches[$0] }
         let wanted = Set(rows.map(\.action))
         guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
-        else { throw Self.unfinished }
+        else { throw CommandError.unfinishedList }
         let paid = earlier.filter { $0.stage != .signed }.flatMap(\.actions)
         let payees = Set(paid.map(\.payee))
         let repeated = rows.filter { payees.contains($0.action.payee) }
-        if let links {
-            try checkAmounts(of: repeated, funded: paid, in: links.file)
-        } else if !wanted.isSuperset(of: paid)
-            || repeated.count < rows.count && earlier.contains(where: { $0.stage == .finished })
-        {
+        let amounts = Dictionary(
+            journal.batches.filter { $0.stage != .signed }.flatMap(\.actions).map {
+                ($0.payee, $0.paidAmount)
+            }
+        ) { $1 }
+        let changed = repeated.filter {
+            links != nil && amounts[$0.action.payee] != $0.funds.amount
+        }
+        guard changed.isEmpty else {
             throw refusal(
-                "some rows have already been paid as part of a different list, possibly with "
-                    + "other amounts", repeated,
-                hint: "remove these rows to pay the rest. Pass a different --memo only if every "
-                    + "row is a new payment, as in the next month's payroll")
+                "some invitations have already been paid with other amounts", changed, amounts,
+                hint: "restore these amounts in the list, and send any difference after they join")
+        }
+        let isFinished = earlier.contains { $0.stage == .finished }
+        guard
+            links != nil
+                || wanted.isSuperset(of: paid) && (!isFinished || repeated.count == rows.count)
+        else {
+            throw refusal(
+                "some rows have already been paid as part of a different list", rows, amounts,
+                hint: "remove these rows, and any total, to pay the rest. To correct an amount, "
+                    + "send only the difference. Pass a different --memo only if every row is a "
+                    + "new payment, as in the next month's payroll")
         }
         guard repeated.count < rows.count else {
             throw refusal(
-                "this list has already been paid in full", [],
-                hint: links.map { "the links are in \($0.file)" }
-                    ?? "for a new payment to the same accounts, pass a different --memo")
+                "this list has already been paid in full", [], amounts,
+                hint: links == nil
+                    ? "for a new payment to the same accounts, pass a different --memo"
+                    : "everyone on it has a funded link")
+        }
+        // Scripts may pay the same accounts other amounts under one memo, so this is no error.
+        let again = describe(rows.filter { !payees.contains($0.action.payee) }, amounts)
+        if !again.isEmpty {
+            Console.note("warning: this pays accounts again under the same memo:" + again)
         }
         if !repeated.isEmpty {
             Console.note("resuming: skipping \(repeated.count) rows that were already paid")
@@ -70,40 +89,47 @@ extension BulkSender {
                     + "names nobody, no link was funded and you can delete the file", exit: .refused
             )
         }
-        let saved = Set(links.saved.map(Action.invitation))
+        let saved = Set(links.saved.union(links.known).map(Action.invitation))
         guard signed.contains(where: { !saved.contains($0.payee) }),
             rows.contains(where: { !saved.contains($0.action.payee) })
         else { return }
         throw LinksFile.unusable(links.file, "rows with funded links have been removed from it")
     }
 
-    private func checkAmounts(of repeated: [Row], funded: [Action], in file: String) throws {
-        var amounts: [Action: Amount] = [:]
-        for case .community(.createInvitation(let key, let amount, _)) in funded {
-            amounts[.invitation(key)] = amount
-        }
-        let changed = repeated.filter { amounts[$0.action.payee] != $0.funds.amount }
-        guard !changed.isEmpty else { return }
-        throw refusal(
-            "some invitations have already been paid with other amounts", changed,
-            hint: "restore the amounts in \(file), and send any difference after they join")
-    }
-
-    private func refusal(_ message: String, _ rows: [Row], hint: String) -> CommandError {
-        let labels = rows.map { "\n  " + $0.label }.joined()
-        return CommandError(
-            "bulk.already_paid", "\(message); nothing was sent\(labels)", hint: hint,
+    private func refusal(
+        _ message: String, _ rows: [Row], _ amounts: [Action: Amount], hint: String
+    )
+        -> CommandError
+    {
+        CommandError(
+            "bulk.already_paid", "\(message); nothing was sent" + describe(rows, amounts),
+            hint: hint,
             exit: .refused)
     }
 
-    private static let unfinished = CommandError(
+    /// A line for each row whose payee has been paid.
+    private func describe(_ rows: [Row], _ amounts: [Action: Amount]) -> String {
+        rows.compactMap { row in
+            amounts[row.action.payee].map { amount in
+                let (asset, listed) = (row.funds.asset, row.funds.amount)
+                return "\n  \(row.label), paid \(book.text(amount, of: asset))"
+                    + (amount == listed ? "" : ", but the list has \(book.text(listed, of: asset))")
+            }
+        }.joined()
+    }
+}
+
+extension CommandError {
+    fileprivate static let unfinishedList = CommandError(
         "bulk.unfinished",
         "some rows were signed as part of a different list, which can still execute",
         hint: "cancel its saved file with `althing tx cancel FILE`, finish that list, or wait "
             + "until it expires; nothing was sent", exit: .refused)
+}
 
+extension TransactionBuilder {
     /// Nil if none of its attempts can execute any more.
-    private func stage(of batch: BulkJournal.Batch) async throws -> BulkJournal.Batch.Stage? {
+    func stage(of batch: BulkJournal.Batch) async throws -> BulkJournal.Batch.Stage? {
         var statuses: [TransactionStatusJSON] = []
         // Most pending transactions are final within seconds; the others get a new offer.
         for round in 0..<20 where round == 0 || statuses.contains(where: { $0.status == .pending })
@@ -112,7 +138,7 @@ extension BulkSender {
             statuses = []
             for attempt in batch.attempts {
                 let copy = SignedTransaction(transaction: attempt, signatures: [])
-                statuses.append(try await builder.client.status(of: copy).value)
+                statuses.append(try await client.status(of: copy).value)
             }
         }
         if statuses.contains(where: { $0.status == .succeeded }) { return .paid }
@@ -122,7 +148,9 @@ extension BulkSender {
                 hint: "repeat this command with an archive node as --node. Another --memo would "
                     + "pay every row again", exit: .refused)
         }
-        guard !statuses.contains(where: { $0.mayRevive == true }) else { throw Self.unfinished }
+        guard !statuses.contains(where: { $0.mayRevive == true }) else {
+            throw CommandError.unfinishedList
+        }
         return statuses.contains { $0.status == .pending || $0.unused } ? .signed : nil
     }
 }
@@ -142,7 +170,14 @@ extension Action {
                 paidBefore: nil))
     }
 
-    fileprivate static func invitation(_ key: PublicKey) -> Action {
+    fileprivate var paidAmount: Amount {
+        if case .transfer(_, _, let amount) = self { return amount }
+        if case .community(.createInvitation(_, let amount, _)) = self { return amount }
+        guard case .community(.payFromStream(_, _, let funds, _)) = self else { return .zero }
+        return funds.amount
+    }
+
+    static func invitation(_ key: PublicKey) -> Action {
         .community(.createInvitation(key: key, amount: .zero, lifetime: 0))
     }
 }

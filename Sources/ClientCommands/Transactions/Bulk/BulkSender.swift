@@ -21,8 +21,9 @@ struct BulkSender {
     let summary: [String]
     /// What the source of the funds can pay now.
     let available: (AssetID) async throws -> Amount
-    /// For invitations: the file of their links, and the keys that it already holds.
-    var links: (file: String, saved: Set<PublicKey>)?
+    /// For invitations: the file of their links, the keys that it already holds, and the keys
+    /// that are accounted for without it.
+    var links: (file: String, saved: Set<PublicKey>, known: Set<PublicKey>)?
 
     private var options: WriteOptions { builder.options }
 

@@ -4,7 +4,8 @@ import Foundation
 /// A PostgreSQL session that holds the indexer's lock.
 final class Database {
     /// Connection failure, rollback, lack of resources, shutdown, I/O error, read-only standby,
-    /// idle transaction timeout and lock timeout: prefixes from the PostgreSQL manual's "Error Codes".
+    /// idle transaction timeout and lock timeout: prefixes from the PostgreSQL manual's
+    /// "Error Codes".
     private static let transientStates = ["08", "40", "53", "57", "58", "25006", "25P03", "55P03"]
 
     private let conninfo: String

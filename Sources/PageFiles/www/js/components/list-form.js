@@ -35,7 +35,7 @@ export const listFields = (hint, required) => [
         'decimalMark',
         'Decimal mark',
         [
-          ['', 'As the amounts show'],
+          ['', 'Detect automatically'],
           ['.', 'Point: 1,250.5'],
           [',', 'Comma: 1.250,5'],
         ],
@@ -96,7 +96,7 @@ export async function reportingList(page, task) {
         : caution(
             'bad',
             'Cannot use this list.',
-            'Nothing was sent. Fix the file and choose it again.',
+            'Nothing was sent. Change the list options, or fix the file and choose it again.',
             paragraphs(error.message.split('\n').map(capital)),
           );
     page.set({ listProblem: html`<div role="alert">${notice}</div>` });

@@ -22,6 +22,7 @@ import { sortOutText, sortOutTotals } from './skipping.js';
 /** @typedef {{line: number, text: string}} Finding why a row is skipped or refused; line 0 is none */
 
 const SHOWN_MAX = 20;
+const STATED_UNIT = /(?:amounts?|values|beträge|montants) (?:are )?(?:in|en) ([\p{L}\d_-]+)/iu;
 const USED = ['address', 'amount', 'asset', 'tokenType'];
 
 /** @param {Finding[]} problems */
@@ -45,6 +46,15 @@ export class AccountList {
     ignoreColumns(this.table, options.ignored ?? []);
     this.unit = this.table.headings[this.table.columns.indexOf('amount')]?.unit;
     const { candidates, skipped } = sortOutText(this);
+    const lines = new Set(
+      skipped.filter(({ text }) => text !== 'repeated header').map(({ line }) => line),
+    );
+    /** @type {Row[]} the skipped titles and comments */
+    this.remarks = this.table.records.filter(({ line }) => lines.has(line));
+    /** From a title such as `All amounts in GOLD`. */
+    this.statedUnits = [
+      ...new Set(this.remarks.flatMap(({ cells }) => STATED_UNIT.exec(cells.join(' '))?.[1] ?? [])),
+    ].slice(0, 2);
     const marks = new Set(
       candidates.flatMap((row) => scanAmount(this.cell('amount', row))?.mark ?? []),
     );
@@ -74,7 +84,7 @@ export class AccountList {
     return [
       `Rows read: ${rows.length + skipped.length}, skipped: ${skipped.length}.`,
       ...reasons,
-      ...(ignored.length ? [`Columns that do not reach the chain: ${ignored.join(', ')}.`] : []),
+      ...(ignored.length ? [`Ignored columns: ${ignored.join(', ')}.`] : []),
     ];
   }
 
@@ -97,6 +107,7 @@ export class AccountList {
       scanAmount(this.cell('amount', row))?.unit,
       this.cell('asset', row),
       this.unit,
+      ...this.statedUnits,
       this.cell('tokenType', row).replace(/^native$/i, chain.symbol),
     ];
     return [...new Set(named.flatMap((each) => each?.toLowerCase() || []))];

@@ -28,7 +28,9 @@ function scaled(text, decimals, { fileMark, round }) {
   if (!amount) throw invalid('is not an amount');
   const { number, exponent, isAmbiguous, mark } = amount;
   if (isAmbiguous && !fileMark)
-    throw invalid('is ambiguous; choose the decimal mark under List options');
+    throw invalid(
+      'is ambiguous: it may have decimals or thousands. Choose the decimal mark under List options',
+    );
   const [whole, fraction = '', ...extra] = number.split(mark ?? fileMark ?? '.');
   if (extra.length || /\D/.test(fraction) || !/^(\d*|\d{1,3}(\D\d{3})+)$/.test(whole)) {
     throw invalid('is not an amount');

@@ -7,7 +7,7 @@ const NAMES = {
     /^((account|recipient|receiver|wallet)( address)?|addr(ess)?|to|adresse|empfänger|destinataire|bénéficiaire)$/,
   amount: /^(amount|value|balance|tokens|allocation|token amount|betrag|montant)$/,
   asset:
-    /^((asset|token)( symbol)?|symbol|denom|currency|unit|coin|ticker|ccy|währung|devise|monnaie|jeton)$/,
+    /^((asset|token)( symbol)?|symbol|denom|currency|unit|coin|ticker|ccy|währung|devise|monnaie|jeton|einheit)$/,
   tokenType: /^token type$/,
   stake: /^(staked?|stake amount)$/,
   validator: /^validator$/,

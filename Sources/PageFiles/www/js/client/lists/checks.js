@@ -24,7 +24,7 @@ function swallowsRows({ separator: [separator], columns }, cell) {
  * What an ignored column seems to hold, if that is the list's amounts or assets.
  * @type {(list: AccountList, at: number, lacksAssets: boolean) => string | null}
  */
-function hiddenMeaning({ table: { columns, headings }, rows }, at, lacksAssets) {
+function hiddenMeaning({ table: { columns, headings, hasHeader }, rows }, at, lacksAssets) {
   const cells = rows.map((row) => row.cells[at]).filter(Boolean);
   if (columns[at] !== 'other' || !cells.length) return null;
   const { isFamiliar } = headings[at];
@@ -33,8 +33,8 @@ function hiddenMeaning({ table: { columns, headings }, rows }, at, lacksAssets) 
   /** @param {string} cell */
   const isSymbol = (cell) =>
     (cell.length <= 4 && namesCurrency(cell)) ||
-    (!isFamiliar && /^([A-Z]{3,5}|[a-z]{3,5}|[A-Za-z]+-\d+)$/.test(cell));
-  return lacksAssets && cells.every(isSymbol) ? 'asset' : null;
+    (!isFamiliar && /^([A-Z]{3,12}|[a-z]{3,5}|[A-Za-z]+-\d+)$/.test(cell));
+  return lacksAssets && cells[hasHeader ? 'every' : 'some'](isSymbol) ? 'asset' : null;
 }
 
 /**
@@ -42,14 +42,18 @@ function hiddenMeaning({ table: { columns, headings }, rows }, at, lacksAssets) 
  * @type {(list: AccountList) => Finding[]}
  */
 function meaningProblems(list) {
-  const { preamble, columns, names } = list.table;
+  const { columns, names } = list.table;
   const lacksAssets = list.rows.some((row) => list.symbols(row).length !== 1);
-  const titles = preamble
-    .filter(({ cells }) => lacksAssets && columns.includes('amount') && cells.some(namesCurrency))
-    .map(({ line }) => ({
+  const titles = list.remarks.flatMap((row) => {
+    const [{ line }, text] = [row, row.cells.join(' ')];
+    if (!hasCommentMark(firstCell(row)) && addressesIn(text).length)
+      return { line, text: 'this line has an address but is above the rows; move or remove it' };
+    if (!lacksAssets || !columns.includes('amount') || !namesCurrency(text)) return [];
+    return {
       line,
-      text: 'the title mentions a currency; remove it, or name the asset in a column “asset”',
-    }));
+      text: 'the line mentions a currency; remove it, or name the asset in a column “asset”',
+    };
+  });
   const unknown = names.flatMap((name, at) => {
     const meaning = hiddenMeaning(list, at, lacksAssets);
     const text = `“${name}” seems to hold ${meaning}s; rename it “${meaning}”, or ${IGNORE}`;

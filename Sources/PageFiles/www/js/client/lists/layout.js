@@ -26,9 +26,10 @@ import { isPadding, ListError, parseCSV, SEPARATORS } from './csv.js';
 
 const EVIDENCE = { shape: 0, words: 1, oneTitle: 2, addresses: 3, titles: 4 };
 const [PREAMBLE_MAX, SAMPLE_MAX, COLUMNS_MAX] = [20, 60, 1_024];
+const CELLS_MAX = 4_000_000;
 
 /**
- * Whether a row has a comment mark, and can be neither a member's row nor an error like `#N/A`.
+ * Whether a row has a comment mark, and can be neither a member's row nor `#N/A` or `#12`.
  * @type {(row: Row, separator: string) => boolean}
  */
 export function isComment({ cells }, separator) {
@@ -36,7 +37,7 @@ export function isComment({ cells }, separator) {
   if (!hasCommentMark(first)) return false;
   if (isPadding(separator) && first === '#') return true;
   return (
-    !/^#[\p{Lu}/!?0]+$/u.test(first) &&
+    !/^#[\p{Lu}\d/!?]+$/u.test(first) &&
     !rest.some((cell) => resemblesAddress(cell) || isEmail(cell) || addressesIn(cell).length)
   );
 }
@@ -108,8 +109,9 @@ function fits({ cells }, { columns }, separator) {
   const [address = '', amount = ''] = ['address', 'amount'].map(
     (name) => cells[columns.indexOf(name)],
   );
-  if (cells.length > columns.length || address.includes(' ')) return false;
-  return cells.length === columns.length || !isPadding(separator) || Boolean(scanAmount(amount));
+  if (cells.length > columns.length) return false;
+  if (!isPadding(separator)) return true;
+  return !address.includes(' ') && (cells.length === columns.length || !!scanAmount(amount));
 }
 
 /** @param {string} text */
@@ -125,8 +127,8 @@ function findDialect(text) {
       // The same header is the same evidence, however it was split.
       if (layout.hasHeader && best?.titles.join() === layout.titles.join())
         layout.evidence = best.evidence;
-      const fitting = sample.slice(layout.start).filter((row) => fits(row, layout, separator));
-      const score = layout.evidence * (SAMPLE_MAX + 1) + fitting.length;
+      const misfits = sample.slice(layout.start).filter((row) => !fits(row, layout, separator));
+      const score = layout.evidence * (SAMPLE_MAX + 1) - misfits.length;
       if (!best || score > best.score) best = { ...layout, separator, score };
     } catch (error) {
       if (!(error instanceof ListError)) throw error;
@@ -167,6 +169,9 @@ function findPeople({ titles, columns }, rows) {
 export function findTable(text) {
   const dialect = findDialect(text);
   const records = parseCSV(text, dialect.separator);
+  // Short rows cost as much to check as full ones.
+  if (records.length * dialect.columns.length > CELLS_MAX)
+    throw new ListError(`a list has at most ${CELLS_MAX} cells`);
   const names = dialect.titles.map((title, at) => title || `column ${at + 1}`);
   const preamble = records.slice(0, dialect.start - Number(dialect.hasHeader));
   const body = records.slice(dialect.start);

@@ -2,7 +2,7 @@
 
 import { approximate, scanAmount } from './amount.js';
 import { hasCommentMark, isEmail, resemblesAddress, wordsOf } from './cells.js';
-import { firstCell } from './csv.js';
+import { firstCell, isPadding } from './csv.js';
 import { isComment } from './layout.js';
 
 /** @typedef {import('./csv.js').Row} Row */
@@ -13,6 +13,8 @@ const TOTAL =
   /^((sub)?totals?|sum|(zwischen|gesamt)?summe|gesamt(betrag|ergebnis)?|ergebnis|insgesamt|somme|totaux|totale)$/;
 const QUALIFIER = /^(grand|sub|sous|général|overall|amount)$/;
 const MAY_BE_TOTAL = 'this row may be a total; remove it, or give it an address or e-mail address';
+const WRONG_TOTAL =
+  'the total differs from its rows; check the decimal mark, then correct or remove it';
 const ASSETS_MAX = 16;
 
 /** @type {(list: AccountList) => {candidates: Row[], skipped: Finding[]}} */
@@ -132,6 +134,7 @@ export function sortOutTotals(list, candidates) {
     else for (const each of [all, byAsset.get(assetOf(row))]) each?.add(amountOf(list, row));
   }
   const doubtful = unlabelledTotals(list, candidates, labels, all.total);
+  const problems = doubtful.map(({ line }) => ({ line, text: MAY_BE_TOTAL }));
   const skipped = [];
   for (const [row, label] of labels) {
     // Aligned text shifts the amount, and a total need not prove its decimal mark.
@@ -140,12 +143,12 @@ export function sortOutTotals(list, candidates) {
       .flatMap((amount) => sums.map((each) => each.rowsSummedBy(amount, row)));
     const count = Math.max(-1, ...counts);
     // A member can have the same amount as one neighbour.
-    if (count < (labels.size > 1 ? 1 : 2) && label !== 'certain') doubtful.push(row);
-    else
-      skipped.push({
-        line: row.line,
-        text: count ? 'total' : 'a total that differs from its rows',
-      });
+    const isVerified = count >= (labels.size > 1 ? 1 : 2);
+    const hasAmount = isPadding(list.table.separator) || list.cell('amount', row);
+    const { line } = row;
+    if (label === 'certain' && !count && hasAmount) problems.push({ line, text: WRONG_TOTAL });
+    else if (isVerified || label === 'certain') skipped.push({ line, text: 'total' });
+    else problems.push({ line, text: MAY_BE_TOTAL });
   }
-  return { rows, skipped, problems: doubtful.map(({ line }) => ({ line, text: MAY_BE_TOTAL })) };
+  return { rows, skipped, problems };
 }
