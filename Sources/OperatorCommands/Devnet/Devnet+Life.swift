@@ -85,7 +85,7 @@ extension Devnet {
         "keys", "logs", "saved", DevnetFounder.faucet, "genesis.json", "conditions.json",
         recordName,
         "client.toml", "contacts.json", "last-transaction.json", "light", "lanes", "payments",
-        "notify",
+        "notify", "unconfirmed",
     ]
 
     private static func isOwn(_ name: String) -> Bool {

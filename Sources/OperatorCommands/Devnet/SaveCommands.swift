@@ -100,8 +100,9 @@ extension Devnet {
         rmdir(path + "/restored")
         // It knows a transaction that the chain has forgotten.
         unlink(path + "/last-transaction.json")
-        try? FileManager.default.removeItem(atPath: path + "/payments")
-        try? FileManager.default.removeItem(atPath: path + "/notify")
+        for directory in ["payments", "notify", "unconfirmed"] {
+            try? FileManager.default.removeItem(atPath: "\(path)/\(directory)")
+        }
         try start()
         try noteChange()
     }
