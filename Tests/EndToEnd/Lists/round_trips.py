@@ -127,7 +127,8 @@ def resume_invitations(net: Devnet, calc: Calc) -> bytes:
         writer.writerow(["no.", "name", "email", "phone", "joined", "amount", "note"])
         for n in range(GUESTS):
             # LibreOffice rewrites the number, the phone and the date.
-            person = [f"{n:03}", f"Zoë Müller {n}", f"m{n}@example.org", f"+4179555{n:04}"]
+            email = f"m{n}@{calc.locale}.example.org"
+            person = [f"{n:03}", f"Zoë Müller {n}", email, f"+4179555{n:04}"]
             writer.writerow([*person, "2027-03-01", AMOUNTS[n % 2], FORMULAS[n % len(FORMULAS)]])
     create = f"invite create --csv {members} --to {links} --page https://dao.example.org --from bob"
     path = f"accounts/{net.address('bob')}/invitations"
