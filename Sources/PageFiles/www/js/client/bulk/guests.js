@@ -13,7 +13,7 @@ import { matchRows } from './overlap.js';
 /** @typedef {{cells: string[], amount: string, person?: string, label?: string}} Guest */
 /** @typedef {{titles: string[], notes: string[], guests: Guest[]}} GuestList */
 
-/** Whoever was refunded before this many history entries still counts as invited. */
+/** A person who was refunded before this many history entries still counts as invited. */
 const HISTORY_MAX = 2_000;
 
 /** @type {(sender: string) => Promise<Set<string>>} */
