@@ -86,8 +86,8 @@ extension BulkSender {
             throw CommandError(
                 "file.exists", "\(links.file) already exists, and was not funded from this home",
                 hint: "continue from the home that created it. If `invite list --links FILE` "
-                    + "names nobody, no link was funded and you can delete the file", exit: .refused
-            )
+                    + "names nobody on an archive node, no link was funded and you can delete the "
+                    + "file", exit: .refused)
         }
         let saved = Set(links.saved.union(links.known).map(Action.invitation))
         guard signed.contains(where: { !saved.contains($0.payee) }),
