@@ -79,6 +79,30 @@ class InvitationTests(unittest.TestCase):
         self.assertIn("1 row, total 5 ALT", self.invite(ann, zoe, late, new))
         self.invite(ann, zoe, late, new, code=6)
 
+    def test_another_accounts_refund_funds_nobody_again(self):
+        def submit(*actions):
+            quiet("send", "alice", "1alt", "--from", "bob", "--save", "forged.json")
+            intent = {"sender": net.address("bob"), "actions": list(actions)}
+            unsigned = api.post(net.node, "txs/build", intent)["unsigned"]
+            file = json.loads(Path("forged.json").read_text())
+            file |= {"transaction": unsigned, "signatures": []}
+            Path("forged.json").write_text(json.dumps(file))
+            quiet("tx", "sign", "forged.json", "--key", "bob")
+            quiet("tx", "wait", quiet("tx", "submit", "forged.json"))
+
+        Path("eve.csv").write_text("email,amount\neve@example.org,5\n")
+        create = ("invite", "create", "--csv", "eve.csv", "--to", "eve-links.csv", "--from", "ivan")
+        quiet(*create)
+        funder = net.address("ivan")
+        (real,) = net.items(f"accounts/{funder}/invitations")
+        copy = {"key": real["key"], "amount": real["amount"], "expires": 86_400_000}
+        submit({"type": "createInvitation", **copy})
+        (own,) = net.items(f"accounts/{net.address('bob')}/invitations")
+        # The transfer puts this transaction into the funder's history, which must omit the refund.
+        transfer = {"type": "transfer", "to": funder, "amount": "1"}
+        submit({"type": "cancelInvitation", "invitation": own["id"]}, transfer)
+        self.assertIn("paid in full", run(*create, code=6).stderr)
+
     def test_links_without_names_resume(self):
         create = ("invite", "create", "5alt", "--to", "count.csv", "--from", "carol", "--count")
         quiet(*create, "2")
