@@ -37,6 +37,13 @@ def sign(browser, result):
     browser.check()
 
 
+def add_contacts(browser, net, *names):
+    """Adds accounts of the CLI to the address book of the open app, for the next screen."""
+    for name in names:
+        browser.run("return import('./js/client/session.js')"
+                    ".then(({ callIt }) => callIt(...arguments))", net.address(name), name)
+
+
 # What people do
 
 
@@ -457,6 +464,7 @@ def visit(*settings, rules="mainnet", is_cached=True):
     with (Devnet("page") as net, Proxy(net.node, is_cached=is_cached) as page,
           Browser() as browser):
         net.up(*settings, rules=rules)
+        net.remove_genesis_names()
         net.page = page.address
         browser.allowed.add(page.host)
         try:

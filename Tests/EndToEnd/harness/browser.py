@@ -18,6 +18,8 @@ from .steps import IS_LONG
 # Stops Selenium from downloading a driver and sending usage statistics.
 os.environ.update(SE_OFFLINE="true", SE_AVOID_STATS="true")
 
+LOCALE = "en-GB"
+
 # What an element is called: by its label, its texts, or what describes it.
 NAME_OF = """
 const nameOf = (element) => [element.getAttribute('aria-label'),
@@ -62,12 +64,15 @@ class Browser:
                          "SpareRendererForSitePerProcess,ProactivelySwapBrowsingInstance",
                          "disable-site-isolation-trials", "renderer-process-limit=1",
                          "disable-smooth-scrolling", "disable-extensions", "kiosk",
+                         f"accept-lang={LOCALE}",
                          "host-resolver-rules=MAP *.test 127.0.0.1"):
             options.add_argument("--" + argument)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
         # With a path Selenium looks for no driver elsewhere.
         self.driver = webdriver.Chrome(options=options, service=webdriver.ChromeService(
-            shutil.which("chromedriver"), popen_kw={"start_new_session": bool(profile)}))
+            shutil.which("chromedriver"), env=os.environ | {"TZ": "UTC"},
+            popen_kw={"start_new_session": bool(profile)}))
+        self.driver.execute_cdp_cmd("Emulation.setLocaleOverride", {"locale": LOCALE})
         self.allowed = set()
 
     def __enter__(self):

@@ -1,6 +1,7 @@
 """A chain with funded accounts, run by `althing devnet`. Its nodes are numbered from 1."""
 
 import json
+import shutil
 
 from . import api
 from .api import Json
@@ -33,6 +34,20 @@ class Devnet(Sandbox):
         validators = 4 if rules == "mainnet" else 1
         command = f"devnet up --rules {rules} --validators {validators} --ports {self.first_port}"
         equal(self.run(command, *(f"--set={each}" for each in parameters))["node"], self.node)
+
+    def remove_genesis_names(self) -> None:
+        """Restarts a new chain without account names, as on mainnet. The CLI keeps its keys."""
+        self.output("devnet down")
+        genesis = json.loads((self.home / "genesis.json").read_text())
+        for account in genesis["accounts"]:
+            del account["name"]
+        for file in self.home.glob("**/genesis.json"):
+            file.write_text(json.dumps(genesis))
+        for node in self.home.glob("validator*"):
+            shutil.rmtree(node / "data")
+            (node / "data").mkdir()
+            (node / "signer/signed-votes").unlink(missing_ok=True)
+        self.output("devnet up")
 
     def close(self) -> None:
         super().close()
