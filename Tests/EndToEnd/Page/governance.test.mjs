@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { date } from '../../../Sources/PageFiles/www/js/client/format.js';
 import {
   eligibleVotes,
   isReopenable,
@@ -32,7 +33,7 @@ test('new stake votes immediately only on a chain without a warm-up', () => {
   assert.equal(describe('0'), 'votes that open from now on');
   assert.equal(
     describe('604800000'),
-    'votes that open after a warm-up of about 7 days (from about 8 January 2020, 12:00)',
+    `votes that open after a warm-up of about 7 days (from about ${date(new Date(2020, 0, 8, 12))})`,
   );
 });
 

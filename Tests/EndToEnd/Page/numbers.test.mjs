@@ -154,3 +154,35 @@ test('numbers in links are validated', async () => {
   }
   await assert.rejects(deeds.send({ to, amount: '1', asset: '0x10' }), { code: /asset/ });
 });
+
+test('duration fields take months and words, as the CLI does', () => {
+  const days = (text, isLongTerm) =>
+    submit([{ ...field('duration'), isLongTerm }], { duration: text }).duration / 864e5;
+  const cases = {
+    '1mo': 365 / 12,
+    '12 months': 365,
+    '1y 6mo': 547.5,
+    '2 weeks': 14,
+    '1 day 12 hours': 1.5,
+    '720 minutes': 0.5,
+  };
+  for (const [text, expected] of Object.entries(cases)) assert.equal(days(text, true), expected);
+  assert.equal(days('720m'), 0.5);
+  assert.throws(() => days('12m', true), /Write 12 months or 12 minutes/);
+  for (const text of ['month', '1mo 1y', '1 moon'])
+    assert.throws(() => days(text), /Enter a duration/);
+  assert.equal(parseDuration('5mo'), null);
+});
+
+test('dates follow the browser’s first valid locale', async () => {
+  for (const [locale, expected] of Object.entries({
+    'en-GB': /^8 January 2020, 15:00$/,
+    'en-US': /^January 8, 2020, 3:00\sPM$/,
+    de: /^8\. Januar 2020.* 15:00$/,
+    he: /^\u200f8 .*15:00\u200e$/,
+  })) {
+    navigator.languages = ['en-US@posix', locale];
+    const { date } = await import(`../../../Sources/PageFiles/www/js/client/format.js?${locale}`);
+    assert.match(date(new Date(2020, 0, 8, 15).getTime()), expected);
+  }
+});

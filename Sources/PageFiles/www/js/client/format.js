@@ -51,16 +51,27 @@ export const ratioPercent = ({ numerator, denominator }) =>
 
 export const part = (value, whole) => (Number(whole) ? Number(value) / Number(whole) : 0);
 
+/** The browser's languages, without invalid tags such as `en-US@posix`. */
+export const browserLocales = () => (globalThis.navigator?.languages ?? []).flatMap((language) => {
+  try {
+    return Intl.getCanonicalLocales(language);
+  } catch {
+    return [];
+  }
+});
+
 function writer(more) {
-  const { format } = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long',
-    hour: '2-digit', minute: '2-digit', hourCycle: 'h23', ...more });
+  const { format } = new Intl.DateTimeFormat(browserLocales(), { day: 'numeric', month: 'long',
+    hour: 'numeric', minute: '2-digit', ...more });
   // Anybody can sign a time that no calendar has.
-  return (time) => format(Math.min(time, 8e15)).replace(' at ', ', ');
+  return (time) => format(Math.min(time, 8e15)).replace(' at ', ', ')
+    // Direction marks keep a right-to-left date in order within an English sentence.
+    .replace(/^.*[\u0590-\u08ff].*$/, '\u200f$&\u200e');
 }
 const [near, far, withSeconds] = [{}, { year: 'numeric' }, { second: '2-digit' }].map(writer);
 const away = (time) => Math.abs(time - chainNow());
 
-/** `28 December, 02:52`; with its year if that is half a year away. */
+/** `28 December, 14:52`, in the browser's locale; with its year if that is half a year away. */
 export const date = (time) => (away(time) > 180 * 86_400_000 ? far : near)(time);
 
 /** What is soon over needs its seconds. */

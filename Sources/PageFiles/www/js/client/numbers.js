@@ -1,6 +1,8 @@
 // Parses every number that a user types or a link supplies. Both `.` and `,` are decimal
 // separators somewhere, so input with two plausible meanings is rejected, never guessed.
 
+import { browserLocales } from './format.js';
+
 /** @typedef {{symbol: string, decimals: number}} Unit */
 
 /** Invalid numeric input. The message is written for the user. */
@@ -16,23 +18,22 @@ const UNGROUPED = /^(?=.*\d)(?<whole>\d*)(?:[.,](?<fraction>\d*))?$/;
 const GROUPED = /^(?<whole>[1-9]\d{0,2}([., '’])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](?<fraction>\d+))?$/;
 
 const DURATION_UNITS = { d: 86_400_000n, h: 3_600_000n, m: 60_000n, s: 1_000n, ms: 1n };
-const DURATION = new RegExp(
-  `^(?=.)${Object.keys(DURATION_UNITS)
-    .map((unit) => `(?:([\\d.,][\\d.,'’\\s]*)${unit}\\s*)?`)
-    .join('')}$`,
-);
+const YEAR = 365n * DURATION_UNITS.d;
+/** As in the CLI, a month is a twelfth of 365 days. */
+const PERIOD_UNITS = {
+  'y|years?': YEAR,
+  'mo|months?': YEAR / 12n,
+  'w|weeks?': 7n * DURATION_UNITS.d,
+  'd|days?': DURATION_UNITS.d,
+  'h|hours?': DURATION_UNITS.h,
+  'm|min|minutes?': DURATION_UNITS.m,
+  's|seconds?': DURATION_UNITS.s,
+  ms: 1n,
+};
 
 /** Whether any of the browser's languages writes a decimal comma. */
-function usesDecimalComma() {
-  return (globalThis.navigator?.languages ?? []).some((language) => {
-    try {
-      return (0.5).toLocaleString(language).includes(',');
-    } catch {
-      // Some browsers report invalid language tags, such as `en-US@posix`.
-      return false;
-    }
-  });
-}
+const usesDecimalComma = () =>
+  browserLocales().some((locale) => (0.5).toLocaleString(locale).includes(','));
 
 /**
  * Rejects `1,000` always. `1.000` is the app's own notation for one, so it is rejected only if the
@@ -192,17 +193,32 @@ export function parseRatio(text) {
  * Parses `1h30m` or `1,5h`. Each unit appears once, largest first, because `1h2h` is a typo.
  *
  * @param {string} text
+ * @param {Record<string, bigint>} units lengths by pattern
  * @returns {number | null} milliseconds; null if the text does not have the form of a duration
  */
-export function parseDuration(text) {
-  const counts = DURATION.exec(text)?.slice(1);
+export function parseDuration(text, units = DURATION_UNITS) {
+  const parts = Object.keys(units).map((unit) => `(?:([\\d.,][\\d.,'’\\s]*)(?:${unit})\\s*)?`);
+  const counts = new RegExp(`^(?=.)${parts.join('')}$`).exec(text)?.slice(1);
   if (!counts) return null;
   let total = 0n;
-  for (const [index, length] of Object.values(DURATION_UNITS).entries()) {
+  for (const [index, length] of Object.values(units).entries()) {
     // Three decimal places of any larger unit are a whole number of milliseconds.
     const decimals = length === 1n ? 0 : 3;
     total += (parseDecimal(counts[index] ?? '0', decimals) * length) / 10n ** BigInt(decimals);
   }
   if (total <= Number.MAX_SAFE_INTEGER) return Number(total);
   throw new NumberError(`“${text}” is too long. Enter a shorter duration.`);
+}
+
+/**
+ * Parses a duration field, which also takes `1mo` and `12 months`. In a contract argument, those
+ * units could be asset symbols.
+ *
+ * @param {string} text
+ * @param {{isLongTerm?: boolean}} [field] in a long-term field, `12m` probably means months
+ */
+export function parsePeriod(text, { isLongTerm } = {}) {
+  const [, count] = /^([\d.,]+)\s*m$/.exec(text) ?? [];
+  if (!isLongTerm || !count) return parseDuration(text, PERIOD_UNITS);
+  throw new NumberError(`“${text}” is ambiguous. Write ${count} months or ${count} minutes.`);
 }

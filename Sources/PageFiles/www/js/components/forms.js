@@ -5,7 +5,7 @@ import { addressBytes } from '../client/address.js';
 import { utf8 } from '../client/bytes.js';
 import { capital } from '../client/format.js';
 import { pageProblem } from '../client/node.js';
-import { NumberError, inputText, parseAmount, parseDuration, parseInteger, parseRatio }
+import { NumberError, inputText, parseAmount, parseInteger, parsePeriod, parseRatio }
   from '../client/numbers.js';
 import { addressNamed, chain } from '../client/session.js';
 import { html } from './dom.js';
@@ -50,7 +50,7 @@ const types = {
   bytes: [matching(/^([0-9a-f]{2})*$/), 'Enter hexadecimal bytes, such as 00ff.'],
   symbol: [matching(/^[a-z][a-z\d]{1,11}$/),
     'Enter 2 to 12 letters or digits, starting with a letter.'],
-  duration: [parseDuration, 'Enter a duration, such as 2h or 3d.'],
+  duration: [parsePeriod, 'Enter a duration, such as 2h, 3 days or 12 months.'],
   ratio: [parseRatio, 'Enter a ratio, such as 12% or 1/3.'],
   amount: [(text, { unit = chain }) => parseAmount(text, unit)],
   time: [(text) => new Date(text).getTime() || null, 'Choose a date and time.'],

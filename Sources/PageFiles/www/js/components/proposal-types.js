@@ -62,11 +62,11 @@ const FIELDS = {
   'schedule.amount': ['Total amount'],
   'budget.over': [
     'Release period',
-    'For example, 365d. Leave empty to release everything at once.',
+    'For example, 12 months. Leave empty to release everything at once.',
   ],
   'vesting.cliff': ['Cliff', 'Optional. Nothing can be claimed for this long after execution.'],
-  'vesting.over': ['Vesting period', 'For example, 730d, counted from execution.'],
-  after: ['Earliest payment', 'Optional, such as 90d after execution.'],
+  'vesting.over': ['Vesting period', 'For example, 2 years, counted from execution.'],
+  after: ['Earliest payment', 'Optional, such as 3 months after execution.'],
   amount: ['Amount'],
   arguments: ['Arguments', 'Encoded as hexadecimal bytes.'],
   asset: ['Asset'],
@@ -80,7 +80,7 @@ const FIELDS = {
   escrow: ['Slashing escrow number'],
   expires: [
     'Expires after',
-    'For example, 395d. Must outlast the schedule. Unspent funds then return.',
+    'For example, 13 months. Must outlast the schedule. Unspent funds then return.',
   ],
   firstEpoch: ['First epoch'],
   height: ['Block height'],
@@ -121,6 +121,7 @@ const labelled = (fields, parent) =>
       description,
       hint,
       fallback,
+      isLongTerm: field.type === 'duration' && field.name !== 'duration',
       fields: labelled(field.fields ?? [], field.name),
     };
   });
