@@ -2,6 +2,7 @@
 
 import { addressBytes, addressText, numberedAccount } from './address.js';
 import { fromHex, toHex } from './bytes.js';
+import { commentCharge } from './debate.js';
 import { representEverywhere } from './delegates.js';
 import { atPrice } from './fees.js';
 import { keyFrom } from './keys.js';
@@ -15,8 +16,9 @@ import { plan } from './transaction.js';
 
 /** @typedef {{chain: string, from: string, checkpoint?: string, secret: string}} Link */
 
-/** The fees for several hundred votes stay unstaked. */
+/** Enough for several hundred votes. */
 const RESERVE_GAS = 100_000_000;
+const RESERVE_COMMENTS = 100n;
 
 /**
  * The secret comes last, so that a truncated link is recognized.
@@ -84,23 +86,35 @@ export async function findInvitation({ from, secret }, withProof) {
   }
 }
 
-/** @param {Fields} invitation */
+/**
+ * A member keeps enough for fees, comments and a poll's deposit, up to a quarter of the amount.
+ * `althing invite accept` follows the same rule.
+ * @param {Fields} invitation
+ */
 export function invitationStake({ amount }) {
-  const minimum = BigInt(chain.parameter('staking.minDelegation'));
-  const rest = BigInt(amount) - atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
+  const [minimum, base, factor] = [
+    'staking.minDelegation',
+    'gov.depositBase',
+    'gov.textDeposit',
+  ].map((name) => BigInt(chain.parameter(name)));
+  const fees = atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
+  const wanted = fees + RESERVE_COMMENTS * commentCharge(1) + base * factor;
+  const quarter = BigInt(amount) / 4n;
+  const affordable = wanted < quarter ? wanted : quarter;
+  const rest = BigInt(amount) - (affordable > fees ? affordable : fees);
   return rest > minimum ? rest : minimum;
 }
 
 /**
  * @param {Link} link
  * @param {Fields} invitation
- * @param {{account: string, validator?: string, representative?: string}} choices
+ * @param {{account: string, name?: string, validator?: string, representative?: string}} choices
  * @returns {Promise<Fields>} the plan, with the keys that sign it
  */
 export async function planAcceptance(
   { secret },
   invitation,
-  { account, validator, representative },
+  { account, name, validator, representative },
 ) {
   const key = await invitationKey(secret);
   const keys = [...keyring, key];
@@ -110,6 +124,7 @@ export async function planAcceptance(
   );
   /** @type {Fields[]} */
   const actions = [{ type: 'acceptInvitation', invitation: invitation.id }];
+  if (name) actions.push({ type: 'setProfile', name, statement: '', link: '' });
   if (validator) actions.push({ type: 'delegate', validator, amount: invitationStake(invitation) });
   if (representative) actions.push(...representEverywhere(representative));
   const planned = await plan(account, actions, { feePayer, payerKey: key.publicKey, keys });

@@ -4,7 +4,7 @@ import { splitStorageCosts } from '../client/fees.js';
 import { duration } from '../client/format.js';
 import { eligibleVotes } from '../client/governance.js';
 import { chain } from '../client/session.js';
-import { bold, inFull, terms } from './parts.js';
+import { bold, inFull, terms, userText } from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -17,16 +17,30 @@ export function acceptanceTerms(invitation, { transaction, simulation }, staking
   const representative = actions.at(-1)?.representatives?.[0].account;
   const { deposit } = splitStorageCosts(simulation.events, transaction, chain);
   const unbonding = duration(Number(chain.parameter('staking.unbonding')));
+  const profile = actions.find(({ type }) => type === 'setProfile');
+  const kept =
+    BigInt(invitation.amount) - BigInt(stake?.amount ?? 0) - deposit - transaction.maxFee;
   return terms([
+    profile && [
+      'Public name',
+      userText(profile.name),
+      'You can change it later, but it stays in the chain’s history.',
+    ],
     ['You receive', bold(sure(invitation, chain.exact(invitation.amount)))],
     stake
       ? [
           'You stake',
           [chain.exact(stake.amount), ' with ', inFull(stake.validator)],
-          `The rest pays your fees. Unbonding takes at least ${unbonding}. If the validator
+          `Unbonding takes at least ${unbonding}. If the validator
           double-signs, you can lose some or all of this stake.`,
         ]
       : ['You stake', 'Nothing', 'You need stake to vote. You can stake later.'],
+    stake &&
+      kept > 0n && [
+        'You keep',
+        `About ${chain.has(kept)}`,
+        'Unstaked, for fees, comments and proposal deposits.',
+      ],
     stake && [
       'Voting',
       `Your stake counts in ${eligibleVotes(chain, /** @type {any} */ (staking))}.`,

@@ -3,7 +3,7 @@
 // confirmed, and the link until it is used.
 
 import { addressBytes } from '../client/address.js';
-import { hasCrypto, toHex } from '../client/bytes.js';
+import { hasCrypto, toHex, utf8 } from '../client/bytes.js';
 import { listDelegates } from '../client/delegates.js';
 import { eligibleVotes } from '../client/governance.js';
 import {
@@ -13,6 +13,7 @@ import {
   planAcceptance,
 } from '../client/invitations.js';
 import { canKeepKeys, keepKey } from '../client/keys.js';
+import { profileOf } from '../client/light/community.js';
 import { adoptCheckpoint, lie } from '../client/light/seal.js';
 import { newWords, seedOf } from '../client/mnemonic.js';
 import { Problem, get, pageProblem } from '../client/node.js';
@@ -36,6 +37,7 @@ import {
   bdi,
   button,
   column,
+  field,
   form,
   heading,
   link,
@@ -60,6 +62,8 @@ import {
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../client/delegates.js').Delegate} Delegate */
+
+const NAME_BYTES_MAX = 64;
 
 /** @returns {Fields} */
 const savedProgress = () => JSON.parse(sessionStorage.getItem('invite') ?? '{}');
@@ -141,19 +145,30 @@ function endedProblem(ending) {
 let directory;
 
 /** @param {Fields} data */
-async function loadReview({ invite, invitation, account, representative, validator: chosen }) {
+async function loadReview({
+  invite,
+  invitation,
+  account,
+  typedName,
+  representative,
+  validator: chosen,
+}) {
   const [all, staking] = await Promise.all([learnValidators(), get('staking')]);
   directory ??= await listDelegates();
   const validators = validatorsWithCapacity(all, invitationStake(invitation));
   const isOffered = chosen === '' || validators.some(({ operator }) => operator === chosen);
   const validator = isOffered ? chosen : (validators[0]?.operator ?? '');
   saveProgress({ ...savedProgress(), validator });
+  // Publishing a name would erase the rest of an existing profile.
+  const profile = typedName && (await profileOf(account));
+  const name = profile && (profile.name || profile.statement || profile.link) ? '' : typedName;
   const planned = await planAcceptance(invite, invitation, {
     account,
+    name,
     validator,
     representative,
   }).catch(asProblem);
-  return { validators, validator, staking, planned };
+  return { validators, validator, name, staking, planned };
 }
 
 function finish() {
@@ -193,11 +208,27 @@ const stepButton = (
 ) => html`<button class="button ${tone}" type="button" @click="${() => advance(page, task)}"
     ?disabled="${page.state.turn || lie}">${text}</button>`;
 
+/** @param {string} [value] */
+const nameField = (value) =>
+  field({
+    name: 'name',
+    label: 'Your name (optional)',
+    value,
+    max: NAME_BYTES_MAX,
+    isProse: true,
+    hint: 'Public and permanent: anyone can link it to your votes and payments. A nickname is fine.',
+  });
+
 /** @param {Fields} page */
 function welcome(page) {
   const { invite, invitation } = page.data;
+  /** @param {{target: HTMLInputElement}} event */
+  const rename = ({ target }) =>
+    saveProgress({ ...savedProgress(), typedName: target.value.trim().replace(/\s+/g, ' ') });
   /** @param {string} [account] */
   const start = (account) => async () => {
+    if (utf8(savedProgress().typedName ?? '').length > NAME_BYTES_MAX)
+      throw pageProblem('name', 'This name is too long.', 'Shorten it.');
     if (invite.checkpoint) await adoptCheckpoint(invite.checkpoint);
     if (account) return { step: 'review', account };
     return {
@@ -215,7 +246,9 @@ function welcome(page) {
     terms([
       ['Invited by', who(invite.from)],
       ['Valid until', time(invitation.expiresMs)],
+      ['Cost', 'None: the invitation pays for joining.'],
     ]),
+    html`<div @input="${rename}">${nameField(page.data.typedName)}</div>`,
     paragraph('A new account takes about three minutes. Have pen and paper ready.'),
     paragraph(
       [
@@ -286,9 +319,14 @@ function confirm(page) {
 }
 
 /** @param {Fields} data */
-async function accept({ invite, invitation, account, validator, representative, planned }) {
+async function accept({ invite, invitation, account, name, validator, representative, planned }) {
   /** @type {any} */
-  const fresh = await planAcceptance(invite, invitation, { account, validator, representative });
+  const fresh = await planAcceptance(invite, invitation, {
+    account,
+    name,
+    validator,
+    representative,
+  });
   if (fresh.transaction.maxFee > planned.transaction.maxFee)
     throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
   const votes = eligibleVotes(chain, await get('staking'));
@@ -311,12 +349,14 @@ function review(page) {
     validators,
     validator,
     account,
+    name,
+    typedName,
     representative = '',
   } = page.data;
   const delegates = (directory ?? []).filter(({ address }) => address !== account);
   const chosen = delegates.find(({ address }) => address === representative);
   /** @param {{target: HTMLSelectElement}} event */
-  const change = ({ target: { name, value } }) => advance(page, () => ({ [name]: value }));
+  const change = ({ target: { id, value } }) => advance(page, () => ({ [id]: value }));
   return [
     heading('Review and join', '', 'Step 4 of 5'),
     select(
@@ -342,8 +382,16 @@ function review(page) {
       small('Votes for you whenever you do not. Names are self-declared, so check the address.'),
       chosen && profileCard(chosen.address, chosen.profile),
     ],
+    typedName &&
+      !name &&
+      paragraph(
+        'This account keeps its profile. To change its name, edit the profile in your wallet.',
+      ),
     planned.problem
-      ? trouble(planned.problem, 'Nothing was signed. Try other choices.')
+      ? trouble(
+          planned.problem,
+          `Nothing was signed. Try other choices${name ? ', or go back and clear your name' : ''}.`,
+        )
       : acceptanceTerms(invitation, planned, staking),
     paragraph(
       [
