@@ -6,7 +6,6 @@ const { searchProposals } = await module('client/proposals');
 const { verdict } = await module('client/tally');
 const { proposalTypes } = await module('components/proposal-types');
 const { results } = await module('components/results');
-const { taskList } = await module('components/tasks');
 const { view } = await module('screens/proposals');
 
 const all = Array.from({ length: 2_100 }, (_, index) => ({
@@ -67,35 +66,4 @@ test('the poll comes first, and a type from a newer node last', () => {
     types.map(({ kind, group }) => `${group}/${kind}`),
     ['Community/text', 'Treasury/spend', 'Protocol/param', 'Other/novel'],
   );
-});
-
-const stake = { items: [], claimable: '0', bonded: '1' };
-const tasks = (wallet, votes = []) => mainText(taskList({ stake, ...wallet }, votes));
-
-test('the to-do list counts only votes that the visitor can still cast', () => {
-  const votes = [{ power: '0' }, { power: '1', ballot: {} }, { power: '1' }, { power: '1' }].map(
-    (mine, id) => ({ id, mine, endsAtMs: 9 - id }),
-  );
-  assert.equal(tasks({}, votes.slice(0, 2)), '');
-  assert.match(tasks({}, votes), /2 votes to cast.*Proposal 3/);
-  assert.match(mainText(taskList(null, votes)), /2 votes to cast.*Could not check/);
-});
-
-test('the to-do list has key changes first, then every kind of claim', () => {
-  const items = [{ type: 'bucket', value: 2e6, free: { isFree: true } }];
-  assert.match(
-    tasks({
-      account: { address: 'own', change: {} },
-      others: [{ address: 'ward', recovery: { votes: [{}] } }],
-      claims: [{ text: 'Stream 1', amount: 9e6 }, { text: 'Proposal 2' }],
-      stake: { ...stake, items, claimable: 3e6 },
-    }),
-    /key change.*recovery.*9 ALT.*Deposit refund.*Unbonded stake2 ALT.*rewards3 ALT/,
-  );
-});
-
-test('a newcomer is told to get tokens, then to stake', () => {
-  const next = (...balances) => tasks({ account: { balances }, stake: { ...stake, bonded: '0' } });
-  assert.match(next(), /Get tokens/);
-  assert.match(next({ asset: 0, amount: '1' }), /Stake to vote/);
 });

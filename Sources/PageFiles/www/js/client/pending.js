@@ -1,29 +1,56 @@
-// Finds what awaits an account: claims, and key changes of the accounts that it guards.
+// Finds what awaits an account: claims, milestones, and key changes of the accounts that it guards.
 
 import { rightsOf } from './authority.js';
 import { get, list } from './node.js';
 import { accounts, isMine } from './session.js';
+import { milestonesOf } from './streams.js';
 
 /** @typedef {Promise<{events: Record<string, any>[]}[]>} History */
 
+/** @typedef {import('./streams.js').Stream} Stream */
+
+/** Anyone can name a guardian, so third parties control the length of this list. */
+const WARDS_MAX = 12;
+
 /**
- * This browser's other accounts, and guarded accounts with a recent key change or recovery.
+ * Other people's guarded accounts with a recent key change or recovery.
+ * @param {History} recent the guardian's
+ */
+export async function wardsOf(recent) {
+  const wards = (await recent)
+    .flatMap(({ events }) => events)
+    .filter(({ type, account }) => /^(recovery|authorityP)/.test(type) && !isMine(account))
+    .map(({ account }) => account);
+  return Promise.all(
+    [...new Set(wards)]
+      .slice(0, WARDS_MAX)
+      .map(async (each) => Object.assign(await rightsOf(each), { isWard: true })),
+  );
+}
+
+/**
+ * This browser's other accounts, and this account's wards.
  * @param {string} id
  * @param {History} recent
  */
 export async function watched(id, recent) {
-  const wards = (await recent)
-    .flatMap(({ events }) => events)
-    .filter(({ type }) => /^(recovery|authorityP)/.test(type))
-    .map(({ account }) => account);
-  const all = new Set([...accounts.map(({ address }) => address), ...wards]);
-  return Promise.all(
-    [...all]
-      .filter((each) => each !== id)
-      .slice(0, 12)
-      .map(async (each) => Object.assign(await rightsOf(each), { isWard: !isMine(each) })),
-  );
+  const others = accounts.filter(({ address }) => address !== id);
+  return (
+    await Promise.all([...others.map(({ address }) => rightsOf(address)), wardsOf(recent)])
+  ).flat();
 }
+
+/**
+ * The next milestone of each grant, if this reviewer can approve it now.
+ * @param {string} reviewer
+ * @param {Stream[]} streams
+ */
+export const dueMilestones = (reviewer, streams) =>
+  streams.flatMap((stream) => {
+    if (stream.managed?.manager !== reviewer) return [];
+    const next = milestonesOf(stream).find(({ unpaid }) => unpaid > 0n);
+    return next && next.unpaid <= BigInt(stream.managed.available) ? [{ ...next, stream }] : [];
+  });
 
 /** @typedef {{text: string, path: string, amount?: string, asset?: number}} Claim */
 
@@ -31,9 +58,10 @@ export async function watched(id, recent) {
  * Vested stream payments, and refundable deposits for the proposals in the recent history.
  * @param {string} address
  * @param {History} recent
+ * @param {Promise<Stream[]>} streams the account's
  * @returns {Promise<Claim[]>}
  */
-export async function claimsOf(address, recent) {
+export async function claimsOf(address, recent, streams) {
   const events = (await recent)
     .flatMap((item) => item.events)
     .filter(({ account, proposer }) => (account ?? proposer) === address);
@@ -41,9 +69,8 @@ export async function claimsOf(address, recent) {
   const proposals = (...types) =>
     new Set(events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal));
   const claimed = proposals('depositClaimed');
-  const streams = await list('streams', { recipient: address });
   /** @type {Claim[]} */
-  const claims = streams
+  const claims = (await streams)
     .filter(({ claimable }) => claimable !== '0')
     .map((each) => ({
       text: `Stream ${each.id}`,

@@ -1,31 +1,65 @@
-// The home page's list of what the visitor needs to do or can claim.
+// The home page's to-do list, for all accounts in this browser.
 
 import { rightsOf } from '../client/authority.js';
 import { left } from '../client/format.js';
 import { stakeVotes } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
-import { gather, list } from '../client/node.js';
-import { claimsOf, watched } from '../client/pending.js';
-import { chain, maturedStake, nativeOf } from '../client/session.js';
+import { gather, get, list } from '../client/node.js';
+import { claimsOf, dueMilestones, wardsOf } from '../client/pending.js';
+import { accounts, actAs, chain, maturedStake, me, nativeOf } from '../client/session.js';
 import { html } from './dom.js';
-import { act, icon, listed, section, soft, userText, who } from './parts.js';
+import { act, button, icon, listed, section, small, soft, userText, who } from './parts.js';
 import { titleOf } from './proposals.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {[subject: string, detail: unknown, button: string, path: string]} Task */
+/** @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null}} Agenda null: failed */
 
 /** @param {string} address */
-export function loadTasks(address) {
+function loadWallet(address) {
   const recent = list(`accounts/${address}/history`, {}, 100);
+  const streams = list('streams', { recipient: address });
   return gather({
     account: rightsOf(address),
-    others: watched(address, recent),
-    claims: claimsOf(address, recent),
+    wards: wardsOf(recent),
+    claims: claimsOf(address, recent, streams),
+    milestones: streams.then((all) => dueMilestones(address, all)),
     stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.stake),
   });
+}
+
+/**
+ * @param {(name: string, ask: () => Promise<any>, topic?: string) => Promise<any>} recall
+ * @param {Promise<{items: Fields[]}>} voting the verified open votes, as the active account sees them
+ * @returns {Promise<Agenda[]>}
+ */
+export function loadTasks(recall, voting) {
+  /** @param {string} voter */
+  const votesOf = async (voter) => {
+    const { items } = await voting;
+    if (voter === me.address || !items.length) return items;
+    const query = { status: 'voting', voter, limit: 100 };
+    /** @type {{items: Fields[]}} */
+    const own = await recall(`votes.${voter}`, () => get('gov/proposals', query), 'gov');
+    return items.map((each) => ({
+      ...each,
+      mine: own.items.find(({ id }) => id === each.id)?.mine,
+    }));
+  };
+  return Promise.all(
+    accounts.map((owner) =>
+      gather({
+        owner,
+        wallet: recall(`wallet.${owner.address}`, () =>
+          loadWallet(owner.address).catch(() => null),
+        ),
+        votes: votesOf(owner.address).catch(() => null),
+      }),
+    ),
+  );
 }
 
 /** @type {(account: Fields) => Task[]} */
@@ -56,38 +90,79 @@ const claimTask = ({ text, path, amount, asset }) => [
   path,
 ];
 
-/** @type {(wallet: Fields) => Task[]} */
-function stakeTasks({ account, stake }) {
+/** @type {(milestone: Fields) => Task} */
+const milestoneTask = ({ stream, label, unpaid }) => [
+  'Milestone to approve',
+  [
+    userText(label),
+    ': ',
+    sure(null, amountOf(unpaid, stream.asset)),
+    ' for ',
+    who(stream.recipient),
+  ],
+  'Review',
+  `streams/${stream.id}`,
+];
+
+/** @type {(stake: any) => Task[]} */
+function stakeClaims(stake) {
   const due = { 'Unbonded stake': maturedStake(stake), 'Staking rewards': BigInt(stake.claimable) };
-  /** @type {Task[]} */
-  const claims = Object.entries(due)
+  return Object.entries(due)
     .filter(([, amount]) => amount > 0n)
     .map(([name, amount]) => [name, sure(stake, chain.staked(amount)), 'Claim', 'do/collect']);
-  if (claims.length || stake.bonded !== '0') return claims;
-  return nativeOf(account) === '0'
-    ? [['Get tokens', `You need ${chain.symbol} to stake and vote.`, 'Receive', 'wallet']]
-    : [['Stake to vote', `Stake earns rewards and ${stakeVotes(chain)}.`, 'Stake', 'validators']];
 }
 
-/** @param {Task} task */
-const row = ([subject, detail, button, path]) =>
-  html`<b>${subject}</b><p>${detail}</p>${act(button, path, subject)}`;
+/**
+ * Only for a person with no stake in any account: a multisig that just pays bills needs none.
+ * @type {(agenda: Agenda, all: Agenda[]) => Task[]}
+ */
+function firstSteps(agenda, all) {
+  if (all.some(({ wallet }) => wallet?.stake.bonded !== '0' || stakeClaims(wallet.stake).length))
+    return [];
+  const funded = all.filter(({ wallet }) => nativeOf(wallet?.account) !== '0');
+  const candidates = funded.length ? funded : all;
+  if (agenda !== (candidates.find(({ owner }) => owner.id === me?.id) ?? candidates[0])) return [];
+  return funded.length
+    ? [['Stake to vote', `Stake earns rewards and ${stakeVotes(chain)}.`, 'Stake', 'validators']]
+    : [['Get tokens', `You need ${chain.symbol} to stake and vote.`, 'Receive', 'wallet']];
+}
 
 /**
- * @param {Fields | null} wallet from `loadTasks`; null if loading failed
- * @param {Fields[]} voting the open votes
+ * The most urgent kind comes first.
+ * @type {((agenda: Agenda, all: Agenda[]) => Task[])[]}
  */
-export function taskList(wallet, voting) {
-  const { account = {}, others = [], claims = [] } = wallet ?? {};
-  const tasks = [
-    ...[account, ...others].flatMap(securityTasks),
-    ...voteTasks(voting),
-    ...claims.map(claimTask),
-    ...(wallet ? stakeTasks(wallet) : []),
-  ];
-  if (wallet && !tasks.length) return null;
+const TASK_KINDS = [
+  ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
+  ({ votes }) => voteTasks(votes ?? []),
+  ({ wallet }) => wallet?.milestones.map(milestoneTask) ?? [],
+  ({ wallet }) => (wallet ? [...wallet.claims.map(claimTask), ...stakeClaims(wallet.stake)] : []),
+  firstSteps,
+];
+
+/** @param {{owner: Fields, task: Task}} entry */
+function row({ owner, task: [subject, detail, label, path] }) {
+  if (accounts.length < 2)
+    return html`<b>${subject}</b><p>${detail}</p>${act(label, path, subject)}`;
+  // A button, because links can come from anyone and must not choose the signing account.
+  const open = async () => {
+    if (owner.id !== me.id) await actAs(owner.id);
+    location.hash = `#/${path}`;
+  };
+  return html`<b>${subject}</b><div><p>${detail}</p>${small(['As ', who(owner.address)])}</div>
+    ${button(html`${label}<span class="hear"> as ${owner.name}: ${subject}</span>`, open, 'plain slim')}`;
+}
+
+/** @param {Agenda[]} agendas from `loadTasks` */
+export function taskList(agendas) {
+  const entries = TASK_KINDS.flatMap((tasksOf) =>
+    agendas.flatMap((each) => tasksOf(each, agendas).map((task) => ({ owner: each.owner, task }))),
+  );
+  const failed = agendas.filter(({ wallet, votes }) => !wallet || !votes);
+  if (!entries.length && !failed.length) return null;
   return section('tasks', 'To do', [
-    listed('voices', tasks, row),
-    !wallet && soft('Could not check for claims and key changes. Open your wallet to retry.'),
+    listed('voices', entries, row),
+    failed.map(({ owner }) =>
+      soft(['Could not check all tasks for ', who(owner.address), '. Reload to retry.']),
+    ),
   ]);
 }

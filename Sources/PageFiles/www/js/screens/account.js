@@ -2,8 +2,7 @@
 
 import { keyOf, keysOf, rightsOf } from '../client/authority.js';
 import { chainNow } from '../client/clock.js';
-import { date, inUnits } from '../client/format.js';
-import { stakeVotes } from '../client/governance.js';
+import { date, duration, inUnits } from '../client/format.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, profileOf, provenList } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
@@ -43,17 +42,17 @@ export function load({ id, query, recall, data }) {
   const account = rightsOf(id);
   const recent = account.then(({ authority, guardians }) => (guardians || isMine(id)
     ? recall(id + JSON.stringify(authority), () => list(`${path}/history`, {}, 100)) : []));
+  const streams = recall(`streams${id}`, () =>
+    provenList('streams', { recipient: id }, 100, checkStream), 'gov');
   return gather({
-    account, recent, staking: get('staking'),
+    account, recent, streams, staking: get('staking'),
     set: account.then((each) => keysOf(each, keyring)),
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
     claims: id === me?.address
-      ? recall(`claims${id}`, () => claimsOf(id, recent).catch(() => null)) : [],
+      ? recall(`claims${id}`, () => claimsOf(id, recent, streams).catch(() => null)) : [],
     stake: proven(`${path}/stake`, { limit: 100 }, check.stake),
     representation: proven(`${path}/representatives`, {}, check.representatives),
     profile: hasCommunity(chain) && recall(`profile${id}`, () => profileOf(id)),
-    streams: recall(`streams${id}`, () =>
-      provenList('streams', { recipient: id }, 100, checkStream), 'gov'),
     votes: get(`${path}/votes`, { limit: 10 }),
     history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,
     rewards: kind === 'rewards' && id !== chain.treasury
@@ -64,24 +63,42 @@ export function load({ id, query, recall, data }) {
 export const links = (all) =>
   Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
 
-function possessions({ account, stake }, mine) {
-  const free = nativeOf(account);
+/** A `section` that shows only its title until it is opened. */
+export const foldedSection = (id, title, content, lead) => html`<section class="fold"
+  aria-labelledby="${id}"><details><summary><h2 id="${id}">${title}</h2></summary>
+  <div class="stack">${lead}${content}</div></details></section>`;
+
+/** @param {{stake: Record<string, any>, representation: {topics: {received: string}[]}}} data */
+function powerRemark({ stake: { bonded, votingPower }, representation }) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  const warming = BigInt(bonded) - BigInt(votingPower);
+  // Reinvested rewards are always warming up, so a small difference is not worth a mention.
+  if (warmUpMs && warming > BigInt(bonded) / 20n) {
+    return `${chain.staked(warming)} of new stake votes after a warm-up of ${duration(warmUpMs)}`;
+  }
+  if (representation.topics.some(({ received }) => received !== '0')) return 'Plus delegated votes';
+  return votingPower === '0' ? 'Only staked tokens vote' : 'In a vote that opens now';
+}
+
+export function possessions(data, mine) {
+  const { account, stake } = data;
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = stake.items.filter((item) => item.free && !item.free.isFree)
     .map((item) => item.free.atMs);
-  const waiting = dates.length ? `From about ${date(Math.min(...dates))}` : 'Nothing is unbonding';
+  const waiting = dates.length > 0 && `From about ${date(Math.min(...dates))}`;
   const claim = [`${chain.staked(maturedStake(stake))} ready. `,
     mine && link('do/collect', 'Claim unbonded stake')];
   return html`${figures([
-    ['Available', sure(account, chain.has(free)), mine
+    ['Available', sure(account, chain.has(nativeOf(account))), mine
       ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or stake'],
-    ['Staked', sure(stake, chain.staked(stake.bonded)), `Earns rewards and ${stakeVotes(chain)}`],
-    ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
+    ['Staked', sure(stake, chain.staked(stake.bonded)),
+      ['Earns ', link(`accounts/${account.address}?kind=rewards`, 'rewards')]],
+    ['Voting power', sure(null, chain.staked(stake.votingPower)), powerRemark(data)],
+    stake.unbonding !== '0' && ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
-    ['Staking rewards', sure(stake, chain.has(stake.claimable)), mine && stake.claimable !== '0'
-      ? link('do/collect', 'Claim rewards')
-      : ['Excludes ', link(`accounts/${account.address}?kind=rewards`, 'compounded rewards')]],
-  ])}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
+    stake.claimable !== '0' && ['Staking rewards', sure(stake, chain.has(stake.claimable)),
+      mine ? link('do/collect', 'Claim rewards') : 'Ready to claim'],
+  ].filter(Boolean))}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
     quiet(`assets/${each.asset}`, sure(account, inUnits(each.amount, each))))),
   small(others.length > 98 && 'This list may be incomplete.'))}`;
 }
@@ -95,10 +112,10 @@ function deedsOf({ type, validator, moniker, origin, exitEpoch, free }) {
     ${act('Unbond', `leave?${place}`, `from ${moniker}`)}</span>`;
 }
 
-function stakes({ stake, staking }, mine) {
+function stakes({ stake, staking }, mine, frame) {
   const items = stake.items.filter((item) => !item.void);
   if (!items.length) {
-    return section('stake', 'Stake',
+    return frame('stake', 'Stake',
       mine && paragraph(link('validators', 'Choose a validator', 'button plain')),
       soft('No stake yet. Only staked tokens earn rewards and vote.'));
   }
@@ -108,7 +125,7 @@ function stakes({ stake, staking }, mine) {
   const states = { bucket: ' (unbonding)', lot: ' (redelegated)' };
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'None'
     : mode === 'paying' ? `Claimable: ${chain.has(claimable)}` : 'Reinvested');
-  return section('stake', 'Stake', html`${table([
+  return frame('stake', 'Stake', html`${table([
     ['Validator', ({ validator, moniker, type }) => html`${quiet(`validators/${validator}`,
       bdi(moniker ?? short(validator)))}${states[type] ?? ''}`],
     ['Amount', ({ value }) => sure(stake, chain.exact(value)), 'n'],
@@ -119,11 +136,11 @@ function stakes({ stake, staking }, mine) {
     its last digit.`)}`);
 }
 
-function representatives({ representation }, mine) {
+function representatives({ representation }, mine, frame) {
   const names = (lent) => (lent.length ? html`<span>${series(lent.map(({ account, weight }) =>
     html`${who(account)} (${sure(representation, `${weight / 100}%`)})`))}</span>`
     : html`<span class="soft">None</span>`);
-  return section('reps', 'Vote delegation',
+  return frame('reps', 'Vote delegation',
     table([
       ['Topic', ([, name]) => name],
       ['Representatives', ([topic]) => names(lentFor(representation, topic))],
@@ -161,11 +178,11 @@ function aftermath({ recent }, address) {
       soft('Recovery undoes nothing. Check for unauthorized votes, delegations and payments.'));
 }
 
-function keys({ account, staking, set }, mine) {
+function keys({ account, staking, set }, mine, frame) {
   const { address, guardians, sessions = [] } = account;
   const revoke = (key) => button('Revoke', () => review(account, 'Revoke a session key',
     'Session key revoked', `revoke ${keyText(key)}`, { type: 'revokeSession', key }), 'plain slim');
-  return section('keys', 'Keys and recovery', [terms([
+  return frame('keys', 'Keys and recovery', [terms([
     [sure(account, 'Keys'), signersShown(set)],
     [sure(account, 'Guardians'), guardiansShown(guardians)],
     ...sessions.map((each) => [sure(account, 'Session key'),
@@ -194,7 +211,7 @@ function past({ history, kind, rewards }, address) {
     link(`statements/${address}`, 'Statement and CSV export')])}`);
 }
 
-export const ballots = (title, { items }) => items.length > 0 && section('votes', title,
+export const ballots = (title, { items }, frame = section) => items.length > 0 && frame('votes', title,
   listed('voices', items, (vote) => html`${vote.ranks ? bold('Ranked') : answered(vote)}
     <div>${titled({ ...vote, id: vote.proposal })}
       ${vote.ranks && paragraph(answered(vote))}${vote.reason
@@ -209,8 +226,18 @@ const naming = (address, page) => folded('Add to address book',
   nameForm(address, 'Save', (name) => callIt(address, name).then(page.redraw)),
   small('The name is stored only in this browser.'));
 
-export function view(page, warning) {
+const RECENT_ENTRIES = 3;
+
+/** @type {(data: Record<string, any>, address: string) => unknown} */
+const recentActivity = ({ history: { items } }, address) => section('history', 'Recent activity', [
+  items.length ? entries(items.slice(0, RECENT_ENTRIES)) : soft('No activity yet.'),
+  paragraph([link(`accounts/${address}?kind=all`, 'Full history'),
+    link(`statements/${address}`, 'Statement and CSV export')], 'row')], small('Not verified.'));
+
+/** @param {{notices: unknown, settings: unknown}} [wallet] the wallet's parts; it folds details away */
+export function view(page, wallet) {
   const { id: address, data } = page;
+  const frame = wallet ? foldedSection : section;
   const { account, staking, set } = data;
   const { authority: { module }, guardians, sessions = [] } = account;
   const mine = address === me?.address;
@@ -225,17 +252,19 @@ export function view(page, warning) {
       ${mine ? !hasKey
         && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
     : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}
+      ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
+    <div class="stack">${possessions(data, mine)}${wallet?.notices}
       ${mine && account.exists && !guardians && set.keys.length < 2 && html`<p class="soft">One key
         controls this account. ${link('keys/change', 'Add a second key')} or
-        ${link('keys/guardians', 'set guardians')}.</p>`}
-      ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
-    ${warning}${possessions(data, mine)}${isFiltered && past(data, address)}
+        ${link('keys/guardians', 'set guardians')}.</p>`}</div>
+    ${isFiltered && past(data, address)}
     ${claimList(data.claims)}
     ${data.streams.length > 0 && section('streams', 'Streams', streamTable(data.streams))}
     ${data.profile && membership(address, data.profile, mine)}
-    ${aftermath(data, address)}${stakes(data, mine)}
-    ${representatives(data, mine)}${!module && keys(data, mine)}
-    ${ballots('Votes', data.votes)}${!isFiltered && past(data, address)}
+    ${aftermath(data, address)}${wallet && !isFiltered && recentActivity(data, address)}
+    ${stakes(data, mine, frame)}${representatives(data, mine, frame)}
+    ${!module && keys(data, mine, frame)}${ballots('Votes', data.votes, frame)}
+    ${wallet ? wallet.settings : !isFiltered && past(data, address)}
     ${terminal(`account show ${address}`, `stake list ${address}`)}
     ${!isMine(address) && naming(address, page)}`;
 }

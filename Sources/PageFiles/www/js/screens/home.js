@@ -21,15 +21,16 @@ export function load({ recall, state }) {
   const proposals = (status, limit) =>
     recall(`proposals.${status}`, () => listProposals({ status, limit }), 'gov');
   state.beat ??= document.createElement('div');
+  const voting = proposals('voting', 100);
   return gather({
     profile: hasCommunity(chain) && recall('profile', async () =>
       Object.assign(community, await profileOf(chain.treasury)), 'gov'),
     status: get('status'), latest: get('blocks/latest').catch(() => null),
     blocks: recall('blocks', () => list('blocks', {}, 20)),
     validators: recall('validators', learnValidators),
-    voting: proposals('voting', 100), queued: proposals('queued', 20), newest: proposals(null, 10),
+    voting, queued: proposals('queued', 20), newest: proposals(null, 10),
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
-    wallet: me && recall('wallet', () => loadTasks(me.address).catch(() => null)),
+    tasks: loadTasks(recall, voting),
     staking: recall('staking', () => proven('staking', {}, check.staking)),
     treasury: recall('treasury', () => proven('treasury', {}, check.treasury)),
   });
@@ -104,7 +105,7 @@ function common({ staking, treasury, validators }) {
 }
 
 export function view(page) {
-  const { voting, queued, drafts, newest, wallet } = page.data;
+  const { voting, queued, drafts, newest, tasks } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
   const recent = newest.items.filter(({ status }) =>
     !['draft', 'voting', 'queued'].includes(status));
@@ -112,7 +113,7 @@ export function view(page) {
     heading([bdi(communityName()), !community.name && ' governance'],
       !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
       profileStatement(community)),
-    me && taskList(wallet, open),
+    taskList(tasks),
     section('open', 'Open votes', [open.length ? proposalList(open) : soft('No votes are open.'),
       more('proposals', voting, 'More open votes', { status: 'voting' }),
       paragraph([link('propose', 'New proposal', 'button plain slim'),

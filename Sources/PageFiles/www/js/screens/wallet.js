@@ -50,7 +50,7 @@ function settings(page) {
     page.state.isForgetting = false;
     await page.reload();
   };
-  return section('own', 'Wallets in this browser', html`${listed('voices', accounts,
+  return account.foldedSection('own', 'Accounts and tools', html`${listed('voices', accounts,
     ({ id, name, address }) => html`<b>${bdi(name)}</b>
       <p class="code">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">Active</span>`
@@ -84,8 +84,9 @@ export function view(page) {
   if (!own) return newWallet(page);
   // Third parties can trigger this notice, so it only comes first if the account looks empty.
   const [notice, isEmpty] = [discoveryNotice(found), nativeOf(own.account) === '0'];
-  return [account.view({ ...page, id: me.address, data: own },
-    [isEmpty && notice, evictionWarning(page)]), !isEmpty && notice, settings(page)];
+  return account.view({ ...page, id: me.address, data: own }, {
+    notices: [isEmpty && notice, evictionWarning(page)],
+    settings: [settings(page), !isEmpty && notice] });
 }
 
 const isOwnMachine = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
