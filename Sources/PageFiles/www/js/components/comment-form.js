@@ -4,6 +4,7 @@ import { utf8 } from '../client/bytes.js';
 import { COMMENT_BYTES_MAX, commentCharge } from '../client/debate.js';
 import { grouped } from '../client/format.js';
 import { chain, me } from '../client/session.js';
+import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, reading } from './forms.js';
 import { button, caution, link, paragraph, soft } from './parts.js';
@@ -51,17 +52,18 @@ export function commentForm(page) {
   });
   /** @param {{target: HTMLTextAreaElement}} event */
   const edit = ({ target }) => update(page, { text: target.value });
-  const price = `Costs ${chain.exact(commentCharge(size || 1))} plus the fee.`;
+  const amount = commentCharge(size || 1);
+  const cost = costNotice(page, { amount, text: `${chain.exact(amount)} for this comment` });
   const notice =
     text &&
     startedOn !== contentHash &&
     caution('care', 'The draft was revised while you were writing.', 'Read the changes first.');
-  return html`<form class="stack" @submit="${submit}"><div class="field">
+  return html`<form class="stack" @submit="${submit}">${cost}<div class="field">
       <label for="comment">${replyTo ? `Your reply to comment ${replyTo}` : 'Your comment'}</label>
       <textarea id="comment" name="comment" rows="4" dir="auto" aria-describedby="comment-more"
         aria-invalid="${isTooLong}" .value="${text}" @input="${edit}"></textarea>
       <span id="comment-more" class="${isTooLong ? 'wrong' : 'hint'}">${grouped(size)} of
-        ${grouped(COMMENT_BYTES_MAX)} bytes. ${isTooLong ? 'Shorten the text.' : price}</span></div>
+        ${grouped(COMMENT_BYTES_MAX)} bytes. ${isTooLong && 'Shorten the text.'}</span></div>
     ${notice}<p class="row"><button class="button plain">Review comment</button>
       ${replyTo && button('Cancel reply', () => startReply(page, null))}</p></form>`;
 }

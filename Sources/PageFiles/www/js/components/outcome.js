@@ -65,11 +65,18 @@ export function outcomeNotice({ state, hash, detail }) {
   return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
 }
 
+/** @type {(events: Fields[], next: [string, string]) => unknown} */
+function nextLink(events, next) {
+  for (const { type, account, proposal } of events) {
+    if (type === 'accountCreated')
+      return link(`keys/use?account=${account}`, 'Add the multisig to your wallet');
+    if (type === 'proposalSubmitted') return link(`proposals/${proposal}`, 'See the proposal');
+  }
+  return link(...next);
+}
+
 /** @type {(result: Fields, deed: Fields & {next: [string, string]}) => unknown} */
 export function receipt(result, deed) {
-  const made = result.events?.find(
-    (/** @type {Fields} */ { type }) => type === 'accountCreated',
-  )?.account;
   const place = html`<p>Finalized in ${numbered('block', result.height)}, after
     ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
     ${link(`txs/${result.hash}`, 'Details')}</p>`;
@@ -78,11 +85,7 @@ export function receipt(result, deed) {
       ? note(
           '',
           'check',
-          html`<h2>${deed.done}</h2>${place}<p>${
-            made
-              ? link(`keys/use?account=${made}`, 'Add the multisig to your wallet')
-              : link(...deed.next)
-          }</p>`,
+          html`<h2>${deed.done}</h2>${place}<p>${nextLink(result.events ?? [], deed.next)}</p>`,
         )
       : note(
           'bad',

@@ -10,6 +10,7 @@ import { gather, get } from '../client/node.js';
 import { parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { chain, me } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
+import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
 import { Mistake, handOver, parseField, reading } from '../components/forms.js';
@@ -97,6 +98,11 @@ function creation(page) {
       reading(() => reportingOverlap(page, () => create(typed, element)))(typed, element),
     );
   return form(submit, 'Review invitations', [
+    costNotice(page, {
+      amount: BigInt(chain.parameter('staking.minDelegation')),
+      text: 'the amount of every invitation',
+      isFeeOpen: true,
+    }),
     location.protocol !== 'https:' &&
       caution(
         'care',

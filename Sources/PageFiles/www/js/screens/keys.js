@@ -16,6 +16,7 @@ import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
   from '../client/session.js';
 import { among, idOf, keyText, signersOf } from '../client/signers.js';
+import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';
 import { asking, button, caution, goTo, small, trouble } from '../components/parts.js';
@@ -64,10 +65,13 @@ async function signersFrom(values) {
   return { keys: ascending(keys, idOf), threshold: Number(values.threshold) };
 }
 
-/** Each has its `fields`, what they have at `first`, and the `deed` that follows from them. */
-const forms = {
+/**
+ * Each has its `fields`, what they have at `first`, and the `deed` that follows from them.
+ * `storage` is the record's price in minimum balances.
+ */
+export const forms = {
   change: {
-    title: 'Change keys', fields: signers,
+    title: 'Change keys', fields: signers, storage: 8n,
     lead: 'Your address stays the same. A 2-of-3 multisig tolerates one lost or stolen key.',
     first: ({ set }) =>
       ({ ...set, keys: set.keys.map((each) => ({ key: keyText(each), weight: each.weight })) }),
@@ -83,7 +87,7 @@ const forms = {
     },
   },
   guardians: {
-    title: 'Set guardians',
+    title: 'Set guardians', storage: 8n,
     lead: `Guardians can recover your account by replacing its keys, after a delay in which you can
       stop them. The same delay applies to your own key changes.`,
     fields: [{ name: 'accounts', type: 'list', min: 2, max: 8,
@@ -107,7 +111,7 @@ const forms = {
     },
   },
   group: {
-    title: 'Create a multisig', fields: signers,
+    title: 'Create a multisig', fields: signers, storage: 8n,
     lead: 'A shared account. Enough members to meet its threshold must approve creating it.',
     first: () => ({ threshold: 2, keys: [{ key: keyring[0] && keyText(keyring[0]) }, {}, {}] }),
     async deed(values) {
@@ -132,7 +136,7 @@ const forms = {
     },
   },
   grant: {
-    title: 'Grant a session key',
+    title: 'Grant a session key', storage: 2n,
     lead: 'A key with limited permissions, for a phone or a bot. You can revoke it at any time.',
     fields: [must('key', 'key', 'public key'), must('lasts', 'duration', 'expires after'),
       { name: 'daily', type: 'list', min: 0, max: 4,
@@ -213,7 +217,8 @@ function use({ query, state, set }) {
     goTo('wallet');
   });
   return asking('Add an existing account', `Add a multisig, or an account whose keys have changed.
-    You sign with the keys in this browser, and request any other signatures.`, keep, [
+    You sign with the keys in this browser, and request any other signatures. It becomes your active
+    account; switch accounts at the top of any page.`, keep, [
     inputs(fields, '0', { typed: { '0.account': address, '0.name': address && nameOf(address) } }),
     state.problem && trouble(state.problem)], 'Add account',
   html`<button class="button plain" name="find">Add with a passkey</button>`);
@@ -222,7 +227,7 @@ function use({ query, state, set }) {
 export function view(page) {
   const { id, state, data, redraw } = page;
   if (id === 'use') return use(page);
-  const { title, lead, fields, deed } = forms[id];
+  const { title, lead, fields, deed, storage } = forms[id];
   const assets = data.account.balances;
   const review = reading(async (typed) => {
     const { command, ...rest } = await deed(read(fields, typed, '0', assets), data, typed);
@@ -233,6 +238,7 @@ export function view(page) {
         may: typed.getAll('may') } });
   });
   return asking(title, lead, review, [
+    costNotice(page, storage && recordCost(storage, 'for storage')),
     ['change', 'grant'].includes(id)
       && [button('Create a passkey', () => createPasskey(page), 'plain slim'), small(reach)],
     state.untested && html`<div id="untested">${caution('care', 'The passkey is not added yet.',

@@ -3,6 +3,7 @@
 import { gather, get } from '../client/node.js';
 import { parsePositiveAmount } from '../client/numbers.js';
 import { chain, learnValidators, whoText } from '../client/session.js';
+import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
 import { asking, bdi, field, goTo, select, time, times, validatorOption }
@@ -36,6 +37,7 @@ export function view(page) {
   const others = validators.filter(({ operator, status }) =>
     operator !== from && status === 'active');
   return asking(isMove ? 'Redelegate stake' : 'Unbond stake', html`from ${bdi(name)}.`, review, [
+    costNotice(page),
     isMove && select('to', 'To', others.map(validatorOption)),
     field({ name: 'amount', label: 'Amount', unit: chain.symbol, mode: 'decimal',
       hint: 'Leave empty for the full amount.' }), steps(isMove, free, name)]);

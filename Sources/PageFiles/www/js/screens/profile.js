@@ -2,11 +2,15 @@
 
 import { profileOf } from '../client/light/community.js';
 import { me } from '../client/session.js';
+import { costNotice, storageCost } from '../components/costs.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';
 import { asking, quoted, small } from '../components/parts.js';
 import { needsWallet, requireCommunity } from '../components/unavailable.js';
 
 /** @typedef {Record<string, any>} Fields */
+
+/** The size that the ledger charges for a profile, without its text. */
+const PROFILE_BYTES = 131;
 
 const FIELDS = [
   {
@@ -25,9 +29,10 @@ export async function load({ data }) {
   if (data || !me) return data;
   // Returning from the review keeps what was typed.
   const draft = JSON.parse(sessionStorage.getItem('actions') ?? '{}');
-  return draft.sender === me.address && draft.actions[0].type === 'setProfile'
-    ? draft.actions[0]
-    : profileOf(me.address);
+  const published = await profileOf(me.address);
+  const isResumed = draft.sender === me.address && draft.actions[0].type === 'setProfile';
+  const isPublished = Boolean(published.name || published.statement || published.link);
+  return { ...(isResumed ? draft.actions[0] : published), isPublished };
 }
 
 /** @param {FormData} typed */
@@ -49,18 +54,23 @@ function review(typed) {
 }
 
 /** @param {Fields} page */
-export function view({ data }) {
+export function view(page) {
+  const { data } = page;
   if (!me) return needsWallet();
   const typed = Object.fromEntries(FIELDS.map(({ name }) => [`profile.${name}`, data[name]]));
   return asking(
     'Your public profile',
-    'A profile lists you in the delegate directory.',
+    'A profile shows your name to other members, and lists you in the delegate directory.',
     reading(review),
     [
-      inputs(FIELDS, 'profile', { typed }),
-      small(
-        'A profile needs a small deposit. Clear every field to remove it and get the deposit back.',
+      costNotice(
+        page,
+        data.isPublished
+          ? { text: 'a storage deposit for any added text' }
+          : storageCost(PROFILE_BYTES),
       ),
+      inputs(FIELDS, 'profile', { typed }),
+      small('Clear every field to remove the profile and get the deposit back.'),
     ],
   );
 }

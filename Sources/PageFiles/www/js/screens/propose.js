@@ -2,7 +2,7 @@
 
 import { attach, isLoaded, requireLoaded } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
-import { isDraftable, isRevisable } from '../client/debate.js';
+import { depositTopUp, isDraftable, isRevisable } from '../client/debate.js';
 import { duration, grouped } from '../client/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import { provenProposal } from '../client/proposals.js';
@@ -10,6 +10,7 @@ import { hasCommunity, protocolVersion } from '../client/protocol.js';
 import { chain, isMine } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
+import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { filePicker } from '../components/file-picker.js';
 import { Mistake, handOver, inputs, read, readScalar, reading } from '../components/forms.js';
@@ -97,6 +98,7 @@ const review = (page, kind) => reading((typed) => {
     title: typed.get('title').trim(), documents,
     body: typed.get('body') === draft?.body ? draft.body : typed.get('body').trim(),
     discuss: discussionFrom(typed), isMinimumDeposit: typed.get('deposit') === 'minimum',
+    canLowerDeposit: typed.get('deposit') === 'full',
   });
 });
 
@@ -105,7 +107,27 @@ const draftFields = ({ data, state: { typed } }) => [
     hint: 'Optional, such as 5d, up to 14d. The proposal starts as a draft that you can revise.' }),
   select('deposit', data.draft ? 'Top up the deposit to' : 'Initial deposit',
     [['full', 'The full amount'], ['minimum', 'The minimum (a fifth)']], typed.deposit),
+  typed.deposit === 'minimum' && small(`Voting opens only once you or other members add the rest.
+    If the deposit is not completed in time, you lose your part.`),
 ];
+
+/**
+ * The deposit, as far as the form can tell. The review's dry run determines the final track.
+ * @type {(page: Record<string, any>, kind: Record<string, any>) => object}
+ */
+function depositCost({ data: { kinds, draft }, state: { typed, documents } }, kind) {
+  if (draft) return { payer: draft.proposer, text: 'any top-up that the revised deposit needs' };
+  const parameter = chain.entry(typed['0.name']) ?? chain.parameters[0];
+  const track = { text: 'text', param: parameter.track }[kind.kind] ?? kind.track;
+  const full = kinds.tracks.filter((each) => !track || each.track === track)
+    .map(({ deposit }) => BigInt(deposit)).reduce((least, each) => (each < least ? each : least));
+  const isMinimum = typed.deposit === 'minimum';
+  const amount = depositTopUp(full, 0n, isMinimum);
+  const bound = kind.kind === 'text' && !documents.length ? '' : 'at least ';
+  return { amount, text: `a refundable deposit of ${bound}${chain.exact(amount)}`,
+    remedy: isMinimum || !hasCommunity(chain) || !isDraftable(kind) ? ''
+      : `Or choose the minimum deposit of ${bound}${chain.exact(depositTopUp(full, 0n, true))} below.` };
+}
 
 /**
  * Keeps the form's contents across reloads and navigation, until the proposal is signed.
@@ -174,6 +196,7 @@ export function view(page) {
       : link('propose', 'All proposal types'))}
     <form class="stack" @submit="${submit}" @change="${change}"
       @input="${({ target }) => saveDraft(page, target.form)}">
+      ${costNotice(page, depositCost(page, kind))}
       ${state.outline ? optionEditor(form, data)
     : !state.imported && inputs(kind.fields, '0', form)}
       ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}

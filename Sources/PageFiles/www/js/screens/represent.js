@@ -2,6 +2,7 @@
 
 import { inputText, parseBasisPoints } from '../client/numbers.js';
 import { addressNamed, getMine, lentFor, nameOf } from '../client/session.js';
+import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
 import { asking, field, goTo, small } from '../components/parts.js';
@@ -12,7 +13,8 @@ export const load = () => getMine('/representatives');
 /** An account may name so many. */
 const places = [0, 1, 2, 3];
 
-export function view({ data, query }) {
+export function view(page) {
+  const { data, query } = page;
   const topic = query.get('topic') in topics ? query.get('topic') : 'treasury';
   const named = data ? lentFor(data, topic) : [];
   const review = reading((typed) => {
@@ -26,6 +28,7 @@ export function view({ data, query }) {
     });
   });
   return asking('Choose representatives', `Topic: ${topics[topic]}.`, review, html`
+    ${costNotice(page, recordCost(2n, 'as a deposit for each representative'))}
     <p>Representatives vote with your stake, and cannot delegate it further. Your own vote
       overrides theirs. Any undelegated share counts only when you vote.</p>
     ${places.map((place) => {

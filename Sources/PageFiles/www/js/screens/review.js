@@ -13,6 +13,7 @@ import { accounts, actAs, chain, keyring, me, refreshParameters } from '../clien
 import { withStorageLock } from '../client/storage.js';
 import { bytesOf, plan, send, signWith, signed, useful } from '../client/transaction.js';
 import * as wire from '../client/wire.js';
+import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { linkTo, paymentsIn, storageRows } from '../components/intents.js';
@@ -41,6 +42,8 @@ export async function load(page) {
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
     ...await make(Object.fromEntries(page.query)),
     feePayer: accounts.find(({ id }) => id === page.query.get('payer'))?.address };
+  // Without its terms, the transaction must not be signable even if a second dry run succeeds.
+  if (deed.problem) return { deed, problem: deed.problem };
   // The cost is that of the longest reason, so that none makes it higher.
   const trial = await planOf(deed, ' '.repeat(deed.reason ?? 0)).catch((problem) => ({ problem }));
   const payment = paymentOf(deed);
@@ -133,7 +136,8 @@ function payer({ id, query, data: { deed, problem } }) {
     query.set('payer', target.value);
     goTo(`do/${id}`, query);
   };
-  return others.length > 0 && (deed.feePayer || /^fee|daily_limit/.test(problem?.code))
+  return others.length > 0 && !deed.problem
+    && (deed.feePayer || /^fee|daily_limit/.test(problem?.code))
     && ['Fee payer', select('payer', html`<span class="hear">Fee payer</span>`,
       [['', 'The sender'], ...others.map((each) => [each.id, each.name])],
       query.get('payer'), choose)];
@@ -194,10 +198,9 @@ function form(page) {
     return repetition(page);
   }
   if (problem) {
-    const fee = problem.code === 'bank.insufficient_funds' && !deed.feePayer
-      ? `The fee is set aside first, so you cannot spend all your ${chain.symbol}. ` : '';
-    return html`${trouble(problem,
-      `${fee}Nothing was signed and nothing was paid.`)}
+    const payers = [deed.sender ?? me.address, deed.feePayer];
+    return html`${trouble(explainShortfall(problem, payers, deed.remedy),
+      'Nothing was signed and nothing was paid.')}
       <p class="row">${problem.code === 'node.unreachable' && retry('Try again')}${back}</p>`;
   }
   const isBusy = state.step === 'sending';
@@ -263,7 +266,7 @@ export function view(page) {
     ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
     ${transaction && allFields(wire.actions, deed.actions
       ?? [{ ...deed.action, reason: state.reason ?? '' }])}
-    ${terminal(...commands)}
+    ${commands.length > 0 && terminal(...commands)}
     ${deed.files?.map(([name, text]) =>
     folded(`Proposal file: ${name}`, html`<code>${text}</code>`))}</div>`;
 }

@@ -3,12 +3,14 @@
 import { inUnits } from '../client/format.js';
 import { parsePositiveAmount } from '../client/numbers.js';
 import { addressNamed, chain, getMine } from '../client/session.js';
+import { costNotice } from '../components/costs.js';
 import { parseField, reading } from '../components/forms.js';
 import { asking, field, goTo, link, select } from '../components/parts.js';
 
 export const load = () => getMine();
 
-export function view({ data: account, query }) {
+export function view(page) {
+  const { data: account, query } = page;
   const assets = account?.balances.map((each) =>
     [each.asset, `${inUnits(each.amount, each)} available`]) ?? [];
   const review = reading((typed) => {
@@ -18,6 +20,7 @@ export function view({ data: account, query }) {
     goTo('do/send', typed);
   });
   return asking('Send', '', review, [
+    costNotice(page),
     field({ name: 'to', label: 'To', required: true, value: query.get('to'),
       hint: 'An address, a validator name or an address book name' }),
     select('asset', 'Asset', assets),

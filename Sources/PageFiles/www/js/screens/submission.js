@@ -154,7 +154,21 @@ export async function propose() {
   const draft = draftOf('propose');
   const { title, body, documents = [], proposal: id, discuss, sender } = draft;
   requireLoaded(documents);
-  const { proposal, warnings, deposited } = await tried(draft);
+  const outline = {
+    back: [`propose/${draft.kind}`, 'Back to the form'],
+    title: id ? `Revise draft ${id}` : 'Submit proposal',
+    lead: userText(title),
+    sender,
+  };
+  /** @type {Fields} */
+  const { proposal, warnings, deposited, problem } = await tried(draft).catch((error) => {
+    if (error.status !== 422) throw error;
+    return { problem: error };
+  });
+  if (problem) {
+    const rule = 'Submitting needs at least a fifth of the full deposit, in unstaked tokens.';
+    return { ...outline, problem, terms: [['Deposit', rule, refund]], actions: [], command: [] };
+  }
   await Promise.all(proposal.actions.map(learnCode));
   const required = BigInt(proposal.deposit.required);
   const deposit = depositTopUp(required, deposited, draft.isMinimumDeposit);
@@ -167,13 +181,14 @@ export async function propose() {
     userText(name),
     `, ${grouped(length)} bytes`,
   ]);
-  const cards = optionCards(proposal, ({ index }) => changes(proposal.optionDryRuns?.[index]));
+  const cards = optionCards(proposal, ({ index, actions }) =>
+    changes(proposal.optionDryRuns?.[index], actions),
+  );
+  const minimum = chain.exact(depositTopUp(required, deposited, true));
   return {
-    back: [`propose/${draft.kind}`, 'Back to the form'],
+    ...outline,
     next: id ? [`proposals/${id}`, 'See the proposal'] : ['proposals', 'See all proposals'],
-    title: id ? `Revise draft ${id}` : 'Submit proposal',
-    lead: userText(title),
-    sender,
+    remedy: draft.canLowerDeposit ? `Or go back and choose the minimum deposit of ${minimum}.` : '',
     warning: [
       outflowWarning(proposal),
       await contractWarning(proposal.actions),
@@ -182,7 +197,12 @@ export async function propose() {
     terms: [
       [
         cards ? 'Options' : 'If it passes',
-        [paragraphs(effects(proposal)), cards, particulars(proposal), changes(proposal.dryRun)],
+        [
+          paragraphs(effects(proposal)),
+          cards,
+          particulars(proposal),
+          changes(proposal.dryRun, proposal.actions),
+        ],
       ],
       body && ['Description', proposalText(body)],
       files.length > 0 && [

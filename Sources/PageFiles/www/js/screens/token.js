@@ -1,7 +1,11 @@
 // A form for a new token.
 
+import { costNotice, storageCost } from '../components/costs.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';
 import { asking } from '../components/parts.js';
+
+/** The size that the ledger charges for. */
+const TOKEN_BYTES = 256;
 
 const fields = [
   { name: 'name', type: 'text', bytesMax: 64 }, { name: 'symbol', type: 'symbol' },
@@ -10,7 +14,8 @@ const fields = [
     hint: 'The account that can mint more. Leave empty for a fixed supply.' },
 ].map((each) => ({ ...each, required: each.name !== 'minter' }));
 
-export const view = () => asking('Create a token',
+export const view = (page) => asking('Create a token',
   'The chain appends a unique number to the symbol.',
   reading((typed) => handOver('token', read(fields, typed, '0', []))),
-  inputs(fields, '0', { typed: { '0.decimals': 6 } }));
+  [costNotice(page, storageCost(TOKEN_BYTES)),
+    inputs(fields, '0', { typed: { '0.decimals': 6 } })]);

@@ -1,0 +1,120 @@
+// States a form's cost before the user fills it in, and explains a shortfall there and in reviews.
+
+import { atPrice } from '../client/fees.js';
+import { duration } from '../client/format.js';
+import { get } from '../client/node.js';
+import { protocolVersion } from '../client/protocol.js';
+import { chain, me, nativeOf, whoText } from '../client/session.js';
+import { bold, caution, paragraph } from './parts.js';
+
+/** @typedef {Record<string, any>} Fields */
+/**
+ * @typedef {object} Cost
+ * @property {bigint} [amount] the lowest cost, without the fee
+ * @property {string} [text] describes that amount, such as “a deposit of 100 ALT”
+ * @property {string} [payer] by default, the active account
+ * @property {string} [remedy] a cheaper alternative, offered on a shortfall
+ * @property {boolean} [isFeeOpen] whether the fee depends too much on the input to estimate
+ */
+
+/** The range of gas limits in everyday transactions. Only a dry run gives the exact fee. */
+const [GAS_LOW, GAS_HIGH] = [60_000, 1_000_000];
+const MINIMUM_BALANCE_GAS = 4_000_000;
+
+/** @param {number} gas */
+const priceOf = (gas) => atPrice(gas, chain.parameter('fees.priceFloor'));
+
+const minimumBalance = () => (protocolVersion(chain) >= 2 ? priceOf(MINIMUM_BALANCE_GAS) : 0n);
+
+/** @type {(byteCount: number) => Cost} */
+export function storageCost(byteCount) {
+  const amount = BigInt(byteCount) * BigInt(chain.parameter('contracts.byteDeposit') ?? 0);
+  return { amount, text: `a storage deposit of at least ${chain.exact(amount)}` };
+}
+
+/**
+ * The price of an account record. The ledger may waive it, so it never counts as a shortfall.
+ * @type {(multiple: bigint, purpose: string) => Cost}
+ */
+export const recordCost = (multiple, purpose) =>
+  protocolVersion(chain) >= 3
+    ? { text: `up to ${chain.exact(multiple * minimumBalance())} ${purpose}` }
+    : {};
+
+const fundingAdvice = () => `Ask another member to send you ${chain.symbol}, or unbond any stake,
+  which takes at least ${duration(Number(chain.parameter('staking.unbonding')))}.`;
+
+/**
+ * Loads in the background, so that a form neither waits for the balance nor fails without it.
+ * @type {(page: Fields, address: string) => bigint | undefined}
+ */
+function balanceOf(page, address) {
+  const key = `balance.${address}`;
+  /** @param {bigint} balance */
+  const show = (balance) => balance === page.state[key] || page.set({ [key]: balance });
+  page
+    .recall(key, async () => BigInt(nativeOf(await get(`accounts/${address}`))))
+    .then(show, () => {});
+  return page.state[key];
+}
+
+/**
+ * Comes first in every form that leads to a transaction. It never blocks the form, because the
+ * review's dry run has the exact cost.
+ * @type {(page: Fields, cost?: Cost) => unknown}
+ */
+export function costNotice(page, cost = {}) {
+  const { amount = 0n, text, payer = me?.address, remedy = '', isFeeOpen } = cost;
+  const fee =
+    isFeeOpen || !priceOf(GAS_HIGH)
+      ? 'a network fee, shown before you sign'
+      : `a network fee, usually under ${chain.exact(priceOf(GAS_HIGH))}`;
+  const balance = payer ? balanceOf(page, payer) : undefined;
+  // A fee alone may drain an account, but a payment must leave the minimum balance.
+  const needed = priceOf(GAS_LOW) + (amount && amount + minimumBalance());
+  const owner = payer && payer !== me?.address ? `${whoText(payer)} has` : 'You have';
+  return [
+    paragraph(
+      [
+        bold('Cost: '),
+        text && `${text}, plus `,
+        `${fee}.`,
+        balance !== undefined && ` ${owner} ${chain.has(balance)} available.`,
+      ],
+      'small',
+    ),
+    balance !== undefined &&
+      balance < needed &&
+      caution(
+        'care small',
+        `You need about ${chain.lacks(needed - balance)} more.`,
+        `${fundingAdvice()} ${remedy}`,
+      ),
+  ];
+}
+
+/**
+ * Rewords a dry run's failure if one of the payers lacks native tokens.
+ * @type {(problem: Fields, payers: (string | undefined)[], remedy?: string) => Fields}
+ */
+export function explainShortfall(problem, payers, remedy = '') {
+  const { code, facts } = problem;
+  const { account, balance, needed } = facts ?? {};
+  const isFee = code === 'fee.cannot_pay';
+  const isShort = isFee || code === 'bank.insufficient_funds';
+  if (!isShort || !account || !payers.includes(account.value) || needed.asset) return problem;
+  const missing = BigInt(needed.value) - BigInt(balance.value);
+  const [price, available] = [chain.exact(needed.value), chain.exact(balance.value)];
+  const reason = isFee
+    ? `The fee is at least ${price}, and ${available} is available.`
+    : `This needs ${price}. The fee is set aside first, which leaves ${available} available.`;
+  const reserve =
+    !isFee && minimumBalance()
+      ? `An account in use also keeps at least ${chain.exact(minimumBalance())}.`
+      : '';
+  return {
+    code,
+    message: `${whoText(account.value)} is about ${chain.lacks(missing)} short.`,
+    hint: `${reason} ${reserve} ${fundingAdvice()} ${remedy}`,
+  };
+}
