@@ -34,12 +34,17 @@ test('each new account is offered once, with a link to the next page', async () 
 });
 
 test('every way in which others can control an account is shown', () => {
+  const stake = { bonded: '3000000000' };
   const card = (rights) =>
-    mainText(page({ accounts: [{ address: 'new', balances: [], authority: own, ...rights }] }));
-  assert.doesNotMatch(card({}), /Others may/);
+    mainText(page({ accounts: [{ address: 'new', balances: [], stake, authority: own, ...rights }] }));
+  assert.doesNotMatch(card({}), /Others may|can replace/);
+  assert.match(card({}), /Staked 3,000 ALT/);
+  assert.match(
+    card({ guardians: { accounts: [foreign.publicKey], needed: 2, delayMs: 1 } }),
+    new RegExp(`Its guardians can replace the keys.*${foreign.publicKey}`),
+  );
   for (const rights of [
     { authority: { keys: [own, foreign], threshold: 1 } },
-    { guardians: { accounts: [foreign.publicKey], needed: 2, delayMs: 1 } },
     { change: { authority: foreign, atMs: 1 } },
     { recovery: { authority: foreign, atMs: 1 } },
     {

@@ -369,6 +369,7 @@ def tell():
     ):
         step(f"seed {SEED}")
         net.up()
+        net.remove_genesis_names()
         net.wait_for_block(2)
         user = Treasurer(net, wire, lossy)
         long = (

@@ -3,13 +3,14 @@
 
 import { chainNow, syncClock } from './client/clock.js';
 import { date, duration } from './client/format.js';
+import { beginScreen, loadShown } from './client/labels.js';
 import { beginSeal, lie } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
-import { begin, chain, community } from './client/session.js';
+import { accounts, actAs, begin, chain, community, me, short } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
-import { draw, html, printable } from './components/dom.js';
-import { bdi, button, caution, heading, paragraph, paragraphs, trouble }
+import { draw, html, prerender, printable } from './components/dom.js';
+import { bdi, button, caution, heading, icon, identicon, link, paragraph, paragraphs, trouble }
   from './components/parts.js';
 import { seal, warning } from './components/verification.js';
 
@@ -17,18 +18,19 @@ import { seal, warning } from './components/verification.js';
  * The first part of the path behind `#/`, with the modules of its page and of the page of one.
  * Where one module has both, the second is its `loadOne` and `viewOne`.
  */
-const pages = {
+export const pages = {
   '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
   keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
+  ballots: [null, 'ballots'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
   'search', 'sign', 'book', 'discover', 'invite', 'invitations', 'payroll', 'profile',
   'delegates']) pages[name] = [name, name];
 
-const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand'].map((id) =>
-  [id, document.getElementById(id)]));
+const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher']
+  .map((id) => [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
 let status;
@@ -76,11 +78,33 @@ const importScreen = (name) => import(`./screens/${name}.js`).catch((error) => {
     'Check your connection, then reload.');
 });
 
+/** How long a new screen waits for names. Later ones appear in place. */
+const NAMES_WAIT_MS = 1_000;
+
+/**
+ * Loads a screen's names before its first draw, so that its layout does not shift.
+ * @param {Record<string, any>} own
+ */
+async function preloadNames(own) {
+  const load = async () => {
+    // A key leads to an account, whose name takes another round.
+    while (own.isOpen() && own.isPreloading) {
+      prerender(own.module.view(own));
+      if (!await loadShown()) break;
+    }
+    show(own);
+  };
+  own.isPreloading = true;
+  await Promise.race([load(), sleep(NAMES_WAIT_MS)]).finally(() => { own.isPreloading = false; });
+}
+
 async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
   visit = own;
   beginSeal(() => show(visit));
+  beginScreen();
+  places.switcher.open = false;
   for (const link of document.querySelectorAll('nav a')) {
     link.ariaCurrent = parse(link.hash).section === own.section ? 'page' : null;
   }
@@ -96,6 +120,7 @@ async function open() {
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
     if (own.isOpen()) schedule.reset();
     own.data = await own.module.load?.(own) ?? null;
+    await preloadNames(own);
   } catch (error) {
     own.problem = error;
   }
@@ -117,7 +142,7 @@ const mayBeTemporary = (error) => !(error instanceof Problem) || error.status ==
   || error.status >= 500 || ['node.unreachable', 'page.load_failed'].includes(error.code);
 
 function show(own) {
-  if (!own.isOpen()) return;
+  if (!own.isOpen() || own.isPreloading) return;
   own.wasOffline = contact.isLost;
   if (own.problem) {
     if (!(own.problem instanceof Problem)) console.error(own.problem);
@@ -128,6 +153,7 @@ function show(own) {
     draw(places.main, own.module.view(own));
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
     document.title = `${title} · ${siteName()}`;
+    loadShown().then((hasLoaded) => hasLoaded && show(own));
   }
   showFrame();
 }
@@ -147,15 +173,45 @@ async function refresh(own, topics = new Set()) {
   own.isAsking = false;
 }
 
+/** @param {string} id */
+async function switchAccount(id) {
+  closeSwitcher();
+  if (id === me.id) return;
+  await actAs(id);
+  // The previous account's forms and reviews must not stay usable while the screen reloads.
+  draw(places.main, null);
+  showFrame();
+  await open();
+}
+
+function closeSwitcher() {
+  places.switcher.open = false;
+  places.switcher.querySelector('summary').focus();
+}
+
+const switcher = () => html`<summary><span class="hear">Active account: </span>${
+  identicon(me.address)}${bdi(me.name)}${icon('down')}</summary>
+  <ul>${accounts.map(({ id, name, address }) => html`<li><button type="button"
+    aria-current="${id === me.id}" @click="${() => switchAccount(id)}">${identicon(address)}<span>
+      <span class="hear">Switch to </span>${bdi(name)}
+      <span class="code soft">${short(address)}</span></span>${id === me.id && icon('check')}
+    </button></li>`)}
+    <li>${link('wallet?new', 'Add a wallet')}${link('discover', 'Find my accounts')}</li></ul>`;
+
 function showFrame() {
   draw(places.brand, siteName());
+  places.switcher.hidden = !me;
+  draw(places.switcher, me && switcher());
   const age = Date.now() - contact.at;
   const isOld = contact.isLost && age > 5_000;
   if (status) {
     draw(places.pulse, html`<span class="${isOld || status.standstill ? 'dot off'
       : 'dot'}"></span><span>Block ${status.height}</span>`);
-    draw(places.foot, paragraphs([seal(), html`Connected only to ${location.host}.
-      Chain ${bdi(status.chainID)}, version ${status.version}.`]));
+    draw(places.foot, paragraphs([seal(), places.main.querySelector('.declared')
+      && 'Names in quotation marks are self-declared. Check the address.',
+    html`Connected only to ${location.host}.
+      Chain ${bdi(status.chainID)}, version ${status.version}.
+      ${link('blocks', 'Explorer')}`]));
   }
   draw(places.notice, [notice(isOld, age), visit.unsaved && trouble(visit.unsaved)]);
 }
@@ -224,6 +280,13 @@ document.addEventListener('click', (event) => {
   target?.scrollIntoView();
   (target?.querySelector('input, button, select') ?? target)?.focus({ preventScroll: true });
 });
+
+for (const type of ['pointerdown', 'focusin']) {
+  document.addEventListener(type, ({ target }) => {
+    if (!places.switcher.contains(target)) places.switcher.open = false;
+  });
+}
+places.switcher.addEventListener('keydown', ({ key }) => key === 'Escape' && closeSwitcher());
 
 // Any control that saves something can fail, and not every screen has a place to say so.
 addEventListener('unhandledrejection', (event) => {

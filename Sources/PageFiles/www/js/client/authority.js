@@ -3,13 +3,15 @@
 import { addressOfKey, addressText } from './address.js';
 import { fromHex, hasCrypto } from './bytes.js';
 import { checkAccount } from './light/rights.js';
-import { proven } from './light/seal.js';
+import { blockOf, proven } from './light/seal.js';
+import { ProvenState } from './light/state.js';
+import { get } from './node.js';
 import { chain } from './session.js';
-import { signersOf } from './signers.js';
+import { signersOf, weightOf } from './signers.js';
 
 /** @typedef {{kind: string, publicKey: string}} Key */
 
-/** The address derived from each Ed25519 key, because users know a key by that account's name. */
+/** The address derived from each Ed25519 key. */
 export const homes = new Map();
 
 /**
@@ -39,6 +41,31 @@ export async function keysOf({ address, authority }, known) {
       ? authority
       : (known.find(({ publicKey }) => homes.get(publicKey) === address) ?? {}),
   );
+}
+
+/**
+ * The account whose address derives from an Ed25519 key. No other account may name the key,
+ * because anybody can list a key as a signer without its holder's consent.
+ * @param {Key} key
+ * @throws unless the node proves the account's signers
+ */
+export async function originalAccount(key) {
+  const address = addressText(await addressOfKey(fromHex(key.publicKey)), chain.prefix);
+  // `proven` would mark the whole screen as verified.
+  const account = await get(`accounts/${address}`, { proof: 1 }, { isOptional: true });
+  const { header } = await blockOf(account.proof);
+  const state = new ProvenState(header.stateRoot, account.proof.records);
+  await checkAccount({ ...account, address }, state, header);
+  const signers = signersOf(account.authority);
+  // The proof covers the signers, but not `authority.type`.
+  const hasNeverSigned = signers.keys.length === 1 && !signers.keys[0].publicKey;
+  const weight = hasNeverSigned ? 1 : weightOf(signers, [key]);
+  return {
+    address,
+    exists: account.exists,
+    isSigner: weight > 0,
+    isControlled: weight >= signers.threshold,
+  };
 }
 
 /** @param {{kind: string, key: string}} session */

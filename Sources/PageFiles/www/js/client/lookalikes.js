@@ -1,5 +1,7 @@
 // Finds names that are easily mistaken for each other. The chain only requires distinct bytes.
 
+import { MODULE_IDS, STREAM_KINDS } from './labels.js';
+
 /** Common Cyrillic and Greek homoglyphs of Latin letters; not all of Unicode's confusables. */
 const HOMOGLYPHS = {
   a: 'аАΑαɑ',
@@ -56,3 +58,34 @@ export function findLookalikes(names) {
   }
   return found;
 }
+
+/**
+ * Equal for names that a reader would take for the same account, such as `Bob` and `B0b ✓`.
+ * Empty for an invisible name.
+ * @param {string} name
+ */
+export function nameKey(name) {
+  const key = skeleton(name);
+  return key.replace(/[\p{P}\p{S}\p{Lm}]/gu, '') || key;
+}
+
+const NUMBERED_KINDS = [...STREAM_KINDS, 'invitation'].map(nameKey);
+const RESERVED = [...MODULE_IDS.keys(), ...STREAM_KINDS.map((kind) => `This proposal’s ${kind}`)]
+  .flatMap((name) => [name, `The ${name}`])
+  .map(nameKey);
+
+/** @param {string} name matches `Grant 4` and `Grant: Roof`, but not `Grant Lee` */
+export function resemblesInternal(name) {
+  const [, kind = ''] = /^(.+?)(?:[:꞉∶ː։]|\d+(?!\p{L}))/u.exec(name.normalize('NFKC')) ?? [];
+  return RESERVED.includes(nameKey(name)) || NUMBERED_KINDS.includes(nameKey(kind));
+}
+
+/**
+ * Matches full and shortened addresses.
+ * @type {(name: string, prefix: string) => boolean}
+ */
+export const resemblesAddress = (name, prefix) =>
+  name.split(' ').some((word) => {
+    const [, ...rest] = skeleton(word).split(skeleton(`${prefix}1`));
+    return /^(\w{12}|\w{3,}(\.\.|⋯))/.test(rest.join(''));
+  });

@@ -45,7 +45,10 @@ async function rateLimitProblem(response) {
   return Object.assign(problem, { retryInMs: withJitter(Math.max(waitMs || 0, 1_000)) });
 }
 
-/** Sends a request, and waits out the rate limit if the request is safe to repeat. */
+/**
+ * Sends a request, and waits out the rate limit if the request is safe to repeat. With the option
+ * `isOptional`, a failure does not count as a lost connection, which would disable signing.
+ */
 export async function get(path, query = {}, options, patience = 15_000, read = 'json') {
   const isRepeatable = options?.method !== 'POST' || READ_ONLY_POSTS.test(path);
   for (let waitedMs = 0; ;) {
@@ -67,6 +70,7 @@ export async function get(path, query = {}, options, patience = 15_000, read = '
 async function request(path, query, options, patience, read) {
   const url = new URL(path, base);
   url.search = new URLSearchParams(Object.entries(query).filter(([, value]) => value != null));
+  const health = options?.isOptional ? {} : contact;
   let response;
   let answer;
   try {
@@ -74,13 +78,13 @@ async function request(path, query, options, patience, read) {
     if (response.status !== 429) answer = await response[response.ok ? read : 'json']();
   } catch {
     // A proxy refuses private routes with an HTML page, which says nothing about the node.
-    if (![403, 404].includes(response?.status)) contact.isLost = true;
+    if (![403, 404].includes(response?.status)) health.isLost = true;
     throw new Problem({});
   }
   if (response.status === 429) throw await rateLimitProblem(response);
   // A proxy answers for a node that is gone.
-  contact.isLost = response.status === 502 || (response.status >= 500 && !answer.code);
-  if (!contact.isLost) contact.at = Date.now();
+  health.isLost = response.status === 502 || (response.status >= 500 && !answer.code);
+  if (!health.isLost) health.at = Date.now();
   if (!response.ok) throw new Problem(answer, response.status);
   return answer;
 }

@@ -4,8 +4,9 @@ import { addressBytes, addressText } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './format.js';
+import { labelOf, labelsVersion, markShown, shownAddresses } from './labels.js';
 import { readAccounts } from './light/genesis.js';
-import { findLookalikes } from './lookalikes.js';
+import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './lookalikes.js';
 import { get, getBytes, list, pageProblem } from './node.js';
 import { hasCommunity, protocolVersion } from './protocol.js';
 import { loadRecords, readRecord, storedKeys, updateRecord } from './storage.js';
@@ -32,6 +33,8 @@ export let monikers = new Map();
 export let lookalikes = new Set();
 /** Names of the accounts that everybody may use on a development chain. */
 export const common = new Map();
+/** @type {{version: number, owners: Map<string, Set<string>>} | null} see `namesakes` */
+let nameIndex = null;
 
 const chainOf = (answer) => ({
   ...answer,
@@ -79,6 +82,7 @@ export async function learnValidators(question = get) {
   const validators = await list('validators', {}, 500, question);
   monikers = new Map(validators.map(({ operator, moniker }) => [operator, moniker]));
   lookalikes = findLookalikes(monikers);
+  nameIndex = null;
   return validators;
 }
 
@@ -96,6 +100,7 @@ export async function openAccounts() {
   me = accounts.find(({ id }) => id === chosen) ?? accounts[0] ?? null;
   given = new Map(Object.entries(book()));
   for (const { address, name } of accounts) given.set(address, name);
+  nameIndex = null;
 }
 
 /** @throws unless that account is now the active one, so that no other can pass for it. */
@@ -117,7 +122,7 @@ export async function callIt(address, name) {
   await openAccounts();
 }
 
-/** What an address is called here; nothing if nobody gave it a name. */
+/** A contact name or moniker, never a profile name. To show an account, use `identityOf`. */
 export function nameOf(address) {
   if (address === chain.treasury) return 'Treasury';
   return given.get(address) ?? monikers.get(address) ?? common.get(address);
@@ -151,9 +156,90 @@ export const isMine = (address) => accounts.some((account) => account.address ==
 export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
 
 /**
- * An account's name as plain text. Left-to-right marks keep a name that may be in a right-to-left
- * script from reordering adjacent numbers.
+ * @typedef {object} Identity
+ * @property {string} address
+ * @property {string} [name]
+ * @property {string} [kind] `contact`, `validator`, or the kind of its label
+ * @property {boolean} [isDeclared] whether the account chose the name itself
+ * @property {string} [warning] what the name imitates
+ */
+
+const NAME_LENGTH_MAX = 64;
+
+/**
+ * Keeps a name from closing its quotation marks, or covering the text around it.
+ * @param {string} [name]
+ */
+function tidyName(name = '') {
+  const letters = [...name.replace(/["“”„‟″ˮ＂❝❞〝〞]/g, "'").replace(/[\s\u2800\u3164]+/g, ' ')
+    .replace(/(\p{M}{4})\p{M}+/gu, '$1').trim()];
+  return letters.slice(0, NAME_LENGTH_MAX).join('') + (letters[NAME_LENGTH_MAX] ? '…' : '');
+}
+
+/**
+ * The contacts, validators and accounts on the screen that have a similar name. An account's
+ * profile name counts even where the app shows its contact name.
+ * @param {string} name
+ */
+function namesakes(name) {
+  if (nameIndex?.version !== labelsVersion) {
+    const owners = new Map();
+    const known = [...given, ...monikers, ...common, [chain.treasury, community.name]];
+    const labelled = [...given.keys(), ...shownAddresses()].map((each) =>
+      [each, labelOf(each)?.name]);
+    for (const [address, each] of [...known, ...labelled]) {
+      const key = each && nameKey(each);
+      if (key) owners.set(key, (owners.get(key) ?? new Set()).add(address));
+    }
+    nameIndex = { version: labelsVersion, owners };
+  }
+  return [...nameIndex.owners.get(nameKey(name)) ?? []];
+}
+
+/** @type {(address: string, name: string) => string | undefined} */
+function imitation(address, name) {
+  if (address === chain.treasury) return undefined;
+  if (resemblesInternal(name)) return 'Not an internal account';
+  if (resemblesAddress(name, chain.prefix)) return 'Name imitates an address';
+  const others = namesakes(name).filter((each) => each !== address);
+  if (others.includes(chain.treasury)) return 'Not the community’s treasury';
+  const contact = !given.has(address) && others.find((each) => given.has(each));
+  if (contact) return `Not your ${isMine(contact) ? 'account' : 'contact'} of this name`;
+  return others.length ? 'Another account has a similar name' : undefined;
+}
+
+/** @type {(address: string, text: string | undefined, kind?: string) => Identity} */
+export function declaredIdentity(address, text, kind = 'profile') {
+  markShown(address);
+  const name = tidyName(text);
+  if (!nameKey(name)) return { address };
+  return { address, name, kind, isDeclared: true, warning: imitation(address, name) };
+}
+
+/**
+ * How to show an account. Counts it as on the screen, so its label loads with the next batch.
+ * @type {(address: string) => Identity}
+ */
+export function identityOf(address) {
+  if (address === chain.treasury) return { address, name: 'Treasury', kind: 'module' };
+  markShown(address);
+  const label = labelOf(address);
+  const contact = given.get(address) ?? (!monikers.has(address) && common.get(address));
+  if (contact) return { address, name: contact, kind: 'contact' };
+  if (monikers.has(address)) return declaredIdentity(address, monikers.get(address), 'validator');
+  if (!label || label.kind === 'profile') return declaredIdentity(address, label?.name);
+  return { address, name: tidyName(label.name), kind: label.kind };
+}
+
+/**
+ * An account as plain text. Left-to-right marks keep a name that may be in a right-to-left script
+ * from reordering adjacent numbers.
  * @param {string} address
  */
-export const whoText = (address) =>
-  nameOf(address)?.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e') ?? short(address);
+export function whoText(address) {
+  const { name, kind, warning } = identityOf(address);
+  if (!name) return short(address);
+  const text = name.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e');
+  if (kind !== 'profile' && !warning) return text;
+  return `“${text}” ${short(address)}${warning ? ` (${warning})` : ''}`;
+}

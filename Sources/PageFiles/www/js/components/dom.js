@@ -11,6 +11,23 @@ const drawn = new WeakMap();
 
 export const html = (strings, ...values) => ({ strings, values });
 
+const { strings: soleValue } = html`${null}`;
+
+/**
+ * A template that is rendered at every draw, even if a screen builds it only once.
+ * @param {() => unknown} render
+ */
+export const live = (render) => ({ strings: soleValue, get values() { return [render()]; } });
+
+/**
+ * Renders the `live` parts of a template without drawing anything.
+ * @param {any} value
+ */
+export function prerender(value) {
+  if (Array.isArray(value)) value.forEach(prerender);
+  else if (value?.strings) prerender(value.values);
+}
+
 /**
  * Replaces control characters, bidirectional overrides and zero-width spaces. All displayed text
  * passes through here. Joiners and direction marks stay, because some scripts need them.

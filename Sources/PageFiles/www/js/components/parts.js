@@ -3,15 +3,15 @@
 import { date, moment } from '../client/format.js';
 import { sleep } from '../client/node.js';
 import { rankGroups } from '../client/ranking.js';
-import { isMine, lookalikes, nameOf, short, whoText } from '../client/session.js';
+import { identityOf, isMine, lookalikes, short } from '../client/session.js';
 import { answerText, mainAnswer } from '../client/tally.js';
-import { html } from './dom.js';
+import { html, live } from './dom.js';
 
 const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
 const icons = {
   check: 'M4 10.5l4 4 8-9', cross: 'M5 5l10 10M15 5L5 15', ring: ring(6.5),
   clock: `${ring(7.25)}M10 6v4.5l3 1.75`, seal: `${ring(7.25)}M6.75 10.25l2.25 2.25 4.25-4.75`,
-  alert: 'M10 3L2.5 16.5h15zM10 8.5v3.5M10 14.4v.1',
+  alert: 'M10 3L2.5 16.5h15zM10 8.5v3.5M10 14.4v.1', down: 'M6 8l4 4 4-4',
 };
 
 export const icon = (name, tone) => html`<svg class="icon ${tone}" viewBox="0 0 20 20"
@@ -30,14 +30,69 @@ export const more = (path, { next }, text = 'More', query = {}) =>
 export const asked = (path, query) => `${path}?${new URLSearchParams(query)}`;
 export const goTo = (path, query) => { location.hash = `#/${asked(path, query)}`; };
 
-/** An account by its name, or else by the beginning and the end of its address. */
-export const who = (address) => html`<a class="quiet ${nameOf(address) ? '' : 'code'}"
-  href="#/accounts/${address}" title="${address}">${bdi(whoText(address))}</a>`;
+/** @typedef {import('../client/session.js').Identity} Identity */
+
+/**
+ * A mirrored 5 × 5 pattern from the address's FNV-1a hash. It aids recognition but proves nothing.
+ * @param {string} address
+ */
+export function identicon(address) {
+  const hash = [...address].reduce((sum, letter) =>
+    Math.imul(sum ^ letter.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5);
+  const cells = Array.from({ length: 25 }, (_, index) => {
+    const [x, y] = [index % 5, Math.floor(index / 5)];
+    return (hash >>> (17 + 3 * y + Math.abs(x - 2))) & 1 ? `M${x + 1} ${y + 1}h1v1h-1z` : '';
+  });
+  return avatar(`hsl(${hash % 360} 38% 48%)`, cells.join(''));
+}
+
+/** @type {(colour: string, path: string) => unknown} */
+const avatar = (colour, path) => html`<span class="avatar"><svg viewBox="0 0 7 7" fill="${colour}"
+  aria-hidden="true"><path d="M0 0h7v7H0z" opacity=".18"/><path d="${path}"/></svg></span>`;
+
+/** A bank building, which no identicon resembles. */
+const internalAvatar = avatar('currentColor',
+  'M3.5 1L6 2.7H1zM1.5 3.1h.8v1.8h-.8zM3.1 3.1h.8v1.8h-.8zM4.7 3.1h.8v1.8h-.8zM1 5.3h5V6H1z');
+
+/** @param {Identity} identity */
+export const avatarAndName = ({ address, name, kind, isDeclared }) => [
+  name && !isDeclared && kind !== 'contact' ? internalAvatar : identicon(address),
+  isDeclared ? html`<span class="declared">“${bdi(name)}”</span>` : name && bdi(name)];
+
+/**
+ * @param {Identity} identity
+ * @param {string | null} [path] where it links to
+ */
+export function accountTag(identity, path = `accounts/${identity.address}`) {
+  const { address, name, kind, isDeclared, warning } = identity;
+  const content = [avatarAndName(identity), kind !== 'module' && [name && ' ',
+    html`<span class="code ${name ? 'beside' : ''}">${short(address)}</span>`]];
+  const title = isDeclared ? `Self-declared name of ${address}` : address;
+  return html`<span class="who">${path
+    ? html`<a class="quiet" href="#/${path}" title="${title}">${content}</a>` : content}${
+    warning && html` <span class="imitation care">${icon('alert')}${warning}</span>`}</span>`;
+}
+
+/** @param {string} address shown with its identicon, name and short address, as a link */
+export const who = (address) => whoAt(address, `accounts/${address}`);
+
+/**
+ * Like `who`, with a link to another screen, or with none.
+ * @type {(address: string, path: string | null) => unknown}
+ */
+export const whoAt = (address, path) =>
+  live(() => accountTag(identityOf(address.toLowerCase()), path));
+
+/** @param {string} name the purpose of an internal account that has no address yet */
+export const futureAccount = (name) => accountTag({ address: '', name, kind: 'module' }, null);
 
 /** @param {string} address */
-export const lookalikeWarning = (address) => lookalikes.has(address)
-  && html`<span class="lookalike small care">${icon('alert')} Another validator has a similar name.
+export function lookalikeWarning(address) {
+  const warning = lookalikes.has(address) ? 'Another validator has a similar name'
+    : identityOf(address).warning;
+  return warning && html`<span class="lookalike small care">${icon('alert')} ${warning}.
     Check the address.</span>`;
+}
 
 /**
  * A validator's entry in a menu, which can only hold plain text.
@@ -47,8 +102,15 @@ export const validatorOption = ({ operator, moniker }) =>
   [operator, lookalikes.has(operator) ? `${short(operator)} (similar name): ${moniker}` : moniker];
 
 /** An account in the moment of signing: all of its address. */
-export const inFull = (address) => html`<b>${bdi(nameOf(address))}</b> ${mono(address)}
-  ${isMine(address) && html`<span class="soft">(yours)</span>`}${lookalikeWarning(address)}`;
+export const inFull = (address) => live(() => {
+  // A typed address may be in upper case.
+  const identity = identityOf(address.toLowerCase());
+  const remark = isMine(identity.address) ? 'yours'
+    : { profile: 'self-declared', validator: 'validator, self-declared' }[identity.kind];
+  return html`<b>${avatarAndName(identity)}</b>${identity.name && ' '}${mono(address)}${
+    remark && html` <span class="remark small soft">(${remark})</span>`}${
+    lookalikeWarning(identity.address)}`;
+});
 
 export const bdi = (text) => html`<bdi>${text}</bdi>`;
 /**

@@ -1,28 +1,37 @@
 // Self-declared profiles. A name never appears without its address.
 
-import { nameOf, short } from '../client/session.js';
+import { rememberProfileName } from '../client/labels.js';
+import { declaredIdentity, identityOf, short } from '../client/session.js';
 import { html } from './dom.js';
-import { bdi, mono, userText } from './parts.js';
+import { accountTag } from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {import('../client/light/community.js').Profile} Profile */
 /** @typedef {import('../client/delegates.js').Delegate} Delegate */
 
+/**
+ * Prefers the profile's name to a contact name, because the profile is the subject.
+ * @param {string} address
+ * @param {Profile} profile
+ */
+function profileIdentity(address, { name }) {
+  rememberProfileName(address, name);
+  return name ? declaredIdentity(address, name) : identityOf(address);
+}
+
 /** @type {(address: string, profile: Profile) => unknown} */
-export const declaredName = (address, { name }) => [
-  name ? userText(name) : bdi(nameOf(address)),
-  ' ',
-  mono(short(address)),
-];
+export const declaredName = (address, profile) =>
+  accountTag(profileIdentity(address, profile), null);
 
 /**
  * For menus, which cut off long text: the address comes first.
  * @param {Delegate} delegate
  */
-export const delegateOption = ({ address, profile }) => [
-  address,
-  `${short(address)} ${profile.name || (nameOf(address) ?? '')}`,
-];
+export function delegateOption({ address, profile }) {
+  const { name = '', isDeclared, warning } = profileIdentity(address, profile);
+  const flag = warning ? ' (similar name)' : '';
+  return [address, `${short(address)}${flag} ${isDeclared ? `“${name}”` : name}`];
+}
 
 /** @param {string} target */
 function website(target) {

@@ -1,11 +1,12 @@
 // Who may sign for an account, and what is about to change that.
 
-import { homes } from '../client/authority.js';
+import { originalAccount } from '../client/authority.js';
 import { chainNow } from '../client/clock.js';
 import { date, exactDuration } from '../client/format.js';
+import { lookUp } from '../client/labels.js';
 import { chain, keyring, nameOf, whoText } from '../client/session.js';
 import { among, keyText, signersOf } from '../client/signers.js';
-import { html } from './dom.js';
+import { html, live } from './dom.js';
 import { handOver } from './forms.js';
 import { bdi, bold, button, caution, inFull, link, mono, paragraph, paragraphs, small, who }
   from './parts.js';
@@ -13,13 +14,20 @@ import { amountOf, series } from './say.js';
 
 const kinds = { ed25519: 'Ed25519 key', p256: 'P-256 key', passkey: 'Passkey' };
 
-export function keyShown(key, remark) {
+/** A key has the name of its original account only while it controls that account. */
+export const keyShown = (key, remark) => live(() => {
   const own = among(keyring, key);
-  const name = own?.name ?? nameOf(homes.get(key.publicKey));
-  return html`<p>${name && [bold(bdi(name)), ' ']}<span class="small soft">${[kinds[key.kind],
-    own && 'in this browser'].filter(Boolean).join(', ')}</span> ${remark}<br>${
+  const account = key.kind === 'ed25519' && key.publicKey
+    && lookUp(key.publicKey, () => originalAccount(key));
+  const isNamed = account?.isControlled && (account.exists || nameOf(account.address));
+  const name = isNamed ? who(account.address) : own && bdi(own.name);
+  const former = account && !account.isControlled && [
+    account.isSigner ? ', one of several signers of ' : ', removed from ',
+    link(`accounts/${account.address}`, 'its original account')];
+  return html`<p class="key">${name && [bold(name), ' ']}<span class="small soft">${
+    kinds[key.kind]}${own && ', in this browser'}${former}</span> ${remark}<br>${
     mono(keyText(key) || 'The original key, revealed when it first signs')}</p>`;
-}
+});
 
 export function signersShown({ keys, threshold }, remark) {
   const isEven = keys.every(({ weight }) => weight === 1);

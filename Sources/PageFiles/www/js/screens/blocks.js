@@ -4,8 +4,8 @@ import { capital, grouped, percent } from '../client/format.js';
 import { get, list } from '../client/node.js';
 import { chain, learnValidators } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { bdi, goTo, heading, instant, link, listed, mono, more, quiet, section, table, terminal,
-  terms } from '../components/parts.js';
+import { goTo, heading, instant, link, listed, mono, more, paragraphs, quiet, section, table,
+  terminal, terms, whoAt } from '../components/parts.js';
 import { eventText } from '../components/say.js';
 
 export const load = ({ query }) => get('blocks', { limit: 25, cursor: query.get('cursor') });
@@ -44,7 +44,7 @@ export function viewOne({ data: { block, validators, events } }) {
   const seated = validators.filter(({ seat }) => seat?.epoch === epoch);
   const seat = (index) => {
     const found = seated.find((each) => each.seat.index === index);
-    return found ? quiet(`validators/${found.operator}`, bdi(found.moniker)) : `seat ${index}`;
+    return found ? whoAt(found.operator, `validators/${found.operator}`) : `seat ${index}`;
   };
   const total = seated[0]?.seat.totalPower;
   const own = events.filter(({ tx }) => !tx);
@@ -53,8 +53,7 @@ export function viewOne({ data: { block, validators, events } }) {
       ${link(`blocks/${height + 1}`, 'Next')}${link('blocks', 'All blocks')}`)}
     ${terms([
     ['Proposer', seat(proposer)],
-    finalization && ['Signed by', finalization.signers.map((index, place) =>
-      [place ? ', ' : '', seat(index)]),
+    finalization && ['Signed by', paragraphs(finalization.signers.map(seat)),
     total && `${percent(finalization.power, total)} of the voting power; more than two thirds are
       needed.`],
     ['Epoch', link(`epochs/${epoch}`, epoch)],

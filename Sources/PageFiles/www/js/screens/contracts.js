@@ -8,11 +8,11 @@ import { proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list, post } from '../client/node.js';
 import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
   from '../client/numbers.js';
-import { chain, me, whoText } from '../client/session.js';
+import { chain, me } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading } from '../components/forms.js';
 import { form, heading, inFull, link, mono, more, section, select, small, table, terms, trouble,
-  who } from '../components/parts.js';
+  who, whoAt } from '../components/parts.js';
 import { amountOf, holder, valueText } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
@@ -22,7 +22,7 @@ export const view = ({ data, query }) => [
   heading('Smart contracts', query.has('code') ? ['Instances of the code ', mono(query.get('code'))]
     : 'On-chain programs that can hold tokens. Anyone can deploy one.'),
   data.items.length ? table([
-    ['Contract', ({ address }) => link(`contracts/${address}`, whoText(address))],
+    ['Contract', ({ address }) => whoAt(address, `contracts/${address}`)],
     ['Creator', ({ creator }) => who(creator)],
     ['Code', ({ keeper }) => (keeper ? 'Upgradable' : 'Immutable')],
   ], data.items) : small('No contracts yet.'),

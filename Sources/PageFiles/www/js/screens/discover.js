@@ -3,6 +3,8 @@
 
 import { keyOf, rightsOf } from '../client/authority.js';
 import { date } from '../client/format.js';
+import { stake as checkStake } from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { chain, isMine, keyring, nativeOf } from '../client/session.js';
 import { among, keyText, signersOf } from '../client/signers.js';
@@ -28,7 +30,7 @@ import { sure } from '../components/verification.js';
 /** @typedef {Record<string, any>} Account */
 /** @typedef {{addresses: string[], more: {key: Key, cursor: string}[], isComplete: boolean}} Search */
 
-/** Each account costs a request, and third parties can make the list arbitrarily long. */
+/** Each account costs several requests, and third parties can make the list arbitrarily long. */
 const PAGE_SIZE = 10;
 const NO_RESPONSE = { items: [], next: '' };
 
@@ -76,8 +78,18 @@ export const load = ({ query, recall }) =>
     const all = keyring;
     const keys = all.filter((key) => !query.has('key') || keyText(key) === query.get('key'));
     const search = await findAccounts(keys, query.get('cursor'));
-    return { ...search, accounts: await Promise.all(search.addresses.map(rightsOf)) };
+    return { ...search, accounts: await Promise.all(search.addresses.map(loadAccount)) };
   });
+
+/** @param {string} address */
+async function loadAccount(address) {
+  const [account, stake] = await Promise.all([
+    rightsOf(address),
+    proven(`accounts/${address}/stake`, { limit: 100 }, checkStake),
+  ]);
+  // A copy would lose the response's verification status.
+  return Object.assign(account, { stake });
+}
 
 /** @param {Key} key */
 const isOwn = (key) => Boolean(among(keyring, key));
@@ -93,16 +105,18 @@ const foreignMark = (key) =>
 function controlText({ authority, guardians, change, recovery, sessions = [] }) {
   const { keys } = signersOf(authority);
   if (!keys.some(isOwn)) return paragraph('Your key is not a current signer.', 'care');
-  const isShared =
-    guardians || change || recovery?.authority || ![...keys, ...sessions.map(keyOf)].every(isOwn);
-  return isShared
-    ? paragraph('Others may be able to spend from this account or take it over.', 'care')
-    : 'All its signer keys are in this browser.';
+  if (change || recovery?.authority || ![...keys, ...sessions.map(keyOf)].every(isOwn)) {
+    return paragraph('Others may be able to spend from this account or take it over.', 'care');
+  }
+  return [
+    paragraph('All its signer keys are in this browser.'),
+    guardians && paragraph('Its guardians can replace the keys. Check that you know them.', 'care'),
+  ];
 }
 
 /** @param {Account} account */
 function card(account) {
-  const { address, authority, guardians, change, recovery } = account;
+  const { address, authority, guardians, change, recovery, stake } = account;
   /** @type {any[]} */
   const sessions = account.sessions ?? [];
   /** @param {any} each */
@@ -110,6 +124,7 @@ function card(account) {
   const rows = terms([
     ['Account', inFull(address)],
     ['Available balance', sure(account, chain.has(nativeOf(account)))],
+    ['Staked', sure(stake, chain.staked(stake.bonded))],
     ['Control', controlText(account)],
     ['Signers', signers(authority)],
     ['Guardians', guardiansShown(guardians)],

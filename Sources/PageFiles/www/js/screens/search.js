@@ -3,7 +3,7 @@
 import { get } from '../client/node.js';
 import { addressNamed } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { bdi, heading, link, listed, paragraph, section, soft } from '../components/parts.js';
+import { bdi, heading, link, listed, paragraph, section, soft, whoAt } from '../components/parts.js';
 
 export const load = async ({ query }) =>
   (await get('search', { q: addressNamed(query.get('q') ?? '') })).items;
@@ -14,8 +14,12 @@ for (const type of ['account', 'validator', 'block', 'epoch', 'proposal', 'asset
 }
 
 /** A newer node may find what this page has no place for. */
-const item = ({ type, id, title }) => html`<div><h3>${places[type]
-  ? link(places[type] + encodeURIComponent(id), bdi(title)) : bdi(title)}</h3>${soft(type)}</div>`;
+function item({ type, id, title }) {
+  const path = places[type] && places[type] + encodeURIComponent(id);
+  const name = ['account', 'validator'].includes(type) ? whoAt(id, path)
+    : path ? link(path, bdi(title)) : bdi(title);
+  return html`<div><h3>${name}</h3>${soft(type)}</div>`;
+}
 
 export const view = ({ data, query }) => [
   heading('Search', html`for “${bdi(query.get('q'))}”`, link('blocks', 'Search again')),

@@ -9,13 +9,14 @@ import { proven } from '../client/light/seal.js';
 import { gather, get } from '../client/node.js';
 import { parsePositiveAmount } from '../client/numbers.js';
 import { rankArgument } from '../client/ranking.js';
-import { chain, getMine, learnValidators, me, nativeOf } from '../client/session.js';
+import { chain, declaredIdentity, getMine, learnValidators, me, nativeOf }
+  from '../client/session.js';
 import { answerText, mainAnswer } from '../client/tally.js';
 import { html, printable } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
-import { bdi, button, caution, field, form, goTo, heading, inFull, instant, link, lookalikeWarning,
-  mono, note, numbered, paragraphs, quiet, section, select, small, soft, table, terminal, terms,
-  time, times, validatorOption } from '../components/parts.js';
+import { accountTag, bdi, button, caution, field, form, goTo, heading, inFull, instant, link,
+  lookalikeWarning, mono, note, numbered, paragraphs, section, select, small, soft, table, terminal,
+  terms, time, times, validatorOption } from '../components/parts.js';
 import { sure } from '../components/verification.js';
 import { ballots } from './account.js';
 
@@ -102,9 +103,9 @@ function columns({ state, set }, most) {
     document.getElementById('amount').focus();
   };
   return [
-    ['Name', ({ operator, moniker, status }) => html`${quiet(`validators/${operator}`,
-      bdi(moniker))} <span class="small care">${standings[status]}</span>
-      ${lookalikeWarning(operator)}`],
+    ['Name', ({ operator, moniker, status }) => html`<span>${accountTag(
+      declaredIdentity(operator, moniker, 'validator'), `validators/${operator}`)}
+      <span class="small care">${standings[status]}</span></span>`],
     ['Voting power', (row) =>
       html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
       width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
