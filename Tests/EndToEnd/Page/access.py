@@ -1,8 +1,10 @@
 """A failed load offers a reload, and the wallet can send by every supported route to a node.
 
+The chapters of names.py share this chain.
 $SCREENSHOTS may name a directory for pictures of each failure.
 """
 
+import names
 from community import Story
 from harness.expect import wait_for
 from harness.nginx import start_nginx
@@ -100,7 +102,8 @@ def send_through_nginx(story: Story) -> None:
 def main() -> None:
     with visit(rules="dev", is_cached=False) as (browser, net):
         chapters = fail_to_load, send_directly, send_through_open, send_through_nginx
-        play(chapters, Story(browser, net), long={fail_to_load, send_directly})
+        long = {fail_to_load, send_directly, *names.LONG}
+        play((*names.CHAPTERS, *chapters), Story(browser, net), long=long)
     step("done")
 
 

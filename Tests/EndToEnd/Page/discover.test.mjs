@@ -36,7 +36,9 @@ test('each new account is offered once, with a link to the next page', async () 
 test('every way in which others can control an account is shown', () => {
   const stake = { bonded: '3000000000' };
   const card = (rights) =>
-    mainText(page({ accounts: [{ address: 'new', balances: [], stake, authority: own, ...rights }] }));
+    mainText(
+      page({ accounts: [{ address: 'new', balances: [], stake, authority: own, ...rights }] }),
+    );
   assert.doesNotMatch(card({}), /Others may|can replace/);
   assert.match(card({}), /Staked 3,000 ALT/);
   assert.match(

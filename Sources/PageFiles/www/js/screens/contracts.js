@@ -9,6 +9,7 @@ import { gather, get, list, post } from '../client/node.js';
 import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
   from '../client/numbers.js';
 import { chain, me } from '../client/session.js';
+import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading } from '../components/forms.js';
 import { form, heading, inFull, link, mono, more, section, select, small, table, terms, trouble,
@@ -148,7 +149,8 @@ const answerTerms = ({ failure, result, values = [{ type: 'bytes', value: result
   ? trouble(failure) : terms([['Query succeeded', 'No transaction was sent.'],
     ...values.map((each) => [each.label || 'Result', sure(null, valueText(each))])]));
 
-function methodForm({ data: { contract: { address, code }, assets }, state, redraw }, method) {
+function methodForm(page, method) {
+  const { data: { contract: { address, code }, assets }, state, redraw } = page;
   const fields = [...method.arguments.map(({ label, type }, name) =>
     ({ name, type, description: `${label} (${type})`, required: true, ...types[type] })), ...costs];
   const act = reading(async (typed) => {
@@ -166,7 +168,8 @@ function methodForm({ data: { contract: { address, code }, assets }, state, redr
   });
   const deposit = 1000n * BigInt(chain.parameter('contracts.byteDeposit'));
   const typed = { '0.depositMax': `${inputText(deposit, chain.decimals)} ${chain.symbol}` };
-  return [form(act, 'Review call', html`${inputs(fields, '0',
+  const cost = costNotice(page, { text: 'any payments and storage deposit', isFeeOpen: true });
+  return [form(act, 'Review call', html`${cost}${inputs(fields, '0',
     { typed, assets, redraw, counts: state })}<button class="button plain"
     name="ask">Query</button> `),
   html`<div class="narrow" role="status">${state.answer && answerTerms(state.answer)}</div>`];

@@ -15,6 +15,7 @@ import { withStorageLock } from '../client/storage.js';
 import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful }
   from '../client/transaction.js';
 import * as wire from '../client/wire.js';
+import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }
@@ -208,6 +209,7 @@ export function view(page) {
       dropped.length > 0 && ignored, details);
   }
   const storage = splitStorageCosts(simulation.events ?? [], transaction, chain);
+  const proposed = actions.filter((each) => each.actions);
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
   return column(heading('Sign a shared transaction'), notice, data.warning, terms([
@@ -219,8 +221,8 @@ export function view(page) {
     ...preconditions(transaction, data),
     ['Dry run', simulation.code === 'ok' ? [small('Simulated result:'),
       paragraphs(storage.events.map(eventText)),
-      simulation.proposals.map(({ dryRun }) => changes(dryRun))]
-      : trouble({ ...simulation, message: simulation.error }),
+      simulation.proposals.map(({ dryRun }, index) => changes(dryRun, proposed[index]?.actions))]
+      : trouble(explainShortfall({ ...simulation, message: simulation.error }, [sender, feePayer])),
     simulation.code === 'ok' && !result && [icon('seal', 'good'), ' The dry run succeeded.']],
     ...sets.map((set) => [set.role, signersShown(set, mark)]),
   ]), ignored, failure, result ? receipt(result, { done: 'Transaction executed',

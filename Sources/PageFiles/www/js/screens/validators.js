@@ -9,9 +9,9 @@ import { proven } from '../client/light/seal.js';
 import { gather, get } from '../client/node.js';
 import { parsePositiveAmount } from '../client/numbers.js';
 import { rankArgument } from '../client/ranking.js';
-import { chain, declaredIdentity, getMine, learnValidators, me, nativeOf }
-  from '../client/session.js';
+import { chain, declaredIdentity, learnValidators, me } from '../client/session.js';
 import { answerText, mainAnswer } from '../client/tally.js';
+import { costNotice } from '../components/costs.js';
 import { html, printable } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
 import { accountTag, bdi, button, caution, field, form, goTo, heading, inFull, instant, link,
@@ -42,17 +42,16 @@ async function learnPast(validators, decided) {
 }
 
 export async function load({ state, recall }) {
-  const [validators, staking, proposals, account] = await Promise.all([
+  const [validators, staking, proposals] = await Promise.all([
     recall('validators', () => learnValidators((path, query) =>
       proven(path, query, check.validators))),
     get('staking'), recall('proposals', () => get('gov/proposals', { limit: 20 }), 'gov'),
-    getMine(),
   ]);
   const decided = proposals.items.filter(({ tally }) => tally.ballots).slice(0, 5);
   state.past ??= await learnPast(validators, decided);
   const rows = validators.map((validator) =>
     Object.assign(validator, { answers: [] }, state.past.get(validator.operator)));
-  return { rows, staking, free: nativeOf(account) };
+  return { rows, staking };
 }
 
 /** What it did of what was its turn, over all epochs that are known. */
@@ -133,7 +132,8 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
     offence is proven, part or all of your stake is slashed.`)}</aside>`;
 }
 
-function stakeForm({ data: { staking, free }, state, set }, rows) {
+function stakeForm(page, rows) {
+  const { data: { staking }, state, set } = page;
   const chosen = rows.find(({ operator }) => operator === state.chosen)
     ?? rows.find(({ status }) => status === 'active') ?? rows[0];
   if (!chosen) return '';
@@ -144,12 +144,12 @@ function stakeForm({ data: { staking, free }, state, set }, rows) {
   });
   return html`<div class="two">${section('stake', html`Stake with
     ${bdi(chosen.moniker)}`, form(review, 'Review stake',
-      html`<div class="thirds halves">${select('validator', 'Validator',
+      html`${costNotice(page, { text: 'the amount that you stake' })}
+      <div class="thirds halves">${select('validator', 'Validator',
         rows.map(validatorOption), chosen.operator, choose)}
         ${field({ name: 'amount', label: 'Amount', unit: chain.symbol, mode: 'decimal',
     required: true,
-    hint: me ? `${chain.has(free)} available. Leave a little for fees.`
-      : 'You need a wallet first' })}</div>`),
+    hint: me ? 'Leave a little for fees.' : 'You need a wallet first' })}</div>`),
   soft(`You keep custody of your ${chain.symbol}. Stake earns rewards and ${stakeVotes(chain)}.`))}
     ${consequences(staking, chosen)}</div>`;
 }
