@@ -11,18 +11,20 @@ import json
 import os
 import pathlib
 import random
+import re
 
 from selenium.webdriver.common.keys import Keys
 
+from community import short
 from harness.expect import wait_for
 from harness.steps import long_step, step
 from proxy import Proxy
-from story import sign, visit
+from story import add_contacts, sign, visit
 
 DEVICES = "laptop", "phone", "friend", "liar"
 FOCUS = """
-const found = [...document.querySelectorAll('main :is(a, button:enabled)')]
-  .find((element) => element.innerText.trim() === arguments[0]);
+const found = [...document.querySelectorAll('main :is(a, button:enabled, summary)')]
+  .find((element) => element.checkVisibility() && element.innerText.trim() === arguments[0]);
 found?.focus();
 return Boolean(found);
 """
@@ -56,6 +58,11 @@ const [sender, done] = arguments;
     await api.sleep(30);
   }
 })().then(done, (error) => done(error.message));
+"""
+# Voting power has no proof.
+UNVERIFIED = """
+return [...document.querySelectorAll('.unsure')]
+  .some((each) => each.parentNode.previousElementSibling?.textContent !== 'Voting power');
 """
 COUNT_PROMPTS = """
 const get = navigator.credentials.get.bind(navigator.credentials);
@@ -111,8 +118,10 @@ class World:
         self.press("Restore")
         browser.wait(result)
         self.press("Open the wallet")
+        self.press("Accounts and tools")
         browser.wait("Keys in this browser")
-        return browser.text("[aria-labelledby=own]").split(f"{name} Ed25519")[1].split("\n")[1]
+        return re.search(rf"(?m)^{name} .*Ed25519 key.*\n(\w+)",
+                         browser.text("[aria-labelledby=own]"))[1]
 
     def act_for(self, device, address, name):
         self.on(device, f"/keys/use?account={address}", "Account address")
@@ -153,7 +162,7 @@ class World:
         """What an honest node says of keys has no mark."""
         self.browser.wait("Verified against block", "footer")
         wait_for(lambda: self.browser.text("body"),
-                 lambda: not self.browser.run("return document.querySelector('.unsure')"))
+                 lambda: not self.browser.run(UNVERIFIED))
         assert not self.browser.text("#notice")
 
     def look(self, name):
@@ -175,8 +184,10 @@ def found_group(world):
     """Alice makes a group with bob and carol; bob signs its making on his own device."""
     browser = world.browser
     bob = world.bring("friend", "bob")
+    add_contacts(browser, world.net, "alice", "carol")
     world.run("send", "dave", "1alt", "--from", "carol")
     world.bring("laptop", "alice")
+    add_contacts(browser, world.net, "bob", "carol", "dave")
     world.press("Create a multisig")
     browser.wait("A shared account")
     for slip, mistake in ("alice", "twice"), ("nobody", "Unknown key"):
@@ -204,6 +215,7 @@ def found_group(world):
     group = browser.run("return location.hash").split("=")[1]
     world.run("send", group, "5000alt", "--from", "alice")
     world.act_for("laptop", group, "club")
+    world.press("Keys and recovery")
     browser.wait("Requires 2 of 3 signatures")
     return group
 
@@ -270,7 +282,7 @@ def pay_together(world, group):
     world.press("Sign")
     browser.wait("Enough keys have signed")
     net.output("tx", "submit", world.save())
-    world.on("laptop", "/wallet", "club sent dave 5 ALT")
+    world.on("laptop", "/wallet", f"club {short(group)} sent dave {short(world.address('dave'))} 5 ALT")
     return json.loads(built.read_text())
 
 
@@ -281,7 +293,8 @@ def refuse_files(world, content):
         world.on("friend", f"sign={link.decode()}", text)
 
     genuine, = content["signatures"]
-    open_with("carol Ed25519 key is not valid", signatures=[genuine[:-4] + "0000"])
+    open_with(f"carol {short(world.address('carol'))} Ed25519 key is not valid",
+              signatures=[genuine[:-4] + "0000"])
     world.browser.wait("has already been executed")
     assert "has signed" not in world.browser.text()
     open_with("Cannot read or sign", transaction=content["transaction"] + "00")
@@ -419,6 +432,7 @@ def vote_by_phone(world):
     browser.wait("Add a second key or set guardians")
     world.act_for("phone", holder, "mine")
     browser.wait("This browser has no key for this account")
+    world.press("Keys and recovery")
     world.press("Grant a session key")
     browser.wait("A passkey works only on localhost")
     create_passkey(world)
@@ -446,7 +460,9 @@ def vote_by_phone(world):
     world.press("Make another payment")
     browser.wait("account.daily_limit")
     world.on("phone", f"/do/delegate?validator={validator}&amount=1", "Request signatures")
-    world.on("phone", "/wallet", " left today")
+    world.on("phone", "/wallet")
+    world.press("Keys and recovery")
+    browser.wait(" left today")
     assert "; 1.99" in browser.text(), browser.text()
     world.check_proven()
     world.look("wallet")
@@ -482,7 +498,8 @@ def revoke_and_add_passkey(world, owner):
     browser = world.browser
     meet_liar(world, owner, "remaining daily limit",
               lambda answer: answer["sessions"][0]["daily"][0].update(left="5000000"))
-    world.on("laptop", "/wallet", "Session key")
+    world.on("laptop", "/wallet")
+    world.press("Keys and recovery")
     world.press("Revoke")
     sign(browser, "Session key revoked")
     world.on("phone", "/wallet", "This browser has no key for this account")
@@ -510,6 +527,7 @@ def revoke_and_add_passkey(world, owner):
         browser.driver.execute_cdp_cmd("WebAuthn.getCredentials", world.device)["credentials"],
         key=lambda each: -each["signCount"])["credentialId"]})
     world.press("Add with a passkey")
+    world.press("Keys and recovery")
     browser.wait(" Passkey, in this browser", "[aria-labelledby=keys]")
     browser.go(f"#/do/send?to={world.address('dave')}&amount=9", "Send 9 ALT")
     sign(browser, "Transfer complete")
@@ -545,7 +563,9 @@ def recover(world, owner, key):
     world.press("Review")
     browser.wait("Call the owner to confirm them")
     sign(browser, "Vote recorded")
-    world.on("friend", "/wallet", "Guardians are voting on new keys")
+    world.on("friend", "/", "Account recovery")
+    browser.press("Review Account recovery")
+    browser.wait("Guardians are voting on new keys")
     browser.go(f"#/accounts/{owner}", "Once they agree, you can stop it")
     world.check_proven()
     world.run("account", "recover", owner, "--keys", key, "--from", "carol")
@@ -582,7 +602,7 @@ def stop_thief(world, owner):
     sign(browser, "Keys changed")
     assert world.account(owner)["authority"]["publicKey"] == fresh
     world.act_for("laptop", owner, "owner")
-    browser.wait(f"owner sent {thief[:13]}", "[aria-labelledby=before]")
+    browser.wait(f"owner {short(owner)} sent {short(thief)}", "[aria-labelledby=before]")
     world.look("recovered")
     world.run("send", owner, "5alt", "--from", "alice")
     browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")

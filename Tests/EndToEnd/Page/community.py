@@ -10,6 +10,8 @@ import re
 import subprocess
 import threading
 
+from selenium.webdriver.common.keys import Keys
+
 from harness.expect import wait_for
 from harness.steps import play, step
 from proxy import WWW, Proxy
@@ -25,6 +27,10 @@ ADDRESSES = """
 const { addressText } = await import(process.argv[1]);
 for (let n = 1; n <= 70; n += 1) console.log(addressText(new Uint8Array(32).fill(n), 'alth'));
 """
+
+
+def short(address):
+    return f"{address[:13]}…{address[-6:]}"
 
 
 class Story:
@@ -106,19 +112,22 @@ class Story:
         self.cli("account create --keys alice,bob --threshold 2 --name crew --from alice -y")
         self.cli("send crew 10alt --from alice -y")
         self.crew = self.net.address("crew")
+        self.cli("account describe --name Dave --from dave -y")
+        self.dave = self.net.address("dave")
+        self.cli("stake delegate validator1 100alt --from alice -y")
         self.cli("devnet warp 12h")
         self.alice = self.restore(self.net.page, "alice")
-        self.propose("budget", {"manager": self.crew, "amount": "200", "expires": "395d"})
+        self.propose("budget", {"manager": self.crew, "amount": "200", "expires": "13 months"})
         milestones = {
             "0.label": "design",
             "0.amount": "20",
             "1.label": "launch",
             "1.amount": "80",
-            "1.after": "90d",
+            "1.after": "3mo",
         }
         self.propose(
             "grant",
-            {"recipient": "dave", "reviewer": "alice", "expires": "180d"}
+            {"recipient": self.dave, "reviewer": "alice", "expires": "180d"}
             | {f"milestones.{name}": text for name, text in milestones.items()},
         )
         self.propose("vesting", {"recipient": "alice", "amount": "500", "over": "730d"})
@@ -135,6 +144,7 @@ class Story:
         self.assert_each_payee_has(1_500_000)
         self.browser.open(self.net.page)
         self.see("home", "We run the harbour together.")
+        self.browser.wait("Milestone to approve\n\n“design”: 20 ALT")
         assert "Harbour Cooperative" in self.browser.text("header")
         assert self.browser.driver.title.endswith("Harbour Cooperative")
 
@@ -147,7 +157,7 @@ class Story:
         self.see("grant", "Next milestone")
         browser.press("Approve milestone")
         self.see("approve", "only if it has paid 0 ALT so far")
-        assert browser.text().count("dave 20 ALT") == 1, browser.text()
+        assert browser.text().count(f"“Dave” {short(self.dave)} 20 ALT") == 1, browser.text()
         sign(browser, "Milestone approved")
         assert self.get("streams/2")["claimed"] == "20000000"
         browser.go("#/streams/2", "You can approve it from")
@@ -176,7 +186,7 @@ class Story:
         browser.press("Review")
         sign(browser, "Profile updated")
         browser.go("#/invitations", "No invitations yet")
-        self.upload("name,e-mail,amount\n=Zoë,zoe@a.test,50\nYan,yan@a.test,7\n")
+        self.upload("name,e-mail,amount\n=Zoë,zoe@a.test,100\nYan,yan@a.test,7\n")
         browser.press("Review invitations")
         self.see("fund", "Fund 2 invitations")
         assert browser.text("button:disabled") == "Sign and send"
@@ -208,9 +218,9 @@ class Story:
         browser.wait("Budget 1")
         browser.press("Budget 1")
         self.see("budget", "Pay from this budget")
-        self.put({"to": "dave", "amount": "5"})
+        self.put({"to": self.dave, "amount": "5"})
         browser.press("Review payment")
-        browser.wait("crew paid dave 5 ALT from stream 1")
+        browser.wait(f"crew {short(self.crew)} paid “Dave” {short(self.dave)} 5 ALT from")
         self.review_payroll("#/payroll?stream=1", "March")
         browser.press("Sign and share")
         self.see("shared", "Open transaction 2")
@@ -264,6 +274,10 @@ class Story:
         browser.open(link)
         arrive("Join Harbour Cooperative")
         assert browser.run("return localStorage.length") == 0
+        browser.fill("Your name", "ë" * 33)
+        browser.press("Create my account")
+        browser.wait("This name is too long")
+        browser.replace("Your name", "Zoë")
         browser.press("Create my account")
         arrive("Write down")
         assert f"={browser.run('return JSON.parse(localStorage.chain).origin')}&" in link
@@ -276,13 +290,15 @@ class Story:
         browser.wait("Sign and join")
         browser.fill("Representative", "a")
         arrive("I vote for open accounts.")
+        browser.wait("Public name\n“Zoë”")
         browser.press("Sign and join")
         arrive("You have staked")
         browser.wait("after a warm-up of about 2 hours (from about")
         assert len(set(screens)) == 5, screens
 
         self.member = browser.text(".terms .code")
-        assert int(self.get(f"accounts/{self.member}/stake")["bonded"]) > 49_000_000
+        assert round(int(self.get(f"accounts/{self.member}/stake")["bonded"]) / 1e6) == 75
+        assert self.get(f"accounts/{self.member}/profile")["name"] == "Zoë"
         for topic in self.get(f"accounts/{self.member}/representatives")["topics"]:
             assert topic["representatives"][0]["account"] == self.alice
         stored = browser.run("return JSON.stringify([localStorage, sessionStorage])")
@@ -292,21 +308,57 @@ class Story:
             assert secret not in str([request.get(part) for part in ("url", "headers", "postData")])
         browser.check()
 
+    def take_part(self, _):
+        """the new member learns what a poll costs, and proposes it"""
+        browser = self.browser
+        browser.press("Open the wallet")
+        self.see("wallet", "75 ALT of new stake votes after a warm-up")
+        assert not re.search("Ed25519|Redelegate", browser.text()), browser.text()
+        browser.go("#/propose/text", "Cost: a refundable deposit of 100 ALT")
+        self.see("cost", "ALT more.")
+        self.put({"title": "Longer opening hours?"})
+        browser.press("Review proposal")
+        self.see("shortfall", "go back and choose the minimum deposit of 20 ALT")
+        browser.press("Back to the form")
+        browser.fill("Initial deposit", Keys.END)
+        browser.wait("Cost: a refundable deposit of 20 ALT")
+        browser.wait("ALT available.")
+        assert "ALT more." not in browser.text(), browser.text()
+        browser.press("Review proposal")
+        sign(browser, "Proposal submitted")
+        browser.press("See the proposal")
+        browser.wait("Longer opening hours?", "h1")
+
+    def vote_beside_multisig(self, _):
+        """a signer's own vote stays on her to-do list while the multisig is active"""
+        browser = self.browser
+        self.cli("gov deposit 6 80alt --from bob -y")
+        browser.open(self.net.page)
+        self.see("tasks", "1 vote to cast")
+        browser.wait("crew", "#switcher summary")
+        browser.press("Vote as alice")
+        browser.wait("Review vote")
+        browser.go("#/do/vote?id=6&answer=yes", "Vote Yes")
+        sign(browser, "Vote recorded")
+        assert self.get(f"gov/proposals/6/votes/{self.alice}")["ballot"]
+
     def open_other_links(self, phone):
         """an existing wallet accepts the CLI's link; bad links say why they fail"""
         browser, file = self.browser, self.folder / "links.csv"
         self.cli(f"invite create 200alt --page {phone.address} --to {file} --from bob -y")
         link = file.read_text().split(",")[-1].strip()
         browser.open(re.sub(r":\w{64}", ":" + "0" * 64, link))
-        browser.press("Accept with wallet")
+        browser.press("Accept with Zoë")
         browser.wait("history does not match")
         browser.open(link)
-        browser.press("Accept with wallet")
-        browser.wait("Sign and join")
+        browser.fill("Your name", "Other")
+        browser.press("Accept with Zoë")
+        browser.wait("This account keeps its profile")
         browser.fill("Validator", "D")
         browser.wait("You can stake later")
         self.reload_while_sending(phone)
         browser.wait("The tokens are in your wallet. Stake them")
+        assert self.get(f"accounts/{self.member}/profile")["name"] == "Zoë"
         browser.open(link, "You have already accepted")
         browser.open(link[:-9], "link is incomplete")
         browser.open(self.yan["link"], "expired or was cancelled")
@@ -351,7 +403,14 @@ def tell():
         browser.allowed.add(phone.host)
         story = Story(browser, net)
         play((story.fund, story.use_streams, story.invite, story.pay_from_multisig))
-        chapters = story.join, story.open_other_links, story.pay_with_reload, story.choose_delegate
+        chapters = (
+            story.join,
+            story.take_part,
+            story.open_other_links,
+            story.pay_with_reload,
+            story.choose_delegate,
+            story.vote_beside_multisig,
+        )
         play(chapters, phone, long={story.open_other_links, story.pay_with_reload})
     step("done")
 

@@ -1,24 +1,16 @@
-// Invitation links, and the transaction that accepts one.
+// Invitation links and their status.
 
-import { addressBytes, addressText, numberedAccount } from './address.js';
+import { addressBytes } from './address.js';
 import { fromHex, toHex } from './bytes.js';
-import { commentCharge } from './debate.js';
-import { representEverywhere } from './delegates.js';
-import { atPrice } from './fees.js';
 import { keyFrom } from './keys.js';
-import { INVITATION_MODULE, checkInvitation } from './light/community.js';
+import { checkInvitation } from './light/community.js';
 import { proven } from './light/seal.js';
 import { get, list, pageProblem } from './node.js';
-import { chain, keyring } from './session.js';
-import { plan } from './transaction.js';
+import { chain } from './session.js';
 
 /** @typedef {Record<string, any>} Fields */
 
 /** @typedef {{chain: string, from: string, checkpoint?: string, secret: string}} Link */
-
-/** Enough for several hundred votes. */
-const RESERVE_GAS = 100_000_000;
-const RESERVE_COMMENTS = 100n;
 
 /**
  * The secret comes last, so that a truncated link is recognized.
@@ -84,54 +76,4 @@ export async function findInvitation({ from, secret }, withProof) {
     if (/** @type {Fields} */ (error).code !== 'invitation.not_found') throw error;
     return { ending: (await endedInvitations(from)).find(({ key }) => key === publicKey) };
   }
-}
-
-/**
- * A member keeps enough for fees, comments and a poll's deposit, up to a quarter of the amount.
- * `althing invite accept` follows the same rule.
- * @param {Fields} invitation
- */
-export function invitationStake({ amount }) {
-  const [minimum, base, factor] = [
-    'staking.minDelegation',
-    'gov.depositBase',
-    'gov.textDeposit',
-  ].map((name) => BigInt(chain.parameter(name)));
-  const fees = atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
-  const wanted = fees + RESERVE_COMMENTS * commentCharge(1) + base * factor;
-  const quarter = BigInt(amount) / 4n;
-  const affordable = wanted < quarter ? wanted : quarter;
-  const rest = BigInt(amount) - (affordable > fees ? affordable : fees);
-  return rest > minimum ? rest : minimum;
-}
-
-/**
- * @param {Link} link
- * @param {Fields} invitation
- * @param {{account: string, name?: string, validator?: string, representative?: string}} choices
- * @returns {Promise<Fields>} the plan, with the keys that sign it
- */
-export async function planAcceptance(
-  { secret },
-  invitation,
-  { account, name, validator, representative },
-) {
-  const key = await invitationKey(secret);
-  const keys = [...keyring, key];
-  const feePayer = addressText(
-    await numberedAccount(INVITATION_MODULE, invitation.id),
-    chain.prefix,
-  );
-  /** @type {Fields[]} */
-  const actions = [{ type: 'acceptInvitation', invitation: invitation.id }];
-  if (name) actions.push({ type: 'setProfile', name, statement: '', link: '' });
-  if (validator) actions.push({ type: 'delegate', validator, amount: invitationStake(invitation) });
-  if (representative) actions.push(...representEverywhere(representative));
-  const planned = await plan(account, actions, { feePayer, payerKey: key.publicKey, keys });
-  if (planned.isWhole) return { ...planned, keys };
-  throw pageProblem(
-    'signers',
-    'This browser cannot sign for that account alone.',
-    'Go back and choose another wallet.',
-  );
 }

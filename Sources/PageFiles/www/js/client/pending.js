@@ -1,6 +1,7 @@
 // Finds what awaits an account: claims, milestones, and key changes of the accounts that it guards.
 
 import { rightsOf } from './authority.js';
+import { labelOf, loadLabels } from './labels.js';
 import { get, list } from './node.js';
 import { accounts, isMine } from './session.js';
 import { milestonesOf } from './streams.js';
@@ -69,15 +70,15 @@ export async function claimsOf(address, recent, streams) {
   const proposals = (...types) =>
     new Set(events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal));
   const claimed = proposals('depositClaimed');
+  const payable = (await streams).filter(({ claimable }) => claimable !== '0');
+  await loadLabels(payable.map(({ id }) => id));
   /** @type {Claim[]} */
-  const claims = (await streams)
-    .filter(({ claimable }) => claimable !== '0')
-    .map((each) => ({
-      text: `Stream ${each.id}`,
-      path: `do/claim-stream?id=${each.id}`,
-      amount: each.claimable,
-      asset: each.asset,
-    }));
+  const claims = payable.map((each) => ({
+    text: labelOf(each.id)?.name ?? `Stream ${each.id}`,
+    path: `do/claim-stream?id=${each.id}`,
+    amount: each.claimable,
+    asset: each.asset,
+  }));
   for (const id of proposals('deposited', 'proposalSubmitted')) {
     if (claimed.has(id)) continue;
     const { deposit } = await get(`gov/proposals/${id}`);

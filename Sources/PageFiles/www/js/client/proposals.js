@@ -1,5 +1,6 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
+import { labelOf, loadLabels } from './labels.js';
 import * as check from './light/answers.js';
 import { refuseUnless } from './light/blocks.js';
 import { proven } from './light/seal.js';
@@ -45,7 +46,9 @@ const withoutAccents = (text) => text.normalize('NFKD').replace(/[\u0300-\u036f]
 
 /** @type {(proposal: Proposal, words: string[]) => boolean} */
 function matches({ id, title, proposer }, words) {
-  const text = withoutAccents(`${title ?? ''} ${nameOf(proposer) ?? ''}`).toLowerCase();
+  const text = withoutAccents(
+    [title, nameOf(proposer), labelOf(proposer)?.name].join(' '),
+  ).toLowerCase();
   return words.every((word) => text.includes(word) || [`${id}`, `#${id}`, proposer].includes(word));
 }
 
@@ -63,6 +66,7 @@ export async function searchProposals(text, { status, cursor }) {
   for (let scans = 0; scans < SCANS_MAX && ids.length <= PAGE_SIZE; scans += 1) {
     /** @type {Page} */
     const page = await get('gov/proposals', { status, cursor: next, limit: SCAN_SIZE });
+    await loadLabels(page.items.map(({ proposer }) => proposer));
     ids.push(...page.items.filter((each) => matches(each, words)).map(({ id }) => id));
     next = page.next;
     if (!next) break;

@@ -59,14 +59,16 @@ const RELATIVE_FIELDS = [
   {
     name: 'endAfterMs',
     type: 'duration',
+    isLongTerm: true,
     onlyFor: 'relativeLinear',
     required: true,
     description: 'duration',
-    hint: 'For example, 90d. Nothing vests before the proposal executes.',
+    hint: 'For example, 12 months. Nothing vests before the proposal executes.',
   },
   {
     name: 'cliffAfterMs',
     type: 'duration',
+    isLongTerm: true,
     onlyFor: 'relativeLinear',
     fallback: 0,
     description: 'cliff',
@@ -80,7 +82,13 @@ const RELATIVE_FIELDS = [
     max: '16',
     description: 'tranches, earliest first',
     fields: [
-      { name: 'afterMs', type: 'duration', required: true, description: 'time after execution' },
+      {
+        name: 'afterMs',
+        type: 'duration',
+        isLongTerm: true,
+        required: true,
+        description: 'time after execution',
+      },
       AMOUNT,
     ],
   },

@@ -9,7 +9,7 @@ import { gather, get, list } from '../client/node.js';
 import { claimsOf, dueMilestones, wardsOf } from '../client/pending.js';
 import { accounts, actAs, chain, maturedStake, me, nativeOf } from '../client/session.js';
 import { html } from './dom.js';
-import { act, button, icon, listed, section, small, soft, userText, who } from './parts.js';
+import { act, bdi, button, icon, listed, section, small, soft, userText, who } from './parts.js';
 import { titleOf } from './proposals.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
@@ -142,13 +142,13 @@ const TASK_KINDS = [
 /** @param {{owner: Fields, task: Task}} entry */
 function row({ owner, task: [subject, detail, label, path] }) {
   if (accounts.length < 2)
-    return html`<b>${subject}</b><p>${detail}</p>${act(label, path, subject)}`;
+    return html`<b>${bdi(subject)}</b><p>${detail}</p>${act(label, path, subject)}`;
   // A button, because links can come from anyone and must not choose the signing account.
   const open = async () => {
     if (owner.id !== me.id) await actAs(owner.id);
     location.hash = `#/${path}`;
   };
-  return html`<b>${subject}</b><div><p>${detail}</p>${small(['As ', who(owner.address)])}</div>
+  return html`<b>${bdi(subject)}</b><div><p>${detail}</p>${small(['As ', who(owner.address)])}</div>
     ${button(html`${label}<span class="hear"> as ${owner.name}: ${subject}</span>`, open, 'plain slim')}`;
 }
 

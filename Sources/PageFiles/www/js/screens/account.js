@@ -3,20 +3,22 @@
 import { keyOf, keysOf, rightsOf } from '../client/authority.js';
 import { chainNow } from '../client/clock.js';
 import { date, duration, inUnits } from '../client/format.js';
+import { labelOf } from '../client/labels.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, profileOf, provenList } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { claimsOf, watched } from '../client/pending.js';
 import { hasCommunity } from '../client/protocol.js';
-import { callIt, chain, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf, short }
-  from '../client/session.js';
+import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
+  whoText } from '../client/session.js';
 import { among, keyText } from '../client/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
-import { act, answered, bdi, bold, button, column, copy, field, figures, folded, form, heading,
-  icon, instant, link, listed, more, paragraph, paragraphs, quiet, section, small, soft, table,
-  terminal, terms, userText, who } from '../components/parts.js';
+import { act, answered, avatarAndName, bdi, bold, button, column, copy, field, figures, folded,
+  form, heading, icon, instant, link, listed, lookalikeWarning, more, paragraph, paragraphs, quiet,
+  section, small, soft, table, terminal, terms, userText, who, whoAt }
+  from '../components/parts.js';
 import { profileCard } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
 import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
@@ -26,13 +28,13 @@ import { loadRewards, rewardHistory } from '../components/statements.js';
 import { streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
-export const title = ({ id }) => nameOf(id) ?? short(id);
+export const title = ({ id }) => whoText(id);
 
 /** @param {import('../client/pending.js').Claim[] | null} claims null if loading failed */
 function claimList(claims) {
   if (!claims) return soft('Could not check for stream payments and deposit refunds.');
   return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,
-    ({ text, path, amount, asset }) => html`<span>${text}</span>
+    ({ text, path, amount, asset }) => html`<span>${bdi(text)}</span>
       <p>${amount ? amountOf(amount, asset) : 'Deposit refund'}</p>${act('Claim', path, text)}`));
 }
 
@@ -126,8 +128,8 @@ function stakes({ stake, staking }, mine, frame) {
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'None'
     : mode === 'paying' ? `Claimable: ${chain.has(claimable)}` : 'Reinvested');
   return frame('stake', 'Stake', html`${table([
-    ['Validator', ({ validator, moniker, type }) => html`${quiet(`validators/${validator}`,
-      bdi(moniker ?? short(validator)))}${states[type] ?? ''}`],
+    ['Validator', ({ validator, type }) =>
+      html`<span>${whoAt(validator, `validators/${validator}`)}${states[type]}</span>`],
     ['Amount', ({ value }) => sure(stake, chain.exact(value)), 'n'],
     ['Rewards', earns], ['Available', release],
     ...(mine ? [['', deedsOf]] : []),
@@ -237,6 +239,8 @@ const recentActivity = ({ history: { items } }, address) => section('history', '
 /** @param {{notices: unknown, settings: unknown}} [wallet] the wallet's parts; it folds details away */
 export function view(page, wallet) {
   const { id: address, data } = page;
+  const identity = identityOf(address);
+  const stream = module && labelOf(address)?.stream;
   const frame = wallet ? foldedSection : section;
   const { account, staking, set } = data;
   const { authority: { module }, guardians, sessions = [] } = account;
@@ -245,10 +249,12 @@ export function view(page, wallet) {
   const isFiltered = page.query.has('kind');
   const hasKey = [...set.keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
   return html`${[account, ...data.watched].map((each) => alerts(each, staking))}
-    ${heading(bdi(nameOf(address) ?? 'Unnamed account'), '',
-    mine ? 'Your wallet' : 'Account', html`
+    ${heading([avatarAndName(identity), !identity.name && 'Unnamed account'],
+    lookalikeWarning(address),
+    mine ? 'Your wallet' : `Account${identity.isDeclared ? ' with a self-declared name' : ''}`, html`
       <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
+      ${stream && link(`streams/${stream}`, 'See its terms and payments', 'button')}
       ${mine ? !hasKey
         && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
     : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}

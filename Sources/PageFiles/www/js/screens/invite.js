@@ -6,12 +6,8 @@ import { addressBytes } from '../client/address.js';
 import { hasCrypto, toHex, utf8 } from '../client/bytes.js';
 import { listDelegates } from '../client/delegates.js';
 import { eligibleVotes } from '../client/governance.js';
-import {
-  findInvitation,
-  invitationStake,
-  parseInvitation,
-  planAcceptance,
-} from '../client/invitations.js';
+import { findInvitation, parseInvitation } from '../client/invitations.js';
+import { invitationStake, planAcceptance } from '../client/joining.js';
 import { canKeepKeys, keepKey } from '../client/keys.js';
 import { profileOf } from '../client/light/community.js';
 import { adoptCheckpoint, lie } from '../client/light/seal.js';
@@ -20,6 +16,7 @@ import { Problem, get, pageProblem } from '../client/node.js';
 import {
   accounts,
   actAs,
+  addressNamed,
   chain,
   community,
   communityName,
@@ -40,8 +37,8 @@ import {
   field,
   form,
   heading,
+  inFull,
   link,
-  mono,
   note,
   paragraph,
   select,
@@ -294,9 +291,11 @@ const phrase = (page) => [
 function confirm(page) {
   const { words, positions } = page.data;
   const create = async () => {
-    await actAs(
-      await keepKey(`wallet${accounts.length ? accounts.length + 1 : ''}`, await seedOf(words)),
-    );
+    const { typedName } = page.data;
+    // A wallet's name can be typed as a recipient, so it must not take over an existing one.
+    const isUnused = typedName && addressNamed(typedName) === typedName;
+    const name = isUnused ? typedName : `wallet${accounts.length ? accounts.length + 1 : ''}`;
+    await actAs(await keepKey(name, await seedOf(words)));
     return { step: 'review', account: me.address, words: null };
   };
   /** @param {FormData} typed */
@@ -411,7 +410,7 @@ function review(page) {
 const done = ({ data: { account, outcome } }) => [
   heading(['Welcome to ', bdi(communityName())]),
   note('', 'check', paragraph(outcome)),
-  terms([['Your address', mono(account), 'Share it to receive tokens.']]),
+  terms([['Your address', inFull(account), 'Share it to receive tokens.']]),
   paragraph(
     [link('', 'See open votes', 'button'), link('wallet', 'Open the wallet', 'button plain')],
     'row',

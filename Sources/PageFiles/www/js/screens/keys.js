@@ -6,6 +6,7 @@ import { random, toHex } from '../client/bytes.js';
 import { defaultAllowance } from '../client/debate.js';
 import { asTyped, spanText } from '../client/format.js';
 import { renameKey } from '../client/keys.js';
+import { loadLabels } from '../client/labels.js';
 import { lanesOf, unusedLane } from '../client/lanes.js';
 import { hashOf } from '../client/light/rights.js';
 import { unitOf } from '../client/light/seal.js';
@@ -129,10 +130,11 @@ export const forms = {
       const set = await signersFrom(values);
       const hash = await hashOf(set);
       const votes = (await rightsOf(account)).recovery?.votes ?? [];
+      await loadLabels(votes.map(({ guardian }) => guardian));
       return { title: 'Approve recovery', command: `recover ${account} ${keysTyped(set)}`,
         done: 'Vote recorded', actions: [{ type: 'recoverAccount', account, signers: set }],
-        after: votes.map(({ guardian, signersHash }) => [whoText(guardian),
-          `voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
+        after: votes.map(({ guardian, signersHash }) => ['Guardian',
+          `${whoText(guardian)} voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
     },
   },
   grant: {

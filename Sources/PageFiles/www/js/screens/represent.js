@@ -5,7 +5,7 @@ import { addressNamed, getMine, lentFor, nameOf } from '../client/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
-import { asking, field, goTo, small } from '../components/parts.js';
+import { asking, field, goTo, small, whoAt } from '../components/parts.js';
 import { topics } from '../components/say.js';
 
 export const load = () => getMine('/representatives');
@@ -34,7 +34,8 @@ export function view(page) {
     ${places.map((place) => {
     const { account, weight } = named[place] ?? {};
     return html`<div class="thirds halves">${field({ name: `who${place}`,
-      label: `Representative ${place + 1}`, value: account ? nameOf(account) ?? account : '' })}
+      label: `Representative ${place + 1}`, value: account ? nameOf(account) ?? account : '',
+      hint: account && ['Currently ', whoAt(account, null)] })}
       ${field({ name: `part${place}`, label: 'Share of your voting power', unit: '%',
       mode: 'decimal', value: weight ? inputText(weight, 2) : place ? '' : 100 })}</div>`;
   })}${small(`Enter an address, a validator name or an address book name.

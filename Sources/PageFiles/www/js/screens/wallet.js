@@ -10,8 +10,8 @@ import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
 import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
 import { among } from '../client/signers.js';
 import { html } from '../components/dom.js';
-import { bdi, button, caution, copy, field, folded, form, heading, icon, link, listed, paragraph,
-  save, section, shell, small, soft, trouble } from '../components/parts.js';
+import { bdi, button, caution, copy, field, folded, form, heading, icon, identicon, link, listed,
+  paragraph, save, section, shell, small, soft, trouble } from '../components/parts.js';
 import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
   from '../components/recovery-phrase.js';
 import { keyShown } from '../components/rights.js';
@@ -51,7 +51,7 @@ function settings(page) {
     await page.reload();
   };
   return account.foldedSection('own', 'Accounts and tools', html`${listed('voices', accounts,
-    ({ id, name, address }) => html`<b>${bdi(name)}</b>
+    ({ id, name, address }) => html`<b>${identicon(address)}${bdi(name)}</b>
       <p class="code">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">Active</span>`
         : button('Switch', () => change(actAs(id)), 'plain slim')}`)}
