@@ -10,11 +10,10 @@ import re
 import subprocess
 import threading
 
-from selenium.webdriver.common.keys import Keys
-
 from harness.expect import wait_for
 from harness.steps import play, step
 from proxy import WWW, Proxy
+from selenium.webdriver.common.keys import Keys
 from story import sign, visit
 
 # story.py covers the default periods, which take minutes to warp.

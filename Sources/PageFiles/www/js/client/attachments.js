@@ -3,7 +3,7 @@
 
 import { documentTree } from './actions.js';
 import { Writer, utf8 } from './bytes.js';
-import { pageProblem, put } from './node.js';
+import { get, pageProblem, put } from './node.js';
 
 /** @typedef {{name: string, length: number, root: string, isPublished?: boolean}} Attachment */
 
@@ -105,4 +105,13 @@ export async function uploadMatching(proposed, files) {
     }
     await upload([loaded]);
   }
+}
+
+/**
+ * A proposal's attachments, with how much of each the node has.
+ * @param {{id: number, documents?: Attachment[]}} proposal
+ */
+export async function held({ id, documents }) {
+  const items = documents && (await get(`gov/proposals/${id}/documents`)).items;
+  return documents?.map((each, index) => ({ ...items[index], ...each })) ?? [];
 }

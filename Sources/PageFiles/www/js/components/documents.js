@@ -1,25 +1,14 @@
 // The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
 
 import { rootOf } from '../client/actions.js';
-import { uploadMatching } from '../client/attachments.js';
+import { held, uploadMatching } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
-import { get, getBytes, pageProblem } from '../client/node.js';
+import { getBytes, pageProblem } from '../client/node.js';
 import { html } from './dom.js';
 import { filePicker } from './file-picker.js';
-import { bdi, button, caution, listed, paragraph, save, section, trouble } from './parts.js';
+import { bdi, button, listed, save, section, trouble } from './parts.js';
 
-/** What the chain names, with what the node says it has of it. */
-export async function held({ id, documents }) {
-  const items = documents && (await get(`gov/proposals/${id}/documents`)).items;
-  return documents?.map((each, index) => ({ ...items[index], ...each })) ?? [];
-}
-
-export function caveat(all) {
-  const lacking = all.filter(({ presence }) => presence !== 'complete');
-  return lacking.length > 0 && caution('care', 'This node is missing attachments.',
-    'Read them on another node before you vote Yes.',
-    lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
-}
+export { held };
 
 async function download({ name, length, root }, page) {
   try {

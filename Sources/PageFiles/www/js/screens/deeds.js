@@ -3,6 +3,7 @@
 
 import { argumentBytes, contentHash } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
+import { held } from '../client/attachments.js';
 import { learnKeys } from '../client/authority.js';
 import { utf8 } from '../client/bytes.js';
 import { commentCharge } from '../client/debate.js';
@@ -17,12 +18,11 @@ import { chain, getMine, isMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
 import { answers, ballot } from '../client/tally.js';
 import { proposalDetails } from '../components/details.js';
-import { caveat, held } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
 import { intents, likeness, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
-import { bold, caution, inFull, paragraphs, plainText, quoted, time, userText, who }
+import { bdi, bold, caution, inFull, paragraph, paragraphs, plainText, quoted, time, userText, who }
   from '../components/parts.js';
 import { depositLoss, earlyVoteText, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
@@ -47,7 +47,7 @@ function parseQuery(name, text, parse, unit) {
 export async function send({ to = '', amount: text, asset: id = '0', memo }) {
   if (!addressBytes(to, chain.prefix)) {
     throw pageProblem('address', `“${to}” is not a valid address on this chain.`,
-      'It may contain a typo. Copy it again.');
+      'It may contain a typo. Copy it again. Profile names do not work here.');
   }
   const asset = parseQuery('asset', id, parseInteger);
   const unit = await unitOf(Number(asset));
@@ -261,6 +261,13 @@ const sentences = (proposal) =>
 const followers = ({ lent }) => lent.length > 0 && html`On this proposal only, you override
   ${series(lent.map(({ representative }) => who(representative)))} for the stake that you
   delegated: ${series(lent.map((part) => chain.exact(part.power)))}.`;
+
+function caveat(all) {
+  const lacking = all.filter(({ presence }) => presence !== 'complete');
+  return lacking.length > 0 && caution('care', 'This node is missing attachments.',
+    'Read them on another node before you vote Yes.',
+    lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
+}
 
 /** What the reviews of a ballot and of a ranking share. */
 async function voting(proposal, id, { isInFavour, rows = [], fields }) {
