@@ -18,6 +18,13 @@ ATTACKS = {
     "/v1/two-types": (200, {"Content-Type": "application/json;, text/html"}, HTML),
     "/v1/redirect": (302, {"Location": "/v1/html?redirected"}, ""),
 }
+FEED = f"""<feed xmlns="http://www.w3.org/2005/Atom">
+<div xmlns="http://www.w3.org/1999/xhtml">{SCRIPT}</div></feed>"""
+# These types are relayed, but only as downloads.
+FEEDS = {
+    "/v1/gov/feed.atom": (200, {"Content-Type": "application/atom+xml"}, FEED),
+    "/v1/gov/calendar.ics": (200, {"Content-Type": "text/calendar;, text/html"}, HTML),
+}
 requested = []
 
 
@@ -26,7 +33,7 @@ def respond(request, node):
     policy = {"Content-Security-Policy": "script-src 'unsafe-inline'"}
     if request.path.startswith("/moved/"):
         request.reply(308, headers={"Location": request.path.removeprefix("/moved")})
-    elif attack := ATTACKS.get(request.path.partition("?")[0]):
+    elif attack := (ATTACKS | FEEDS).get(request.path.partition("?")[0]):
         status, headers, body = attack
         request.reply(status, body.encode(), headers | policy)
     else:
@@ -50,6 +57,15 @@ def attack_wallet(node, mock, wallet):
             assert headers["Content-Security-Policy"] == "sandbox; default-src 'none'"
             assert headers["X-Content-Type-Options"] == "nosniff"
             assert headers["Content-Type"] in (None, "application/json")
+        browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "deny"})
+        assert runs_script(browser, mock, "/v1/gov/calendar.ics")
+        for path in FEEDS:
+            assert not runs_script(browser, wallet, path), f"{path} ran at the wallet's origin"
+            headers = api.request(wallet + path).headers
+            assert headers["Content-Disposition"].startswith("attachment")
+            assert headers["Content-Security-Policy"] == "sandbox; default-src 'none'"
+            assert headers["X-Content-Type-Options"] == "nosniff"
+            assert "html" not in headers["Content-Type"]
         # Chromium requests this file with gzip.
         assert (
             browser.run("return document.body.textContent") == api.fetch(f"{wallet}/style.css")[1]
@@ -66,4 +82,4 @@ with Devnet("hostile") as net, serve(lambda request: respond(request, net.node))
     with net.background(command):
         wait_for("`althing open`", lambda: is_listening(port))
         attack_wallet(net.node, mock, f"http://127.0.0.1:{port}")
-print(f"`althing open` blocked {len(ATTACKS)} attacks by a hostile node")
+print(f"`althing open` blocked {len(ATTACKS | FEEDS)} attacks by a hostile node")

@@ -39,7 +39,8 @@ globalThis.fetch = async ({ pathname }) => {
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
 };
 
-const { addressNamed, begin } = await import('../../../Sources/PageFiles/www/js/client/session.js');
+const { addressNamed, begin, representativeNamed } =
+  await import('../../../Sources/PageFiles/www/js/client/session.js');
 const seal = await import('../../../Sources/PageFiles/www/js/client/light/seal.js');
 const { seal: footer, sure } =
   await import('../../../Sources/PageFiles/www/js/components/verification.js');
@@ -63,7 +64,8 @@ test('a number that the validators have signed has no mark', { timeout: 60_000 }
 });
 
 test('a validator cannot take an address as its name', () => {
-  assert.deepEqual(['olga', alice].map(addressNamed), ['one', alice]);
+  assert.deepEqual(['olga', alice].map(representativeNamed), ['one', alice]);
+  assert.deepEqual(['olga', alice].map(addressNamed), ['olga', alice]);
 });
 
 test('a number without a proof has a mark, and is no lie', async () => {

@@ -128,13 +128,23 @@ export function nameOf(address) {
   return given.get(address) ?? monikers.get(address) ?? common.get(address);
 }
 
-/** The address that somebody typed, or the one of a name that this page knows. */
-export function addressNamed(text) {
+/** @type {(text: string, names: [address: string, name: string][]) => string} */
+function resolveName(text, names) {
   const wanted = text.trim();
-  const known = [...given, ...monikers, ...common].find(([, name]) => name === wanted);
+  const known = names.find(([, name]) => name === wanted);
   // A validator may call itself by the address of somebody else.
   return known && !addressBytes(wanted) ? known[0] : wanted;
 }
+
+/**
+ * A typed address or contact name. A moniker does not count: a validator could take a member's
+ * profile name and receive their payments.
+ * @param {string} text
+ */
+export const addressNamed = (text) => resolveName(text, [...given, ...common]);
+
+/** @param {string} text may also be a moniker, because a representative receives no funds */
+export const representativeNamed = (text) => resolveName(text, [...given, ...monikers, ...common]);
 
 export const getMine = (path = '') => me && get(`accounts/${me.address}${path}`);
 
