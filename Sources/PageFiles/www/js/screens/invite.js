@@ -16,7 +16,7 @@ import { Problem, get, pageProblem } from '../client/node.js';
 import {
   accounts,
   actAs,
-  addressNamed,
+  representativeNamed,
   chain,
   community,
   communityName,
@@ -293,7 +293,7 @@ function confirm(page) {
   const create = async () => {
     const { typedName } = page.data;
     // A wallet's name can be typed as a recipient, so it must not take over an existing one.
-    const isUnused = typedName && addressNamed(typedName) === typedName;
+    const isUnused = typedName && representativeNamed(typedName) === typedName;
     const name = isUnused ? typedName : `wallet${accounts.length ? accounts.length + 1 : ''}`;
     await actAs(await keepKey(name, await seedOf(words)));
     return { step: 'review', account: me.address, words: null };

@@ -1,7 +1,7 @@
 // A form to choose who votes with one's stake on a topic.
 
 import { inputText, parseBasisPoints } from '../client/numbers.js';
-import { addressNamed, getMine, lentFor, nameOf } from '../client/session.js';
+import { getMine, lentFor, nameOf, representativeNamed } from '../client/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';
@@ -23,7 +23,7 @@ export function view(page) {
       return [who, who && part ? parseField(typed, `part${place}`, parseBasisPoints) : 0];
     }).filter(([, part]) => part > 0);
     goTo('do/represent', {
-      topic, account: chosen.map(([who]) => addressNamed(who)).join(),
+      topic, account: chosen.map(([who]) => representativeNamed(who)).join(),
       weight: chosen.map(([, part]) => part).join(),
     });
   });

@@ -22,7 +22,7 @@ export function view(page) {
   return asking('Send', '', review, [
     costNotice(page),
     field({ name: 'to', label: 'To', required: true, value: query.get('to'),
-      hint: 'An address, a validator name or an address book name, but not a profile name' }),
+      hint: 'An address, or a name from your address book' }),
     select('asset', 'Asset', assets),
     field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',
       value: query.get('amount') }),
