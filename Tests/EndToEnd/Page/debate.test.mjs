@@ -43,7 +43,10 @@ function load(kind, items, limit = 9) {
 async function thread(items) {
   serve('comments', items);
   serve('revisions');
-  return discussion({ data: { proposal: draft, votes: [], ...(await new Thread().load(draft)) } });
+  return discussion({
+    state: { expanded: ['comment1', 'comment3'] },
+    data: { proposal: draft, votes: [], ...(await new Thread().load(draft)) },
+  });
 }
 
 test('a forged draft or receipt contradicts its proof', async () => {

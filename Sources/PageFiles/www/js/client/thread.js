@@ -1,66 +1,124 @@
-// A proposal's discussion: comments, revisions and the authors' profiles.
+// A proposal's discussion: loading it, arranging it in threads, and deciding what is collapsed.
 
 import { REVISIONS_MAX } from './debate.js';
 import { loadArchive } from './light/archive.js';
-import { profileOf } from './light/community.js';
+import { isMine } from './session.js';
+import { readRecord, updateRecord } from './storage.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('./light/community.js').Profile} Profile */
+/** @import { Archive } from './light/archive.js' */
+/**
+ * @typedef {object} Post
+ * @property {Fields} entry a comment, or a ballot with a reason
+ * @property {string} id
+ * @property {string} author
+ * @property {'muted' | 'unstaked' | null} collapsed
+ * @property {Post[]} replies all descendants of a top-level post, each after its parent
+ */
 
-/** Each new author takes one request. */
-const COMMENTS_PER_PAGE = 25;
+/** The hash chain cannot skip spam, so one step reads far more than a page shows. */
+const COMMENTS_PER_STEP = 1_000;
+/** Pages count authors, so that no single account can fill one. */
+const AUTHORS_PER_PAGE = 25;
 
 /** Loads a discussion repeatedly, and requests only what has changed. */
 export class Thread {
-  #limit = COMMENTS_PER_PAGE;
-  /** @type {Map<string, {key: string, archive: import('./light/archive.js').Archive}>} */
-  #archives = new Map();
-  /** @type {Map<string, Profile | null>} */
-  #profiles = new Map();
+  #limit = COMMENTS_PER_STEP;
+  #checked = { comments: new Map(), revisions: new Map() };
 
-  /** The next load includes another page of older comments. */
+  /** The next load includes older comments. */
   extend() {
-    this.#limit += COMMENTS_PER_PAGE;
+    this.#limit += COMMENTS_PER_STEP;
   }
 
   /** @param {Fields} proposal */
   async load(proposal) {
     const [comments, revisions] = await Promise.all([
-      this.#archive(proposal, 'comments', this.#limit),
-      this.#archive(proposal, 'revisions', REVISIONS_MAX),
+      loadArchive(proposal, 'comments', this.#limit, this.#checked.comments),
+      loadArchive(proposal, 'revisions', REVISIONS_MAX, this.#checked.revisions),
     ]);
-    const profiles = this.#profiles;
-    const authors = [...new Set(comments.items.map(({ author }) => author))];
-    await Promise.all(
-      authors
-        .filter((author) => !profiles.has(author))
-        .map(async (author) => profiles.set(author, await profileOf(author).catch(() => null))),
-    );
-    return { comments, revisions, profiles };
-  }
-
-  /**
-   * @param {Fields} proposal
-   * @param {'comments' | 'revisions'} kind
-   * @param {number} limit
-   */
-  async #archive(proposal, kind, limit) {
-    const key = JSON.stringify([proposal[kind], limit]);
-    const cached = this.#archives.get(kind);
-    if (cached?.key === key) return cached.archive;
-    const archive = await loadArchive(proposal, kind, limit);
-    if (!archive.failure) this.#archives.set(kind, { key, archive });
-    return archive;
+    return { comments, revisions };
   }
 }
 
+/** @returns {Set<string>} */
+export const mutedAuthors = () => new Set(readRecord('muted'));
+
+/** @type {(author: string, isMuted: boolean) => Promise<void>} */
+export const setMuted = (author, isMuted) =>
+  updateRecord('muted', (/** @type {string[]} */ all = []) =>
+    all.filter((each) => each !== author).concat(isMuted ? author : []),
+  );
+
 /**
  * Comments and ballot reasons, newest first. Reasons wait for the comments of their time to load.
- * @type {(comments: import('./light/archive.js').Archive, ballots: Fields[]) => Fields[]}
+ * @type {(comments: Archive, ballots: Fields[]) => Fields[]}
  */
 export function interleaved({ items, hasMore }, ballots) {
   const oldest = hasMore ? items.at(-1)?.height : 0;
   return [...items, ...ballots.filter(({ reason, height }) => reason && height >= oldest)].sort(
     (one, other) => other.height - one.height,
   );
+}
+
+/**
+ * The top-level posts, newest first. They include replies whose parent is not loaded.
+ * @type {(data: {proposal: Fields, comments: Archive, votes: Fields[]}) => Post[]}
+ */
+export function threaded({ proposal, comments, votes }) {
+  const muted = mutedAuthors();
+  // A representative may vote with delegated stake alone.
+  const participants = new Set([proposal.proposer, ...votes.map(({ voter }) => voter)]);
+  /** @type {Map<number, Post[]>} */
+  const children = new Map(comments.items.map(({ number }) => [number, []]));
+  /** @type {Post[]} */
+  const roots = [];
+  const ballots = new Set(votes);
+  for (const entry of interleaved(comments, votes)) {
+    const isBallot = ballots.has(entry);
+    const author = isBallot ? entry.voter : entry.author;
+    const hasStanding = entry.stake > 0n || participants.has(author) || isMine(author);
+    const siblings = !isBallot && entry.replyTo < entry.number && children.get(entry.replyTo);
+    (siblings || roots).push({
+      entry,
+      id: isBallot ? `reason${author}` : `comment${entry.number}`,
+      author,
+      collapsed: muted.has(author) ? 'muted' : hasStanding ? null : 'unstaked',
+      replies: [],
+    });
+  }
+  // Not recursive, because a chain of replies can be of any length.
+  for (const root of roots.filter(({ entry }) => !ballots.has(entry))) {
+    const pending = [root];
+    for (let post = pending.pop(); post; post = pending.pop()) {
+      if (post !== root) root.replies.push(post);
+      pending.push(...(children.get(post.entry.number)?.splice(0) ?? []));
+    }
+  }
+  return roots;
+}
+
+/** @type {(roots: Post[], pageCount: number) => Post[]} */
+export function firstPages(roots, pageCount) {
+  const authors = new Set();
+  return roots.filter(({ entry, author, collapsed }) => {
+    if (!collapsed && !entry.voter) authors.add(author);
+    return authors.size <= pageCount * AUTHORS_PER_PAGE;
+  });
+}
+
+/**
+ * Joins adjacent collapsed posts into arrays. A post with a visible reply keeps its own place.
+ * @param {Post[]} posts
+ */
+export function groupCollapsed(posts) {
+  /** @type {(Post | Post[])[]} */
+  const groups = [];
+  for (const post of posts) {
+    const last = groups.at(-1);
+    if (![post, ...post.replies].every(({ collapsed }) => collapsed)) groups.push(post);
+    else if (Array.isArray(last)) last.push(post);
+    else groups.push([post]);
+  }
+  return groups;
 }

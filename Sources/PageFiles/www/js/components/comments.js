@@ -1,8 +1,8 @@
-// A proposal's comments, interleaved with ballot reasons.
+// A proposal's comment threads, interleaved with ballot reasons.
 
 import { hasCommunity } from '../client/protocol.js';
-import { chain, me } from '../client/session.js';
-import { interleaved } from '../client/thread.js';
+import { chain, isMine, me } from '../client/session.js';
+import { firstPages, groupCollapsed, setMuted, threaded } from '../client/thread.js';
 import { commentForm, startReply } from './comment-form.js';
 import { html } from './dom.js';
 import {
@@ -10,18 +10,19 @@ import {
   bold,
   button,
   listed,
+  paragraph,
   plainText,
-  quiet,
   section,
-  small,
   soft,
   time,
   who,
 } from './parts.js';
-import { declaredName } from './profile.js';
 import { archiveStatus, sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
+/** @import { Post } from '../client/thread.js' */
+
+const COLLAPSED_AUTHORS = { unstaked: 'accounts without stake', muted: 'muted accounts' };
 
 /** @type {(comment: Fields, data: Fields) => string | false} */
 function revisionNote({ contentHash, height }, { proposal, revisions }) {
@@ -33,62 +34,111 @@ function revisionNote({ contentHash, height }, { proposal, revisions }) {
   return `On an older revision${read ? ` (${read.number})` : ''}`;
 }
 
-/** @type {(comment: Fields, page: Fields) => unknown} */
-function commentEntry(comment, page) {
-  const { number, author, stake, timeMs, replyTo, text } = comment;
-  const { proposal, profiles, comments } = page.data;
-  const profile = profiles.get(author);
-  const name = profile?.name
-    ? [
-        quiet(`accounts/${author}`, sure(profile, declaredName(author, profile))),
-        ' (self-declared)',
-      ]
-    : who(author);
-  const parent =
-    replyTo >= comments.items.at(-1).number
-      ? html`<a href="#comment${replyTo}">#${replyTo}</a>`
-      : `#${replyTo}`;
+/** @type {(post: Post, page: Fields, about: string) => unknown} */
+function muteButton({ id, author, collapsed }, page, about) {
+  const isMuted = collapsed === 'muted';
+  const toggle = async () => {
+    await setMuted(author, !isMuted);
+    page.set({ expanded: [] });
+    // The list has shifted, so the focused button may now belong to another author.
+    const group = document.querySelector(`[data-posts~="${CSS.escape(id)}"]`);
+    /** @type {HTMLElement | null} */ (group ?? document.getElementById(id))?.focus();
+  };
+  const verb = isMuted ? 'Unmute' : 'Mute';
+  const label = html`${verb}<span class="hear"> the author of ${about}</span>`;
+  return (isMuted || !isMine(author)) && button(label, toggle, 'plain slim');
+}
+
+/** @type {(post: Post, page: Fields) => unknown} */
+function commentEntry(post, page) {
+  const { number, author, stake, timeMs, replyTo, text } = post.entry;
+  const { proposal } = page.data;
   const facts = [
-    [bold(`#${number} `), name],
+    [bold(`#${number} `), who(author)],
     author === proposal.proposer && 'Proposer',
     sure(null, `${chain.staked(stake)} staked`),
     time(timeMs),
-    replyTo && ['In reply to ', parent],
-    revisionNote(comment, page.data),
+    replyTo && `In reply to #${replyTo}`,
+    revisionNote(post.entry, page.data),
   ].map((fact) => fact && html`<span>${fact}</span>`);
   const label = html`Reply<span class="hear"> to comment ${number}</span>`;
-  return html`<p class="meta" id="comment${number}" tabindex="-1">${facts}</p>
+  const actions = [
+    me && !proposal.isReceipt && button(label, () => startReply(page, number), 'plain slim'),
+    muteButton(post, page, `comment ${number}`),
+  ];
+  return html`<p class="meta" id="${post.id}" tabindex="-1">${facts}</p>
     ${text === null ? soft('This node’s operator hides the text.') : plainText(text)}
-    ${me && !proposal.isReceipt && button(label, () => startReply(page, number), 'plain slim')}`;
+    ${paragraph(actions, 'row')}`;
 }
 
-/** @type {(ballot: Fields, page: Fields) => unknown} */
-function reasonEntry(ballot, { data }) {
+/** @type {(post: Post, page: Fields) => unknown} */
+function reasonEntry(post, page) {
+  const ballot = post.entry;
   const vote = [
-    answered({ ...ballot, options: data.proposal.options }),
+    answered({ ...ballot, options: page.data.proposal.options }),
     ` with ${chain.staked(ballot.power)}`,
   ];
-  return [small([who(ballot.voter), ' voted ', sure(ballot, vote)]), plainText(ballot.reason)];
+  return html`<p class="small soft" id="${post.id}" tabindex="-1">${who(ballot.voter)} voted
+    ${sure(ballot, vote)}</p>${plainText(ballot.reason)}${muteButton(post, page, 'this reason')}`;
 }
+
+/** @type {(post: Post, page: Fields) => unknown} */
+const postView = (post, page) => (post.entry.voter ? reasonEntry : commentEntry)(post, page);
+
+/**
+ * Renders no post until it is expanded, so that spam causes no name lookups.
+ * @type {(group: Post[], page: Fields) => unknown}
+ */
+function collapsedGroup(group, page) {
+  const posts = group.flatMap((post) => [post, ...post.replies]);
+  const ids = posts.map(({ id }) => id);
+  const expanded = new Set(page.state.expanded);
+  const isOpen = ids.some((id) => expanded.has(id));
+  const toggle = () =>
+    page.set({
+      expanded: isOpen ? [...expanded].filter((id) => !ids.includes(id)) : [...expanded, ...ids],
+    });
+  const authors = Object.entries(COLLAPSED_AUTHORS).flatMap(([cause, text]) =>
+    posts.some(({ collapsed }) => collapsed === cause) ? text : [],
+  );
+  return html`<button class="button plain slim" type="button" aria-expanded="${String(isOpen)}"
+      data-posts="${ids.join(' ')}" @click="${toggle}">${isOpen ? 'Hide' : 'Show'} ${posts.length}
+      comment${posts.length > 1 && 's'} from ${authors.join(' and ')}</button>
+    ${isOpen && listed('thread', posts, (/** @type {Post} */ post) => postView(post, page))}`;
+}
+
+/** @type {(posts: Post[], page: Fields) => unknown} */
+const postList = (posts, page) =>
+  posts.length > 0 &&
+  listed('thread', groupCollapsed(posts), (/** @type {Post | Post[]} */ each) => {
+    if (Array.isArray(each)) return collapsedGroup(each, page);
+    return [
+      each.collapsed ? collapsedGroup([{ ...each, replies: [] }], page) : postView(each, page),
+      postList(each.replies, page),
+    ];
+  });
 
 /** @param {Fields} page */
 export function discussion(page) {
   if (!hasCommunity(chain)) return null;
-  const { proposal, comments, votes } = page.data;
+  const { proposal, comments } = page.data;
+  const { thread, commentPages = 1 } = page.state;
+  const roots = threaded(page.data);
+  const shown = firstPages(roots, commentPages);
   const older = async () => {
-    page.state.thread.extend();
-    Object.assign(page.data, await page.state.thread.load(proposal));
-    page.redraw();
+    if (shown.length === roots.length) {
+      thread.extend();
+      Object.assign(page.data, await thread.load(proposal));
+    }
+    page.set({ commentPages: commentPages + 1 });
   };
-  /** @param {Fields} each */
-  const entry = (each) => (each.voter ? reasonEntry : commentEntry)(each, page);
   return section(
     'discussion',
     'Discussion',
     [
       commentForm(page),
-      listed('thread', interleaved(comments, votes), entry),
-      comments.hasMore && button('Older comments', older),
+      postList(shown, page),
+      (comments.hasMore || shown.length < roots.length) && button('Older comments', older),
     ],
     archiveStatus(proposal, comments, 'comment'),
   );

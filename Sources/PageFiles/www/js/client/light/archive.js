@@ -75,26 +75,37 @@ const KINDS = {
   },
 };
 
-/** @type {(proposal: Fields, kind: string, limit: number) => Promise<Archive>} */
-async function walk(proposal, kind, limit) {
+/**
+ * @type {(proposal: Fields, kind: string, limit: number, checked: Map<string, Fields>) =>
+ *   Promise<Archive>}
+ */
+async function walk(proposal, kind, limit, checked) {
   const { count = 0, hash } = proposal[kind] ?? {};
   /** @type {Fields[]} */
   const items = [];
   let hasMore = count > 0;
+  const nextHash = () => items.at(-1)?.previous ?? hash;
   while (hasMore && items.length < limit) {
+    const known = checked.get(nextHash());
+    if (known) {
+      items.push(known);
+      hasMore = items.length < count;
+      continue;
+    }
     // The cursor excludes entries that are newer than the proof.
     const page = await get(`gov/proposals/${proposal.id}/${kind}`, {
       cursor: count - items.length + 1,
-      limit: Math.min(PAGE_SIZE_MAX, limit - items.length),
+      limit: Math.min(PAGE_SIZE_MAX, limit - items.length, Math.max(1, count - checked.size)),
     });
     for (const entry of page.items.map(KINDS[kind].rebuild)) {
       if (hasCrypto) {
         same(
           `number ${count - items.length} of the ${kind} has the hash`,
           toHex(await KINDS[kind].hash(entry)),
-          items.at(-1)?.previous ?? hash,
+          nextHash(),
         );
       }
+      checked.set(nextHash(), entry);
       items.push(entry);
     }
     hasMore = Boolean(page.next) && page.items.length > 0 && items.length < count;
@@ -104,10 +115,14 @@ async function walk(proposal, kind, limit) {
 
 /**
  * Never throws, so that a broken archive does not hide the proposal.
- * @type {(proposal: Fields, kind: 'comments' | 'revisions', limit: number) => Promise<Archive>}
+ * @param {Fields} proposal
+ * @param {'comments' | 'revisions'} kind
+ * @param {number} limit
+ * @param {Map<string, Fields>} checked earlier calls' entries by hash, which this call extends
+ * @returns {Promise<Archive>}
  */
-export const loadArchive = (proposal, kind, limit) =>
-  walk(proposal, kind, limit).catch((error) => {
+export const loadArchive = (proposal, kind, limit, checked = new Map()) =>
+  walk(proposal, kind, limit, checked).catch((error) => {
     if (error instanceof Lie && isProven(proposal)) reportLie(error);
     const cause = error instanceof Problem ? error.message : 'Their format is unsupported.';
     const failure =
