@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module } from './app.mjs';
 
-const { addressText } = await module('client/address');
+const { addressText, numberedAccount } = await module('client/address');
 const { concat, integer } = await module('client/bytes');
 const { date } = await module('client/format');
 const { invitationURL, parseInvitation } = await module('client/invitations');
@@ -81,7 +81,9 @@ test('a proposal and a stream’s page show every tranche', () => {
   const [dated, relative] = ['tranches', 'relativeTranches'].map((kind) =>
     mainText(effects({ actions: [stream(kind)] })),
   );
-  const page = mainText(streams.viewOne({ data: { stream: stream('tranches') } }));
+  const page = mainText(
+    streams.viewOne({ data: { stream: stream('tranches'), payments: { problem: {} } } }),
+  );
   for (const { timeMs, amount } of tranches) {
     for (const text of [dated, page])
       assert.ok(text.includes(`${amount / 1e6} ALT on ${date(timeMs)}`));
@@ -115,6 +117,7 @@ test('a node cannot misreport a budget or a vesting stream', async () => {
     recipient: owner,
     asset: 0,
     schedule,
+    account: addressText(await numberedAccount(6, 1), 'alth'),
     proposal: 7,
     createdMs: 0,
     total: '100',
@@ -127,6 +130,7 @@ test('a node cannot misreport a budget or a vesting stream', async () => {
     { ...stream, claimable: '0', managed },
     [
       { claimed: '9' },
+      { account: other },
       { managed: null },
       ...[{ manager: other }, { available: '41' }, { expiresMs: 20 }].map((lie) => ({
         managed: { ...managed, ...lie },

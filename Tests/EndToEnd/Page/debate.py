@@ -13,7 +13,7 @@ from community import SETTINGS, Story
 from harness.expect import wait_for
 from harness.steps import play, step
 from proxy import Proxy
-from story import sign, visit
+from story import add_contacts, sign, visit
 
 # An option without actions brings in the rules of the text track.
 POLL_SETTINGS = ["gov.textConfirm=30m", "gov.textPeriod=1h"]
@@ -44,6 +44,23 @@ class Debate(Story):
     def value(self, name):
         return self.browser.run("return document.getElementById(arguments[0]).value", name)
 
+    def download(self, label, pattern):
+        self.click(label)
+        (path,) = wait_for(self.browser.text, lambda: list(self.folder.glob(pattern)))
+        content = wait_for(lambda: f"{path} is empty", path.read_bytes)
+        path.unlink()
+        return content
+
+    def compare_export(self, command, pattern):
+        """The screen's files equal the command's byte for byte, with either decimal mark."""
+        expected = self.folder / "expected.csv"
+        for label, flag in ("Download with decimal", "--decimal-mark comma"), ("Download CSV", ""):
+            self.cli(f"{command} --csv {expected} {flag}")
+            content = self.download(label, pattern)
+            assert content == expected.read_bytes(), (content, expected.read_bytes())
+            expected.unlink()
+        return content.decode()
+
     def record(self, name, path):
         response = self.get(f"gov/proposals/{path}")
         if proof := response.pop("proof", None):
@@ -65,6 +82,7 @@ class Debate(Story):
         browser = self.browser
         self.cli("stake delegate validator1 500alt --from alice -y")
         self.restore(self.net.page, "alice")
+        add_contacts(browser, self.net, "carol", "dave")
         browser.go("#/propose/spend", "Discussion period")
         (self.folder / "quote.txt").write_text("A quote.")
         browser.driver.find_element("id", "files").send_keys(str(self.folder / "quote.txt"))
@@ -80,14 +98,20 @@ class Debate(Story):
         browser.fill("Your comment", "Agreed")
         self.cli("account describe --name Robert --from bob -y")
         self.net.output("gov", "comment", 1, "Why <b>not</b>\u202e 300?", "--from", "bob", "-y")
+        browser.wait("Show 1 comment from accounts without stake")
+        assert "Why" not in browser.text()
+        self.click("Show 1 comment")
+        browser.wait("“Robert”", ".thread")
         browser.wait("Why <b>not</b>\ufffd 300?")
         browser.type(".")
         browser.press("Reply to comment 1")
-        browser.open(f"{self.net.page}/#/proposals/1", "7 of 4,096 bytes. Costs 0.01 ALT")
+        browser.open(f"{self.net.page}/#/proposals/1", "7 of 4,096 bytes.")
+        browser.wait("Cost: 0.01 ALT for this comment")
         self.click("Review comment")
         self.confirm("review-comment", "Agreed.", "Comment posted")
         browser.go("#/proposals/1", "2 comments, verified and complete")
         assert self.value("comment") == ""
+        assert "Agreed." in browser.text(".thread > li > .thread")
 
     def revise(self):
         """a revision and its diff"""
@@ -130,7 +154,7 @@ class Debate(Story):
         with Proxy(self.net.node, omit) as forger:
             browser.allowed.add(forger.host)
             browser.open(f"{forger.address}/#/proposals/1", "omitted, altered or reordered")
-            assert "Better." not in browser.text()
+            assert not browser.text(".thread")
             browser.leave()
 
     def offer_options(self):
@@ -185,6 +209,25 @@ class Debate(Story):
         self.record("ranked", "2?proof=1")
         self.record("votes", "2/votes?proof=1")
 
+    def mute(self):
+        """muting lasts beyond a reload, and keeps the keyboard focus"""
+        browser = self.browser
+        collapsed = "Show 2 comments from muted accounts"
+        browser.go("#/proposals/2", "Who joined the crew?")
+        browser.press("Mute the author of comment 1")
+        browser.wait(collapsed, ":focus")
+        browser.open(f"{self.net.page}/#/proposals/2", collapsed)
+        assert "Who joined" not in browser.text() and "Cheaper." not in browser.text()
+        browser.press(collapsed)
+        browser.press("Unmute the author of comment 1")
+        browser.wait("Cheaper.", ".voices")
+
+    def export_ballots(self):
+        """the ballots equal the CLI's"""
+        self.click("All ballots")
+        self.see("ballots", "Of which delegated")
+        self.compare_export("gov votes 2", "ballots-2.csv")
+
     def execute(self):
         """only the winner executes"""
         self.browser.leave()
@@ -207,6 +250,8 @@ def tell():
             story.read_receipt,
             story.offer_options,
             story.rank,
+            story.mute,
+            story.export_ballots,
             story.execute,
         )
         play(chapters)

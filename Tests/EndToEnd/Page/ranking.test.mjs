@@ -25,6 +25,7 @@ test('a forged option, count, slate, winner or ballot contradicts its proof', as
       'tally.ranked.leader': 0,
       'tally.ranked.qualified': [1],
       'tally.ranked.matrix.0.1': '1',
+      'tally.ballots': 4,
       winner: 1,
       slates: [],
       'slates.0.signersChanged': false,
@@ -38,6 +39,9 @@ test('a forged option, count, slate, winner or ballot contradicts its proof', as
       'items.1.ranks': undefined,
       'items.0.reason': 'Forged',
       'items.0.height': 1,
+      'items.0.own': '1',
+      'items.0.received': '1',
+      'items.0.amounts.no': '1',
     },
   })) {
     await verify(recorded(name));

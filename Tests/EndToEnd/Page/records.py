@@ -13,7 +13,7 @@ from harness import api
 from harness.expect import wait_for
 from harness.steps import play, step
 from proxy import Proxy
-from story import visit
+from story import sign, visit
 
 SETTINGS = ["treasury=1000000alt", "consensus.epochLength=8", "gov.spendMediumDelay=3d"] + [
     f"gov.{track}Period=20m" for track in ("spendSmall", "spendMedium")
@@ -37,18 +37,14 @@ class Records(Debate):
         self.see(name, "")
         self.browser.check()
 
-    def download(self, label, pattern):
-        self.click(label)
-        (path,) = wait_for(self.browser.text, lambda: list(self.folder.glob(pattern)))
-        content = wait_for(lambda: f"{path} is empty", path.read_bytes)
-        path.unlink()
-        return content
-
     def decide(self):
         """a DAO decides, and the chain prunes its proposals"""
         folder = self.folder
         self.alice = self.net.address("alice")
         self.cli("stake delegate validator1 900alt --from alice -y")
+        self.cli("stake delegate validator1 5alt --from bob -y")
+        self.cli("account describe --name Carol --from carol -y")
+        self.cli("account describe --name=@Älice,=1 --from alice -y")
         self.cli("token create gold 1000 --from alice -y")
         self.net.output("send", "bob", "1234.5alt", f"--memo={MEMO}", "--from", "alice", "-y")
         quote = folder / "quote.txt"
@@ -61,7 +57,7 @@ class Records(Debate):
         self.warp_until("1h", 1, "status", "voting")
         options = {
             "Carol": "spend carol 200alt",
-            "Crew": "budget dave 400alt --over 30d --expires 90d",
+            "Crew": "budget dave 400alt --expires 90d",
         }
         for label, action in options.items():
             (folder / label).write_text(self.cli(f"gov propose {action} --from bob --dry-run"))
@@ -70,22 +66,27 @@ class Records(Debate):
         self.cli("gov propose spend bob 5000alt --title Boat --from carol -y")
         for ballot in ("1 yes --reason Overdue.", "2 --rank Crew,Carol,none", "3 yes"):
             self.cli(f"gov vote {ballot} --from @validators -y")
-        self.cli("gov vote 1 no --from alice -y")
+        self.net.output("gov", "vote", 1, "no", f"--reason={MEMO}", "--from", "alice", "-y")
         self.cli("devnet warp 21m")
         self.warp_until("5m", 2, "status", "executed")
+        self.cli("stream pay 1 carol 12.125alt --memo Wages --from dave -y")
+        self.payday = self.get("status")["time"][:10]
         self.warp_until("1d", 2, "isReceipt", True)
 
     def read_archive(self):
         """archived proposals show in full"""
+        carol = self.net.address("carol")
+        payment = f"pays “Carol” {carol[:13]}…{carol[-6:]} 300 ALT"
         verified = "Its text, actions and result are verified."
         self.show(
             "archived",
             "proposals/1",
             verified,
             "Pine.",
-            "pays carol 300 ALT",
+            payment,
             "Executed in",
             "Quorum",
+            "2 voters",
             "Voting opened",
             "2 revisions, verified",
             "Better.",
@@ -95,7 +96,7 @@ class Records(Debate):
         assert "Yes" in self.browser.text("[aria-labelledby=voices] .unsure")
         assert self.download("Download", "quote.txt") == b"A quote."
         self.show("archived-ranked", "proposals/2", verified, "“Crew” won", "Head to head")
-        self.show("search", "proposals?q=pier", "pays carol 300 ALT")
+        self.show("search", "proposals?q=pier", payment)
         self.show("voting-record", f"accounts/{self.alice}", "Pier")
         page = self.get("gov/proposals?status=executed&proof=1")
         page["records"] = {each["key"]: each.get("value") for each in page["proof"]["records"]}
@@ -128,20 +129,23 @@ class Records(Debate):
         assert types == ["application/atom+xml"] * 2 + ["text/calendar"], types
 
     def export(self):
-        """statements equal the CLI's, and rewards compound"""
+        """statements and ballots equal the CLI's, and rewards compound"""
         # Only a period that has ended has the same closing block for both clients.
-        day = self.get("gov/proposals/1")["result"]["time"][:10]
-        expected = self.folder / "expected.csv"
-        for account, text in (("treasury", "(proposal 1)"), (self.alice, "<b>Café</b>")):
+        day = self.payday
+        for account, command, text in (
+            ("treasury", "account history treasury", "(proposal 1)"),
+            ("consolidated", "account history treasury --consolidated", "Budget: Upkeep"),
+            (self.alice, "account history alice", "<b>Café</b>"),
+        ):
             self.browser.open(f"{self.net.page}/#/statements/{account}", "Closing balance")
             self.put({"until": day})
             self.browser.press("Show statement")
             wait_for(self.browser.text, lambda: f"--until {day}" in self.browser.driver.page_source)
             self.see(f"statement-{account[:4]}", text)
-            self.cli(f"account history {account} --until {day} --csv {expected}")
-            content = self.download("Download CSV", "statement-*.csv")
-            assert content == expected.read_bytes(), (content, expected.read_bytes())
-            expected.unlink()
+            content = self.compare_export(f"{command} --until {day}", "statement-*.csv")
+            assert ("Wages" in content) == (account == "consolidated"), content
+        self.show("archived-ballots", "ballots/1", "Voters: 2")
+        assert "'@Älice,'=1" in self.compare_export("gov votes 1", "ballots-1.csv")
         self.show("rewards", f"accounts/{self.alice}?kind=rewards", "accrued to this stake")
         assert "ALT" in self.browser.text("[aria-labelledby=history] td")
 
@@ -152,7 +156,8 @@ class Records(Debate):
             "treasury",
             "Spending\n700 ALT",
             "not yet paid\n5,000 ALT",
-            "Budgets\n400 ALT",
+            "Budgets\n387.875 ALT",
+            "Budget 1: Upkeep",
         )
         assert "700 ALT" in self.browser.text("[data-name=Used]")
         assert "300 ALT" in self.browser.text("[aria-labelledby=paid]")
@@ -160,6 +165,30 @@ class Records(Debate):
         self.browser.check_width()
         address = self.get("treasury")["address"]
         self.show("income", f"accounts/{address}?kind=rewards", "ALT from the inflation")
+
+    def pay_wages(self):
+        """a payroll's names stay local, and its budget lists the payments after it has ended"""
+        browser = self.browser
+        self.restore(self.net.page, "dave")
+        browser.go("#/payroll?stream=1", "Budget: Upkeep")
+        rows = zip(("Jörg", "Mia", "Ole"), self.payees, (3, 40, 3), strict=False)
+        self.upload("Name,Address,Amount\n" + "".join("{},{},{}\n".format(*row) for row in rows))
+        browser.press("Review payments")
+        self.see("payroll-review", "Line 2: “Jörg”")
+        browser.wait("Line 3: “Mia”", "[aria-labelledby=largest]")
+        sign(browser, "paid in full")
+        total = "4 payments, totalling 58.125 ALT"
+        self.show("budget-payments", "streams/1", total, "“Carol”", "“Wages”")
+        self.cli("stream close 1 --from dave -y")
+        self.see("budget-ended", "This budget has ended")
+        browser.open(f"{self.net.page}/#/streams/1", total)
+        browser.wait("Returned to the treasury")
+        expected = self.folder / "expected.csv"
+        self.cli(f"stream payments 1 --csv {expected}")
+        content = self.download("Download CSV", "payments-1.csv")
+        # The closing row names the latest block.
+        assert content.splitlines()[:-1] == expected.read_bytes().splitlines()[:-1], content
+        assert self.payees[1].encode() in content and b"Mia" not in content, content
 
 
 def tell():
@@ -172,6 +201,7 @@ def tell():
             story.subscribe,
             story.export,
             story.read_treasury,
+            story.pay_wages,
         )
         play(chapters)
     if os.environ.get("RECORD_VECTORS"):

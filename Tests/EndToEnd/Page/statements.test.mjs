@@ -6,7 +6,7 @@ import { mainText, module, responses } from './app.mjs';
 
 const { quoted } = await module('client/lists/csv');
 const { statementCSV } = await module('client/statement-csv');
-const { Statement, periodOf } = await module('client/statements');
+const { CONSOLIDATED, Statement, periodOf } = await module('client/statements');
 const { loadRewards, rewardHistory } = await module('components/statements');
 const { view } = await module('screens/statement');
 
@@ -133,4 +133,16 @@ test('claims do not change compounded rewards, which an older node cannot show',
     mainText(rewardHistory(owner, await loadRewards(owner, '2027-01-31')));
   assert.match(await text('a'), /At least 0.000005 ALT.*from 2027-01-02 to 2027-01-31/);
   assert.match(await text('b'), /does not serve statements/);
+});
+
+test('a consolidated statement names each entry’s account, and needs a newer node', async () => {
+  const statement = new Statement(CONSOLIDATED, 0, {});
+  await assert.rejects(statement.read(9), /does not serve consolidated statements/);
+  serve(({ pages }) => Object.assign(pages[0][0], { account: 'c' }));
+  responses['treasury/statement'] = responses['accounts/a/statement'];
+  await statement.read(9);
+  assert.match(
+    statementCSV([{ statement, unit }], 'a', '.', new Map([['c', 'Budget: a,=1']])),
+    /,account,purpose\r.*"Account a, consolidated",,,\r.*,ab,c,"Budget: a,'=1"\r/s,
+  );
 });

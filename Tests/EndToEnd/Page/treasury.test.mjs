@@ -79,3 +79,21 @@ test('an older node still shows the treasury', async () => {
   const data = await load({ query: new URLSearchParams(), recall: (_, request) => request() });
   assert.match(mainText(view({ data })), /5 ALT.*not report the treasury’s history.*not report/);
 });
+
+test('genesis vesting is not counted as the treasury’s', async () => {
+  const stream = (id, proposal) => ({
+    id,
+    proposal,
+    asset: 0,
+    total: `${id}000000`,
+    claimed: '0',
+    recipient: 'a',
+    vesting: {},
+  });
+  responses.streams.items = [stream(1, 0), stream(2, 7)];
+  const data = await load({ query: new URLSearchParams(), recall: (_, request) => request() });
+  assert.match(
+    mainText(view({ data })),
+    /Vesting 2 ALT.*already deducted.*Genesis vesting 1 ALT.*not from the treasury/,
+  );
+});

@@ -170,3 +170,14 @@ export const slatesIn = (actions) => [
     ),
   ),
 ];
+
+/**
+ * The options that the Schulze method leaves tied for the lead, and the rule that separates them.
+ * @param {{matrix: bigint[][], qualified: number[], best: number}} result
+ */
+export function rankedTie({ matrix, qualified, best }) {
+  const options = schulzeWinners(matrix, qualified);
+  if (options.length < 2) return null;
+  const equals = options.filter((index) => matrix[index].at(-1) === matrix[best].at(-1));
+  return { options, decidedBy: equals.length > 1 ? 'order' : 'support' };
+}

@@ -10,10 +10,12 @@ import { get, pageProblem } from './node.js';
 /**
  * @typedef {Position & {time: string, timeMs: number, tx: string | null, kind: string,
  *   counterparty: string | null, amount: string, stakeChange: string, memo: string,
- *   proposal: number | null}} Entry
+ *   proposal: number | null, account?: string}} Entry
  */
 
 export const DAY_MS = 86_400_000;
+/** In place of an address: the treasury with all budgets, grants and streams that it funded. */
+export const CONSOLIDATED = 'consolidated';
 const PAGE_SIZE = 100;
 
 /** @param {number} timeMs */
@@ -39,14 +41,19 @@ export function periodOf(since, until) {
   return { sinceMs, untilMs };
 }
 
-/** @type {(path: string, query: object) => Promise<Fields>} */
-const getPage = (path, query) =>
-  get(path, query).catch((error) => {
+/** @type {(address: string, query: object) => Promise<Fields>} */
+function getPage(address, query) {
+  const [owner, what] =
+    address === CONSOLIDATED
+      ? ['treasury', 'consolidated statements']
+      : [`accounts/${address}`, 'statements'];
+  return get(`${owner}/statement`, query).catch((error) => {
     if (error.status === 404) {
-      throw pageProblem('statement', 'This node does not serve statements.', 'Use a newer node.');
+      throw pageProblem('statement', `This node does not serve ${what}.`, 'Use a newer node.');
     }
     throw error;
   });
+}
 
 /** @type {(before: Position | null, after: Fields | null) => void} */
 function reconcile(before, after) {
@@ -98,7 +105,7 @@ export class Statement {
   async read(pagesMax) {
     for (let count = 0; count < pagesMax && !this.isComplete; count += 1) {
       const query = { ...this.period, asset: this.asset, limit: PAGE_SIZE, cursor: this.#cursor };
-      this.#append(await getPage(`accounts/${this.address}/statement`, query));
+      this.#append(await getPage(this.address, query));
     }
     return this;
   }

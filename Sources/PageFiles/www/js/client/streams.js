@@ -50,3 +50,49 @@ export const withoutStreamTransfers = (events) =>
       next.amount === amount
     );
   });
+
+/**
+ * What an action moves into a new stream's account, or null if it creates no stream.
+ * @type {(action: Fields) => {asset: number, amount: bigint} | null}
+ */
+export function fundingOf({ type, asset, amount, schedule, milestones }) {
+  if (type === 'budget') return { asset, amount: BigInt(amount) };
+  if (type === 'vesting') return { asset: 0, amount: BigInt(amount) };
+  if (type === 'grant') return { asset: milestones[0]?.asset, amount: totalAmount(milestones) };
+  if (type !== 'stream') return null;
+  const isLinear = ['linear', 'relativeLinear'].includes(schedule.kind);
+  return { asset, amount: totalAmount(isLinear ? [schedule] : schedule.tranches) };
+}
+
+/**
+ * Finds the balance changes that fund a dry run's new streams. Their addresses mean nothing yet,
+ * because another proposal may take the same stream numbers first. An ambiguous change is left
+ * out, so that a payee cannot pass for a budget.
+ * @type {(dryRun: Fields, actions: Fields[]) => Map<Fields, string>} the action type by change
+ */
+export function streamFundings({ changes, changesOmitted }, actions) {
+  const found = new Map();
+  // A contract can pay any amount to accounts that no action names.
+  if (changesOmitted || actions.some(({ type }) => type.endsWith('Contract'))) return found;
+  const payees = actions
+    .flatMap((action) => (fundingOf(action) ? [] : (action.payments ?? action.supply ?? action)))
+    .map(({ recipient }) => recipient);
+  const fundings = actions.flatMap((action) => {
+    const funding = fundingOf(action);
+    return funding ? { ...funding, type: action.type } : [];
+  });
+  for (const { asset, amount, type } of fundings) {
+    const alike = fundings.filter((each) => each.asset === asset && each.amount === amount);
+    const matches = changes.filter(
+      (/** @type {Fields} */ each) =>
+        each.account &&
+        !payees.includes(each.account) &&
+        each.asset === asset &&
+        BigInt(each.newAmount) - BigInt(each.oldAmount) === amount,
+    );
+    if (matches.length !== alike.length) continue;
+    for (const change of matches)
+      found.set(change, alike.every((each) => each.type === type) ? type : 'stream');
+  }
+  return found;
+}

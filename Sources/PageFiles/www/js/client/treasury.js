@@ -2,7 +2,7 @@
 
 import { isRanked, optionsOf } from './ranking.js';
 import { DAY_MS, utcDay } from './statements.js';
-import { totalAmount } from './streams.js';
+import { fundingOf, totalAmount } from './streams.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -49,14 +49,9 @@ export function cashFlow(days, dayCount, nowMs) {
 
 /** @type {(action: Fields) => Fields[]} */
 function actionOutflows(action) {
-  const { type, asset, schedule, milestones, payments = [], depositMax = 0 } = action;
-  if (type === 'budget') return [action];
-  if (type === 'vesting') return [{ asset: 0, amount: action.amount }];
-  if (type === 'grant') return milestones;
-  if (type === 'stream') {
-    const isLinear = ['linear', 'relativeLinear'].includes(schedule.kind);
-    return [{ asset, amount: totalAmount(isLinear ? [schedule] : schedule.tranches) }];
-  }
+  const { type, payments = [], depositMax = 0 } = action;
+  const funding = fundingOf(action);
+  if (funding) return [funding];
   return [
     ...(['spend', 'createContract', 'callContract'].includes(type) ? payments : []),
     { asset: 0, amount: /^(create|call|migrate)Contract$/.test(type) ? depositMax : 0 },

@@ -8,8 +8,6 @@ import { html } from './dom.js';
 import { filePicker } from './file-picker.js';
 import { bdi, button, listed, save, section, trouble } from './parts.js';
 
-export { held };
-
 async function download({ name, length, root }, page) {
   try {
     const bytes = await getBytes(`documents/${root}/${length}`);

@@ -2,17 +2,18 @@
 
 import { chainNow } from '../client/clock.js';
 import { date, duration, exact, grouped, left, ratioPercent } from '../client/format.js';
-import { expectsSecondCall, outflowWaitEnd } from '../client/governance.js';
+import { expectsSecondCall, hasPart, outflowWaitEnd } from '../client/governance.js';
 import { units } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
-import { isRanked } from '../client/ranking.js';
-import { chain, me, whoText } from '../client/session.js';
+import { isRanked, winnerOf } from '../client/ranking.js';
+import { accounts, chain, me } from '../client/session.js';
+import { streamFundings } from '../client/streams.js';
 import { answerText, verdict } from '../client/tally.js';
 import { html } from './dom.js';
-import { bdi, caution, icon, link, listed, paragraph, rankingText, small, soft, userText, who }
-  from './parts.js';
-import { voteBar } from './results.js';
+import { bdi, caution, futureAccount, icon, link, listed, paragraph, rankingText, small, soft, time,
+  userText, who } from './parts.js';
+import { voteBar, voterCount } from './results.js';
 import { amountOf, effects, series } from './say.js';
 import { sure } from './verification.js';
 
@@ -21,16 +22,37 @@ export const phases = {
   voting: { name: 'Voting', past: 'Voting opened',
     remark: 'Only stake that had completed any warm-up by then counts.' },
   draft: { name: 'Draft', icon: 'ring', past: 'Submitted as a draft' },
-  deposit: { name: 'Deposit period', icon: 'ring', past: 'Submitted',
-    remark: 'Voting requires a full deposit.' },
+  deposit: { name: 'Deposit period', filter: 'Awaiting deposit or vote', icon: 'ring',
+    past: 'Submitted', remark: 'Voting requires a full deposit.' },
   queued: { name: 'Queued', icon: 'clock', past: 'Passed' },
-  executed: { name: 'Executed', icon: 'check', tone: 'good' },
+  executed: { name: 'Executed', filter: 'Executed or passed', icon: 'check', tone: 'good' },
   rejected: { name: 'Rejected', icon: 'cross' },
   vetoed: { name: 'Vetoed', icon: 'cross' },
   failed: { name: 'Execution failed', icon: 'alert', tone: 'bad' },
   cancelled: { name: 'Cancelled', icon: 'cross' },
   expired: { name: 'Expired', icon: 'clock' },
 };
+
+/**
+ * Whether passing executes nothing: a poll, or a ranked vote whose winner has no actions.
+ * @param {Record<string, any>} proposal
+ */
+export const isPoll = (proposal) => (hasPart(proposal, 'text')
+  ? !(proposal.options?.[winnerOf(proposal)]?.actionCount ?? proposal.actions.length)
+  : proposal.track === 'text');
+
+/**
+ * The entry of `phases` for a proposal, with a name that fits it.
+ * @type {(proposal: Record<string, any>, status?: string) => Record<string, string>}
+ */
+export function phaseOf(proposal, status = proposal.status) {
+  const phase = phases[status];
+  if (status === 'executed' && isPoll(proposal)) {
+    return { ...phase, name: 'Passed', past: 'The result became final' };
+  }
+  const isFunded = status === 'deposit' && proposal.deposit.missing === '0';
+  return isFunded ? { ...phase, name: 'Awaiting vote', remark: '' } : phase;
+}
 
 /** @param {{title?: string, id?: number}} proposal */
 export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
@@ -129,21 +151,22 @@ function mine({ mine: weight, options }) {
   if (!weight || !me) return '';
   const text = (weights, ranks) =>
     (ranks ? sure(null, rankingText(ranks, options)) : answerText(weights));
-  if (weight.ballot) return ['You voted ', text(weight.ballot.weights, weight.ballot.ranks)];
-  if (weight.power === '0') return 'You have no eligible stake';
+  const [voter, has] = accounts.length > 1 ? [bdi(me.name), 'has'] : ['You', 'have'];
+  if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
+  if (weight.power === '0') return [voter, ` ${has} no eligible stake`];
   const cast = weight.lent.filter(({ votes }) => votes);
   return cast.length ? [series(cast.map(({ representative, votes, ranks }) =>
-    [`${whoText(representative)} voted `, text(votes, ranks)])), ' for you']
-    : 'You have not voted';
+    [who(representative), ' voted ', text(votes, ranks)])), ' for you']
+    : [voter, ` ${has} not voted`];
 }
 
-function remark({ status, etaMs, failure, deposit, tally, discussion }) {
+function remark({ status, etaMs, failure, deposit, tally, discussion, result }) {
   if (status === 'draft') return `Discussion: ${left(discussion.untilMs)}`;
   if (status === 'queued') return failure ? 'Retrying execution'
     : `Executes in ${duration(Math.max(0, etaMs - chainNow()))}${
       tally.secondCall?.started ? ', after a second call' : ''}`;
-  if (status !== 'deposit') return '';
-  return deposit.missing === '0' ? 'Waiting for its vote to open'
+  if (status !== 'deposit') return result && ['Ended ', time(result.timeMs)];
+  return deposit.missing === '0' ? 'The deposit is complete'
     : `${chain.lacks(deposit.missing)} more deposit needed`;
 }
 
@@ -154,7 +177,7 @@ export const leaderText = ({ options, tally: { ranked: { leader } } }) => (optio
 function standing(proposal) {
   const { status, endsAtMs, tally } = proposal;
   if (status !== 'voting') {
-    const { name, icon: symbol, tone } = phases[status];
+    const { name, icon: symbol, tone } = phaseOf(proposal);
     return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
       <div class="mine small soft">${remark(proposal)}</div>`;
   }
@@ -169,11 +192,21 @@ function standing(proposal) {
     <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
 }
 
+/** @param {Record<string, any>} proposal */
+function byline(proposal) {
+  const { proposer, submittedAtMs, comments } = proposal;
+  const facts = [['By ', who(proposer)],
+    // A receipt keeps only its last step.
+    hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
+    voterCount(proposal), comments && `Comments: ${comments.count}`];
+  return paragraph(facts.map((fact) => fact && html`<span>${fact}</span> `), 'meta');
+}
+
 export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
   html`<div><h3>${titled(proposal, '')}</h3>
     ${soft(effects(proposal)[0])}${small(effects(proposal).length > 1
     && `This is the first of ${proposal.actions.length} actions.`)}
-    ${small(proposal.comments && `Comments: ${proposal.comments.count}`)}</div>
+    ${byline(proposal)}</div>
     ${standing(proposal)}`);
 
 function amounts(from, to, asset, all) {
@@ -186,8 +219,9 @@ function amounts(from, to, asset, all) {
   return [bare(from), amountOf(to, asset), by < 0n ? `−${bare(-by)}` : `+${bare(by)}`];
 }
 
-function row({ type, account, asset, old, new: now, key, oldAmount, newAmount }, _, all) {
-  const name = type === 'balance' ? who(account) : key;
+function row({ type, account, asset, old, new: now, key, oldAmount, newAmount }, funded, all) {
+  const name = funded ? futureAccount(`This proposal’s ${funded}`)
+    : type === 'balance' ? who(account) : key;
   const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset, all) : [old, now];
   return html`<div><dt>${name}</dt><dd>
     <span class="old"><span class="hear">from </span>${before
@@ -197,9 +231,11 @@ function row({ type, account, asset, old, new: now, key, oldAmount, newAmount },
 }
 
 /** Records that the chain keeps for itself are of no use to a reader. */
-export function changes(dryRun) {
+export function changes(dryRun, actions = []) {
   const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
-  return [shown.length > 0 && html`<dl class="changes">${shown.map(row)}</dl>`,
+  const fundings = dryRun && streamFundings(dryRun, actions);
+  const rows = shown.map((change) => row(change, fundings.get(change), shown));
+  return [shown.length > 0 && html`<dl class="changes">${rows}</dl>`,
     dryRun?.changesOmitted > 0 && small(`The dry run omits ${dryRun.changesOmitted} more changes.
       The actions above are complete.`)];
 }

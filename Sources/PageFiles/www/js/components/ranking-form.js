@@ -3,6 +3,7 @@
 
 import { rankArgument, rankedResult, rankingProblem, rejectingRest } from '../client/ranking.js';
 import { me } from '../client/session.js';
+import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';
 import { rankingRows } from './options.js';
@@ -83,7 +84,7 @@ export function rankingForm(page, remarks) {
   const ranking = quoted(`--rank=${problem ? 'RANKING' : rankArgument(ranks, options)}`);
   const argument = answer === 'rank' ? ranking : answer;
   // Without `novalidate`, an error that the reject button has fixed would still block the form.
-  return html`<form class="stack" novalidate @submit="${submit}">
+  return html`<form class="stack" novalidate @submit="${submit}">${costNotice(page)}
       <fieldset class="answers"><legend class="hear">Your vote</legend>${choices}</fieldset>
       ${answer === 'rank' && rankMenus(page, ranks)}
       <div class="preview" aria-live="polite">${preview(data, answer, ranks)}</div>

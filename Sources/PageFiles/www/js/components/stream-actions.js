@@ -5,6 +5,7 @@ import { asTyped, date, inUnits } from '../client/format.js';
 import { parsePositiveAmount } from '../client/numbers.js';
 import { chain, isMine, me } from '../client/session.js';
 import { milestonesOf, streamKind } from '../client/streams.js';
+import { costNotice } from './costs.js';
 import { handOver, parseField, readScalar, reading } from './forms.js';
 import {
   button,
@@ -31,14 +32,13 @@ import {
 const review = ({ id }, draft, action) =>
   handOver('actions', {
     back: [`streams/${id}`, 'Back to the stream'],
-    // The action may end the stream.
-    next: ['streams', 'All streams'],
+    next: [`streams/${id}`, 'See the stream'],
     actions: [{ ...action, stream: id }],
     ...draft,
   });
 
-/** @type {(stream: Stream, unit: Unit) => unknown} */
-function paymentForm(stream, unit) {
+/** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
+function paymentForm(stream, unit, page) {
   const { id, asset, managed, claimed, recipient } = stream;
   const isGrant = streamKind(stream) === 'Grant';
   /** @param {FormData} typed */
@@ -63,6 +63,7 @@ function paymentForm(stream, unit) {
     reading(submit),
     'Review payment',
     [
+      costNotice(page, { payer: managed?.manager }),
       !isGrant &&
         field({
           name: 'to',
@@ -90,11 +91,11 @@ function paymentForm(stream, unit) {
   );
 }
 
-/** @type {(stream: Stream, unit: Unit) => unknown} */
-function managerSection(stream, unit) {
+/** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
+function managerSection(stream, unit, page) {
   const { id, asset, managed, claimed, recipient } = stream;
   const next = milestonesOf(stream).find(({ unpaid }) => unpaid > 0n);
-  if (!next) return section('pay', 'Pay from this budget', paymentForm(stream, unit));
+  if (!next) return section('pay', 'Pay from this budget', paymentForm(stream, unit, page));
   // With `paidBefore`, a duplicate approval fails instead of paying the following milestone.
   const approve = () =>
     review(
@@ -121,14 +122,14 @@ function managerSection(stream, unit) {
       ? soft(`You can approve it from ${date(next.fromMs)}.`)
       : [
           paragraph(button('Approve milestone', approve, '')),
-          folded('Pay a different amount', paymentForm(stream, unit)),
+          folded('Pay a different amount', paymentForm(stream, unit, page)),
         ],
     paragraph([userText(next.label), `: ${inUnits(next.unpaid, unit)}`]),
   );
 }
 
-/** @type {(stream: Stream, validators: Validator[]) => unknown} */
-function stakeSection(stream, validators) {
+/** @type {(stream: Stream, validators: Validator[], page: Fields) => unknown} */
+function stakeSection(stream, validators, page) {
   /** @param {FormData} typed */
   const submit = (typed) => {
     const [validator, amount] = [
@@ -147,6 +148,7 @@ function stakeSection(stream, validators) {
     );
   };
   const fields = [
+    costNotice(page, { payer: stream.recipient }),
     select('validator', 'Validator', validators.map(validatorChoice)),
     field({
       name: 'amount',
@@ -185,14 +187,15 @@ function closeSection(stream, sender) {
   return section('close', 'Return unspent funds', paragraph(button(title, close)));
 }
 
-/** @param {{stream: Stream, unit: Unit, validators: Validator[]}} data */
-export function streamActions({ stream, unit, validators }) {
+/** @param {{data: {stream: Stream, unit: Unit, validators: Validator[]}}} page */
+export function streamActions(page) {
+  const { stream, unit, validators } = page.data;
   const { id, managed, vesting, recipient, claimable, schedule } = stream;
   if (managed) {
     const closer = [managed.manager, recipient].find(isMine);
     return [
       isMine(managed.manager)
-        ? managerSection(stream, unit)
+        ? managerSection(stream, unit, page)
         : me &&
           soft([
             'If you sign for ',
@@ -209,7 +212,7 @@ export function streamActions({ stream, unit, validators }) {
   return (
     isMine(recipient) && [
       canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button')),
-      vesting && vesting.stakeable !== '0' && stakeSection(stream, validators),
+      vesting && vesting.stakeable !== '0' && stakeSection(stream, validators, page),
     ]
   );
 }

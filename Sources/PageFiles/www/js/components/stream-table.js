@@ -1,8 +1,9 @@
 // A table of budgets, grants, vesting streams and ordinary streams.
 
 import { percent } from '../client/format.js';
+import { labelOf, loadLabels, lookUp } from '../client/labels.js';
 import { streamKind } from '../client/streams.js';
-import { link, table, who } from './parts.js';
+import { bdi, link, table, who } from './parts.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
 
@@ -11,11 +12,22 @@ import { sure } from './verification.js';
 /** @param {Stream} stream */
 export const unpaid = ({ total, claimed }) => BigInt(total) - BigInt(claimed);
 
+/**
+ * `Budget 4: Payroll 2027`. The title is that of its proposal, once its label has loaded.
+ * @type {(kind: string, id: number) => unknown}
+ */
+export function streamName(kind, id) {
+  const title = labelOf(id)?.name.match(/^\w+: (.+)/s)?.[1];
+  return [`${kind} ${id}`, title && [': ', bdi(title)]];
+}
+
 /** @param {Stream[]} streams */
-export const streamTable = (streams) =>
-  table(
+export function streamTable(streams) {
+  const ids = streams.map(({ id }) => id);
+  lookUp(`streams ${ids}`, () => loadLabels(ids));
+  return table(
     [
-      ['Stream', (each) => link(`streams/${each.id}`, `${streamKind(each)} ${each.id}`)],
+      ['Stream', (each) => link(`streams/${each.id}`, streamName(streamKind(each), each.id))],
       ['For', ({ recipient }) => who(recipient)],
       ['Total amount', (each) => sure(each, amountOf(each.total, each.asset)), 'n'],
       ['Paid', ({ claimed, total }) => percent(claimed, total), 'n'],
@@ -23,3 +35,4 @@ export const streamTable = (streams) =>
     ],
     streams,
   );
+}

@@ -6,6 +6,7 @@ import { planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
 import { toBase64, utf8 } from '../client/bytes.js';
 import { splitStorageCosts } from '../client/fees.js';
 import { exactDuration, inUnits } from '../client/format.js';
+import { loadLabels } from '../client/labels.js';
 import { lie, unitOf } from '../client/light/seal.js';
 import { writeCSV } from '../client/lists/csv.js';
 import { Problem, contact, get, pageProblem } from '../client/node.js';
@@ -13,13 +14,14 @@ import { chain } from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
 import { totalAmount } from '../client/streams.js';
 import * as wire from '../client/wire.js';
+import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
 import { likenesses, paymentsIn } from '../components/intents.js';
+import { largestPayments, rowView } from '../components/list-review.js';
 import { outcomeNotice } from '../components/outcome.js';
 import {
-  bdi,
   bold,
   button,
   caution,
@@ -31,7 +33,6 @@ import {
   link,
   listed,
   note,
-  numbered,
   paragraph,
   paragraphs,
   save,
@@ -42,12 +43,12 @@ import {
   userText,
 } from '../components/parts.js';
 import { contractWarning } from '../components/recipients.js';
-import { amountOf, totals } from '../components/say.js';
+import { totals } from '../components/say.js';
+import { streamName } from '../components/stream-table.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../client/bulk/journal.js').Run} Run */
 /** @typedef {import('../client/bulk/journal.js').Batch} Batch */
-/** @typedef {import('../client/bulk/journal.js').BulkRow} BulkRow */
 
 /** @typedef {import('../client/bulk/status.js').BatchStatus} BatchStatus */
 /** @typedef {Fields & {run: Run, statuses: BatchStatus[], plans: Fields[]}} Data */
@@ -106,6 +107,7 @@ async function dryRun(run, statuses) {
 /** @param {string} id */
 async function inspect(id) {
   const { run, statuses } = await runStatus(id);
+  await loadLabels(actionsOf(run.batches).flatMap(({ stream }) => stream ?? []));
   const review = await dryRun(run, statuses).catch((problem) => {
     if (!(problem instanceof Problem)) throw problem;
     return { problem, plans: [] };
@@ -234,7 +236,7 @@ function controls(page) {
   }
   if (problem) {
     return [
-      listTrouble(problem),
+      listTrouble(explainShortfall(problem, [run.sender])),
       html`<p><button class="button" @click="${() => inspectAgain(page)}"
         ?disabled="${state.progress}">${state.progress ?? 'Check again'}</button></p>`,
     ];
@@ -287,13 +289,6 @@ function sharedFiles({ run, statuses }) {
   );
 }
 
-/** @param {BulkRow} row */
-const rowView = ({
-  label,
-  action: { to, amount, asset },
-}) => html`<span class="soft">${bdi(label)}</span><p>${to && inFull(to)}</p>
-    <span>${amountOf(amount, asset)}</span>`;
-
 /** @param {Page} page */
 export function view(page) {
   const { run, statuses, fee, deposit, warning, alike = [] } = page.data;
@@ -320,8 +315,12 @@ export function view(page) {
       terms([
         ['Total', bold(totals(actions)), run.notes.join(' ')],
         paid > 0 && ['Paid so far', `${paid} of ${actions.length} rows`],
-        stream && ['Paid from', numbered('stream', stream)],
+        stream && ['Paid from', link(`streams/${stream}`, streamName('Budget', stream))],
         run.memo && ['Public note', userText(run.memo)],
+        rowsOf(run.batches).some(({ name }) => name) && [
+          'Names',
+          'The names from your file stay in this browser. Only the addresses decide who is paid.',
+        ],
         ...alike,
         fee && ['Fees', `${chain.exact(fee)} at most`],
         deposit > 0n && ['Storage deposits', chain.exact(deposit)],
@@ -334,7 +333,7 @@ export function view(page) {
           : ['Irreversible', 'Check every row below. Only the recipients can return the tokens.'],
         ['Signing account', inFull(run.sender)],
       ]),
-      expires && linkDownload(page),
+      expires ? linkDownload(page) : largestPayments(rowsOf(run.batches)),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
         ${controls(page)}</div>`,
     ),

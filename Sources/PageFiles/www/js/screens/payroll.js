@@ -4,10 +4,11 @@ import { rightsOf } from '../client/authority.js';
 import { openRun } from '../client/bulk/sender.js';
 import { checkStream } from '../client/light/community.js';
 import { proven, unitOf } from '../client/light/seal.js';
-import { listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
+import { listNames, listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
 import { me } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
+import { costNotice } from '../components/costs.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
 import { chosenList, listFields, reportingList, unfinishedRuns } from '../components/list-form.js';
 import { column, field, form, heading, link, who } from '../components/parts.js';
@@ -24,14 +25,19 @@ export async function load({ query, data }) {
       sender: me.address,
       assets: [nativeAsset(), ...(await rightsOf(me.address)).balances],
     };
-  const { id, managed, asset } = await proven(
+  const { id, account, managed, asset } = await proven(
     `streams/${Number(query.get('stream'))}`,
     {},
     checkStream,
   );
   if (!managed)
     throw pageProblem('not_managed', `Stream ${id} is not a budget.`, 'Check the link.');
-  return { stream: id, sender: managed.manager, assets: [{ ...(await unitOf(asset)), asset }] };
+  return {
+    stream: id,
+    account,
+    sender: managed.manager,
+    assets: [{ ...(await unitOf(asset)), asset }],
+  };
 }
 
 /** @type {(data: Fields, element: HTMLFormElement) => Promise<void>} */
@@ -39,9 +45,11 @@ async function review({ stream, sender, assets }, element) {
   const payees = await chosenList(element);
   if (!payees) return;
   const payments = listPayments(payees, assets);
-  const notes = listSummary(payees, payments, assets);
+  const notes = listSummary(payees, payments, assets, payees.table.nameColumns);
+  const names = listNames(payees);
   const rows = payments.map(({ line, recipient, asset, amount }) => ({
     label: `Line ${line}`,
+    name: names.get(line),
     action: { type: stream ? 'payFromStream' : 'transfer', stream, to: recipient, asset, amount },
   }));
   const memo = element.memo.value.trim();
@@ -51,18 +59,19 @@ async function review({ stream, sender, assets }, element) {
 /** @param {Fields} page */
 export function view(page) {
   if (!me) return needsWallet();
-  const { stream, sender, assets } = page.data;
+  const { stream, sender, account, assets } = page.data;
   /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
   const submit = (_, element) =>
     reportingList(page, () => reportingOverlap(page, () => review(page.data, element)));
   return column(
     heading(
       'Pay a list',
-      ['From ', stream ? `budget ${stream}` : who(sender), '.'],
+      ['From ', who(account ?? sender), '.'],
       stream ? link(`streams/${stream}`, 'Back to the budget') : link('send', 'Send one payment'),
     ),
     unfinishedRuns(sender),
     form(submit, 'Review payments', [
+      costNotice(page, { payer: sender, text: stream ? '' : 'the list’s total', isFeeOpen: true }),
       listFields(
         `With the columns “address” and “amount”, in ${assets[0].symbol.toUpperCase()} by default.`,
         true,

@@ -1,5 +1,6 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
+import { held } from '../client/attachments.js';
 import { rightsOf } from '../client/authority.js';
 import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
@@ -11,30 +12,30 @@ import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/proposals.js';
 import { isRanked, slatesIn } from '../client/ranking.js';
 import { ballotCacheMs } from '../client/refresh.js';
-import { chain, me, whoText } from '../client/session.js';
+import { chain, me } from '../client/session.js';
 import { signersOf } from '../client/signers.js';
 import { answers, verdict } from '../client/tally.js';
-import { Thread } from '../client/thread.js';
+import { Thread, mutedAuthors } from '../client/thread.js';
 import { discussion } from '../components/comments.js';
+import { costNotice } from '../components/costs.js';
 import { proposalDetails } from '../components/details.js';
-import { documentList, held } from '../components/documents.js';
+import { documentList } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bdi, button, caution, goTo, heading, icon, instant, link, listed,
   numbered, paragraph, section, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
-import { changes, depositLoss, earlyVoteText, leaderText, outflowWarning, petitionSizes, phases,
-  reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
-import { rankedResults } from '../components/ranked-results.js';
+import { changes, depositLoss, earlyVoteText, isPoll, leaderText, outflowWarning, petitionSizes,
+  phaseOf, reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
-import { results } from '../components/results.js';
+import { rankedResults, results, voterCount } from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
 import { effects, particulars, refund } from '../components/say.js';
 import { loadUpgradePreviews, upgradePreview } from '../components/upgrades.js';
-import { archiveNotice, sure } from '../components/verification.js';
+import { archiveNotice, archived, sure } from '../components/verification.js';
 
 const BALLOTS_PER_PAGE = 200;
 
@@ -85,7 +86,7 @@ export function load({ id, recall, state }) {
 
 const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
   html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
-      <span>${phases[proposal.status].name}</span>
+      <span>${phaseOf(proposal).name}</span>
       ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}
       ${proposal.revisions?.count > 1
     && html`<a href="#revisions">Revision ${proposal.revisions.count}</a>`}
@@ -108,7 +109,9 @@ const unproven = ({ isReceipt }, what) =>
 
 const dryRunReport = (proposal) => [
   proposal.dryRun?.changes.length > 0 && unproven(proposal, 'Changes'),
-  changes(proposal.dryRun), small(tried(proposal)),
+  // An executed proposal's streams exist, so their accounts have labels of their own.
+  changes(proposal.dryRun, proposal.status === 'executed' ? [] : proposal.actions),
+  small(tried(proposal)),
   proposal.dryRun?.unknownRecipients.length > 0 && caution('care', 'Check these unused addresses.',
     proposal.dryRun.unknownRecipients.map((address) => [who(address), ' ']))];
 
@@ -194,7 +197,7 @@ function next(proposal, canReopen) {
 
 function when({ proposal, canReopen }) {
   const past = proposal.history.map(({ status, timeMs, reason, code }, index, all) => {
-    const { name, past: text = name, remark } = phases[status];
+    const { name, past: text = name, remark } = phaseOf(proposal, status);
     if (status === 'queued' && code === 'gov.outflow_wait') {
       return ['past', instant(timeMs), 'Passed, payment delayed',
         'The payment must wait for the treasury’s outflow limit.'];
@@ -212,33 +215,40 @@ function when({ proposal, canReopen }) {
     past.length > 1 && unproven(proposal, 'Steps'));
 }
 
-function voice(vote, { options }) {
+function voice(vote, { options }, muted) {
   const { voter, reason, power } = vote;
   const choice = sure(vote, answered({ ...vote, options }));
   return html`<span>${who(voter)} ${!vote.ranks && choice}</span>
     <div>${vote.ranks && paragraph(choice)}
-      ${reason ? paragraph(userText(reason)) : soft('No reason given')}</div>
+      ${!reason ? soft('No reason given')
+    : muted.has(voter) ? soft('Muted') : paragraph(userText(reason))}</div>
     <span>${sure(vote, chain.staked(power))}</span>`;
 }
 
 function ballots({ data: { proposal, votes, ballotsMax }, state, reload }) {
   const isIncomplete = proposal.totalPower && !hasPart(proposal, 'ballots');
+  const muted = mutedAuthors();
   const extend = () => {
     state.ballotsMax = ballotsMax + BALLOTS_PER_PAGE;
     reload();
   };
   return (votes.length > 0 || isIncomplete) && section('voices', 'Votes',
-    [listed('voices', votes, (vote) => voice(vote, proposal)),
+    [listed('voices', votes, (vote) => voice(vote, proposal, muted)),
       votes.length >= ballotsMax && button('More votes', extend)],
-    isIncomplete && small(`This node lacks ${votes.length ? 'some of ' : ''}the ballots.`));
+    [isIncomplete && small(`This node lacks ${votes.length ? 'some of ' : ''}the ballots.`),
+      votes.length > 0 && small(link(`ballots/${proposal.id}`, 'All ballots and CSV export'))]);
 }
+
+/** @param {{sum: string, required: string, missing: string}} deposit */
+const depositText = ({ sum, required, missing }) => (missing === '0' ? 'The deposit is complete.'
+  : `${chain.exact(sum)} of ${chain.exact(required)} is deposited.`);
 
 function waits({ deposit, depositUntilMs }, earlyVote) {
   if (deposit.missing === '0') return ['Voting has not opened yet.', earlyVote ??
     `Each track has a limited number of open votes, and the largest deposit goes first. On a new
     chain, votes on spending and basic rules also wait until members’ stake has warmed up.`];
-  return [`${chain.lacks(deposit.missing)} more deposit is needed.`, `${chain.has(deposit.sum)} of
-    ${chain.exact(deposit.required)} is deposited. ${refund}
+  return [`${chain.lacks(deposit.missing)} more deposit is needed.`,
+    `${depositText(deposit)} ${refund}
     Without a full deposit, the proposal expires on ${date(depositUntilMs)}. ${earlyVote ?? ''}`];
 }
 
@@ -247,15 +257,16 @@ function story(proposal, canReopen, earlyVote) {
   switch (status) {
     case 'draft': return [`Open for discussion until ${date(proposal.discussion.untilMs)}.`,
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
-      ${chain.has(proposal.deposit.sum)} of ${chain.exact(proposal.deposit.required)} is deposited.
-      Only the proposer can deposit on a draft.`];
+      ${depositText(proposal.deposit)} Only the proposer can deposit on a draft.`];
     case 'deposit': return waits(proposal, earlyVote);
     case 'queued': return failure ? [failure.error.message, `No action took effect. Execution
       is retried until ${date(failure.untilMs)}, and then fails permanently.`]
       : [`Executes in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
         object. ${petitionSizes(proposal, canReopen)}`];
-    case 'executed': return [proposal.winner == null ? 'The proposal passed and was executed.'
-      : 'The winning option was executed.'];
+    case 'executed':
+      if (isPoll(proposal)) return ['The proposal passed.', 'It has nothing to execute.'];
+      return [proposal.winner == null ? 'The proposal passed and was executed.'
+        : 'The winning option was executed.'];
     case 'rejected': return ['The proposal did not pass.', depositLoss(proposal)];
     default: return [result?.reason.replace(`${result.code}: `, '') || 'It was not executed.',
       depositLoss(proposal)];
@@ -279,15 +290,16 @@ function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
   const isVoting = status === 'voting';
   const answer = isVoting && !ranked && state.answer;
   const result = verdict(proposal, weight, answer);
+  const voters = voterCount(proposal);
   const explanation = isVoting && requirement(proposal, result);
   const [head, text] = isVoting
     ? [ranked ? leaderText(proposal) : result.fact, answer && 'Preview: this vote is not cast yet.']
     : story(proposal, canReopen, earlyVote);
-  return section('passing', isVoting ? 'Results' : phases[status].name,
+  return section('passing', isVoting ? 'Results' : phaseOf(proposal).name,
     status !== 'deposit' && totalPower
       && (ranked && isRanked(proposal) ? rankedResults(proposal, explanation)
         : results(proposal, result, explanation)),
-    [paragraph(head, 'lead'), soft(text)]);
+    [paragraph(head, 'lead'), soft(text), voters && paragraph(archived(proposal, voters))]);
 }
 
 const remarks = {
@@ -307,7 +319,7 @@ function bystander({ proposal, weight, staking }) {
     link('wallet', 'Open the wallet', 'button'));
   }
   if (weight.power !== '0') return null;
-  return weighs('Your voting power', 'None', html`${whoText(me.address)} had no stake at this
+  return weighs('Your voting power', 'None', html`${who(me.address)} had no stake at this
     vote’s snapshot, block ${proposal.snapshot}. New stake counts in
     ${eligibleVotes(chain, staking)}.`,
   link('validators', 'Stake for future votes', 'button plain'));
@@ -334,7 +346,7 @@ function ballotForm(page) {
   const { data: { proposal, weight }, state, id } = page;
   const choose = ({ target }) => page.set({ answer: target.value });
   const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  return html`<form class="stack" @submit="${go}">
+  return html`<form class="stack" @submit="${go}">${costNotice(page)}
     <fieldset class="answers"><legend class="hear">Your
       vote</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
         name="answer" value="${answer}" required .checked="${state.answer === answer}"

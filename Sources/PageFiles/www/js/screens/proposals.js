@@ -4,7 +4,7 @@ import { searchProposals } from '../client/proposals.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { asked, copy, goTo, heading, link, mono, more, paragraph, section, terms }
+import { asked, copy, goTo, heading, link, mono, more, paragraph, section, small, terms }
   from '../components/parts.js';
 import { phases, proposalList } from '../components/proposals.js';
 
@@ -23,9 +23,10 @@ export function load({ query, recall }) {
 
 function controls({ q = '', status = '' }) {
   const search = (typed) => goTo('proposals', withoutEmpty({ q: typed.get('q').trim(), status }));
-  const filters = Object.entries({ '': { name: 'All' }, ...phases }).map(([id, { name }]) =>
+  const filters = Object.entries({ '': { name: 'All' }, ...phases }).map(([id, phase]) =>
     (id !== 'draft' || hasCommunity(chain)) && html`<a aria-current="${id === status && 'true'}"
-      href="#/${asked('proposals', withoutEmpty({ q, status: id }))}">${name}</a>`);
+      href="#/${asked('proposals', withoutEmpty({ q, status: id }))}">${phase.filter
+      ?? phase.name}</a>`);
   return html`<form class="row" role="search" @submit="${search}">
       <label for="q" class="hear">Search proposals</label>
       <span class="field wide"><input id="q" name="q" type="search" .value="${q}"
@@ -46,7 +47,9 @@ const subscriptions = () => section('subscribe', 'Subscribe', terms([
     'Add this URL to a feed reader to hear of new proposals, votes and results.'),
   subscription('Calendar', 'calendar.ics',
     'Subscribe to this URL in your calendar app to see deadlines. An imported file never updates.'),
-]));
+]), ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname) && small(`These URLs work only
+  on this computer, while it serves this app. For a phone or an online service, replace
+  ${location.origin} with the node’s public address.`));
 
 export function view({ data, query }) {
   const filter = filterOf(query);

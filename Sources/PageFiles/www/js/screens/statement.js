@@ -1,25 +1,25 @@
 // An account's or the treasury's statement for a period, and its CSV export.
 
 import { addressBytes } from '../client/address.js';
-import { capital, exact, grouped, inUnits } from '../client/format.js';
+import { capital, exact, inUnits } from '../client/format.js';
 import { learnUnit, unitOf, units } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
-import { statementCSV } from '../client/statement-csv.js';
-import { Statement, periodOf } from '../client/statements.js';
+import { CONSOLIDATED, Statement, periodOf } from '../client/statements.js';
 import { html } from '../components/dom.js';
+import { exclusively, statementDownloads, taskStatus } from '../components/downloads.js';
 import {
+  asked,
   bold,
   button,
   field,
   form,
   goTo,
   heading,
+  inFull,
   link,
-  mono,
   numbered,
   paragraph,
-  save,
   section,
   select,
   small,
@@ -56,7 +56,7 @@ const daysOf = ({ query }) => ({
 export async function load(page) {
   // Loads once, because a statement is pinned to its closing block.
   if (page.data) return page.data;
-  if (!addressBytes(addressOf(page), chain.prefix)) {
+  if (page.id !== CONSOLIDATED && !addressBytes(addressOf(page), chain.prefix)) {
     throw pageProblem('address', 'This is not an address on this chain.', 'Check the link.');
   }
   const { since, until } = daysOf(page);
@@ -70,42 +70,6 @@ export async function load(page) {
   } catch (problem) {
     return { problem };
   }
-}
-
-/**
- * Runs one task at a time, and keeps its progress or failure for the place that started it.
- * @type {(page: Fields, place: string, task: () => Promise<unknown>) => () => Promise<void>}
- */
-const exclusively = (page, place, task) => async () => {
-  if (page.state.progress) return;
-  page.set({ place, progress: 'Loading…', problem: null });
-  await task().catch((problem) => page.set({ problem }));
-  page.set({ progress: null });
-};
-
-/** @type {(page: Fields, place: string) => unknown} */
-function taskStatus({ state }, place) {
-  const status = state.problem ? trouble(state.problem) : small(state.progress);
-  return html`<div role="status">${state.place === place && status}</div>`;
-}
-
-/** @type {(page: Fields, assets: number[], mark?: string) => Promise<void>} */
-async function download(page, assets, mark) {
-  const { address, period } = page.data.statement;
-  const parts = [];
-  for (const asset of assets) {
-    const [statement, unit] = [new Statement(address, asset, period), await unitOf(asset)];
-    while (!statement.isComplete) {
-      await statement.read(PAGES_PER_STEP);
-      if (!page.isOpen()) return;
-      page.set({
-        progress: `Read ${grouped(statement.items.length)} ${unit.symbol.toUpperCase()} entries…`,
-      });
-    }
-    parts.push({ statement, unit });
-  }
-  const name = ['statement', page.id, ...Object.values(daysOf(page))].filter(Boolean).join('-');
-  save(`${name}.csv`, statementCSV(parts, address, mark));
 }
 
 /** @param {Fields} page */
@@ -132,7 +96,7 @@ function controls(page) {
 /** @param {Fields} page */
 function summary(page) {
   const { statement, unit } = page.data;
-  const { opening, closing, asset, assets, isComplete } = statement;
+  const { opening, closing, assets, isComplete } = statement;
   const positions = Object.entries({ Opening: opening, Closing: closing }).map(
     ([name, each]) =>
       each && [
@@ -144,32 +108,18 @@ function summary(page) {
         each.height ? `After block ${each.height}` : 'At genesis',
       ],
   );
-  /** @type {(label: string, ids: number[], tone?: string, mark?: string) => unknown} */
-  const exporter = (label, ids, tone, mark) =>
-    button(
-      label,
-      exclusively(page, 'summary', () => download(page, ids, mark)),
-      tone,
-    );
+  const file = ['statement', page.id, ...Object.values(daysOf(page))].filter(Boolean).join('-');
   const result = isComplete
     ? 'The opening balance plus all entries equals the closing balance.'
     : 'Only the first entries are shown. The download has all of them.';
   return section('summary', 'Summary', [
     gapNotice(statement),
     opening ? [terms(positions), small(result)] : soft('This node has no records of this period.'),
-    paragraph(
-      [
-        exporter('Download CSV', assets, ''),
-        assets.length > 1 && exporter(`Download ${unit.symbol.toUpperCase()} only`, [asset]),
-        exporter('Download with decimal commas', assets, undefined, ','),
-      ],
-      'row',
-    ),
+    statementDownloads(page, statement, file, unit.symbol.toUpperCase()),
     assets.length >= ASSETS_MAX &&
       small(
         'This account may have held more assets than the file covers. Export those with the CLI.',
       ),
-    taskStatus(page, 'summary'),
   ]);
 }
 
@@ -205,6 +155,8 @@ function entries(page) {
     ['Amount', ({ amount }) => signed(BigInt(amount)), 'n'],
     ['Balance', ({ balance }) => plain(balance), 'n'],
   ];
+  if (page.id === CONSOLIDATED)
+    columns.splice(1, 0, ['Account', ({ account }) => account && who(account)]);
   if (items.some(({ stakeChange }) => stakeChange !== '0')) {
     columns.push(
       ['Stake change', ({ stakeChange }) => signed(BigInt(stakeChange)), 'n'],
@@ -228,20 +180,38 @@ function entries(page) {
 }
 
 /** @param {Fields} page */
+function header(page) {
+  const address = addressOf(page);
+  /** @type {(id: string, text: string) => unknown} */
+  const other = (id, text) => paragraph(link(asked(`statements/${id}`, page.query), text));
+  if (address === CONSOLIDATED) {
+    return heading('Consolidated statement', '', who(chain.treasury), [
+      soft(`The treasury and all budgets, grants and streams that it funded. Transfers between them
+        are left out.`),
+      other('treasury', 'Show the treasury alone'),
+      controls(page),
+    ]);
+  }
+  return heading('Statement', '', '', [
+    paragraph(inFull(address)),
+    address === chain.treasury && other(CONSOLIDATED, 'Include budgets, grants and streams'),
+    controls(page),
+  ]);
+}
+
+/** @param {Fields} page */
 export function view(page) {
+  const subject = page.id === CONSOLIDATED ? 'treasury --consolidated' : page.id;
   const { statement, problem } = page.data;
   const flags = Object.entries(daysOf(page)).map(([name, day]) => day && ` --${name} ${day}`);
   return [
-    heading('Statement', '', who(addressOf(page)), [
-      paragraph(mono(addressOf(page)), 'soft'),
-      controls(page),
-    ]),
+    header(page),
     problem
       ? trouble(problem)
       : [
           summary(page),
           statement.opening && entries(page),
-          terminal(`account history ${page.id}${flags.join('')} --csv statement.csv`),
+          terminal(`account history ${subject}${flags.join('')} --csv statement.csv`),
         ],
   ];
 }

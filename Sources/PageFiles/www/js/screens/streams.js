@@ -1,5 +1,7 @@
 // The list of treasury streams, and the page of one.
 
+import { capital } from '../client/format.js';
+import { labelOf, loadLabels } from '../client/labels.js';
 import { checkStream, provenList } from '../client/light/community.js';
 import { proven, unitOf } from '../client/light/seal.js';
 import { isMine, learnValidators } from '../client/session.js';
@@ -22,7 +24,8 @@ import {
 } from '../components/parts.js';
 import { amountOf, fill } from '../components/say.js';
 import { streamActions } from '../components/stream-actions.js';
-import { streamTable } from '../components/stream-table.js';
+import { loadPayments, paymentSection } from '../components/stream-payments.js';
+import { streamName, streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -40,18 +43,33 @@ export const load = ({ query, recall }) =>
 export const view = ({ data }) => [
   heading('Streams', 'Treasury funds that are paid out over time.'),
   data.length ? streamTable(data) : paragraph('No streams.'),
+  paragraph([
+    'For those that have ended, see the ',
+    link('statements/consolidated', 'consolidated statement'),
+    '.',
+  ]),
   terminal('stream list'),
 ];
 
 /** @param {Fields} page */
 export async function loadOne({ id, data }) {
-  const stream = await proven(`streams/${id}`, {}, checkStream);
+  if (data?.ended && !data.payments.problem) return data;
+  await loadLabels([Number(id)]);
+  const label = labelOf(Number(id));
+  // The chain deletes a stream when it ends, but its label and statement remain.
+  const stream = await proven(`streams/${id}`, {}, checkStream).catch((problem) => {
+    if (problem.status !== 404 || !label) throw problem;
+  });
+  if (label && !stream) return { ended: label, payments: await loadPayments(label.address) };
+  const isCurrent =
+    data?.stream?.claimed === stream.claimed && data.payments.problem?.code !== 'node.unreachable';
   // Loaded once, because reordering the menu would change the user's choice.
   const validators =
     data?.validators ?? (stream.vesting ? validatorsWithCapacity(await learnValidators(), 1n) : []);
   return {
     stream,
     validators,
+    payments: isCurrent ? data.payments : await loadPayments(stream.account, stream.asset),
     unit: isMine(stream.managed?.manager) && (await unitOf(stream.asset)),
   };
 }
@@ -91,14 +109,30 @@ const milestoneTable = (stream) =>
   );
 
 /** @param {Fields} page */
-export function viewOne({ data }) {
-  const { stream } = data;
+function endedView(page) {
+  const { kind, stream: id, proposal } = page.data.ended;
+  return [
+    heading(
+      streamName(capital(kind), id),
+      sure(null, `This ${kind} has ended.`),
+      link('streams', 'All streams'),
+    ),
+    proposal > 0 && terms([['Approved by', sure(null, numbered('proposal', proposal))]]),
+    paymentSection(page),
+    terminal(`stream payments ${id} --csv payments.csv`),
+  ];
+}
+
+/** @param {Fields & {data: any}} page */
+export function viewOne(page) {
+  const { stream, ended } = page.data;
+  if (ended) return endedView(page);
   const { id, managed, vesting, proposal } = stream;
   const kind = streamKind(stream);
   /** @param {string} amount */
   const shown = (amount) => sure(stream, amountOf(amount, stream.asset));
   return [
-    heading(`${kind} ${id}`, fill(LEADS[kind], stream), link('streams', 'All streams')),
+    heading(streamName(kind, id), fill(LEADS[kind], stream), link('streams', 'All streams')),
     terms([
       ['Total amount', shown(stream.total)],
       kind === 'Grant' ? ['Reviewer', who(managed.manager)] : ['Schedule', scheduleText(stream)],
@@ -115,7 +149,8 @@ export function viewOne({ data }) {
       ['Approved by', proposal ? numbered('proposal', proposal) : 'The genesis'],
     ]),
     kind === 'Grant' && section('milestones', 'Milestones', milestoneTable(stream)),
-    streamActions(data),
-    terminal(`stream show ${id}`),
+    streamActions(page),
+    paymentSection(page),
+    terminal(`stream show ${id}`, `stream payments ${id} --csv payments.csv`),
   ];
 }

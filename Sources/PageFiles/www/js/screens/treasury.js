@@ -139,14 +139,17 @@ function commitments({ streams, queued }) {
     Grant: 'Grants',
     Stream: 'Streams',
     Vesting: 'Vesting',
+    Genesis: 'Genesis vesting',
   }).map(([kind, name]) => {
-    const own = streams.filter((each) => streamKind(each) === kind);
+    const own = streams.filter((each) => (each.proposal ? streamKind(each) : 'Genesis') === kind);
     const sums = sumByAsset(own.map((each) => ({ asset: each.asset, amount: unpaid(each) })));
     return (
       own.length > 0 && [
         name,
         sure(own.find((each) => !isVerified(each)) ?? own[0], amounts(sums)),
-        'Unpaid, and already deducted from the balance',
+        kind === 'Genesis'
+          ? 'Unpaid. Allocated at genesis, not from the treasury'
+          : 'Unpaid, and already deducted from the balance',
       ]
     );
   });
@@ -233,6 +236,7 @@ export function view({ data }) {
       ['budget', 'grant'].map((kind) =>
         link(`propose/${kind}`, `Propose a ${kind}`, 'button plain'),
       ),
+    link('statements/consolidated', 'Consolidated statement'),
   ];
   return [
     heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.'),

@@ -11,6 +11,7 @@ import { readRecord, updateRecord } from '../storage.js';
 /**
  * @typedef {object} BulkRow
  * @property {string} label
+ * @property {string} [name] the payee's name in the file, which never leaves this browser
  * @property {Fields} action
  * @property {string} [person] who is invited, or empty; release 0.3 stored only the label
  * @property {string[]} [cells] an invitation's row in the links file, ending with the link

@@ -250,6 +250,7 @@ const ruleText = (value) => (value.denominator ? `${value.numerator}/${value.den
 function outcome({ id, rules, tally }, { vote }) {
   same(`proposal ${id} is`, Boolean(tally.passing), Boolean(vote?.isPassing),
     (isPassing) => (isPassing ? 'passing' : 'not passing'));
+  same(`the number of voters on proposal ${id} is`, tally.ballots, vote?.ballots ?? 0);
   for (const [name, value] of Object.entries(vote?.rules ?? {})) {
     same(`the rule “${name}” of proposal ${id} is`, ruleText(rules[name]), ruleText(value));
   }
@@ -386,16 +387,19 @@ export async function assets({ items }, state) {
 
 /** Of one proposal. */
 export const votes = (id) => async ({ items }, state) => {
-  for (const { voter, weights, power, height, reason, ranks } of items) {
+  for (const { voter, weights, power, own, received, amounts, height, reason, ranks } of items) {
     const ballot = await state.read(`050004${key(id)}${digits(voter)}`, partly((reader) =>
-      ({ weights: answers.map(() => reader.u16()), power: reader.u64() + reader.u64(),
-        amounts: reader.raw(32), height: reader.u64(), reason: reader.text(),
+      ({ weights: answers.map(() => reader.u16()), own: reader.u64(), received: reader.u64(),
+        amounts: answers.map(() => reader.u64()), height: reader.u64(), reason: reader.text(),
         ranks: reader.rest ? [...reader.blob()] : null })));
     sameJSON(`${whoText(voter)} ranked`, ranks, ballot.ranks);
     sameJSON(`${whoText(voter)} gave the reason`, reason, ballot.reason);
     same(`${whoText(voter)} voted in block`, height, ballot.height);
     same(`${whoText(voter)} voted`, answers.map((each) => weights[each]), ballot.weights);
-    same(`${whoText(voter)} voted with`, power, ballot.power, exact);
+    same(`${whoText(voter)} voted with`, power, ballot.own + ballot.received, exact);
+    same(`the own and delegated power of ${whoText(voter)} are`, [own, received],
+      [ballot.own, ballot.received]);
+    same(`${whoText(voter)} cast`, answers.map((each) => amounts[each]), ballot.amounts);
   }
 };
 

@@ -62,6 +62,12 @@ export async function checkStream(stream, state, { time }) {
   );
   sameRecord(`stream ${id}`, said, await state.bytes(`050041${key(id)}`));
 
+  same(
+    `the account of stream ${id} is`,
+    digits(stream.account),
+    toHex(await numberedAccount(STREAM_MODULE, id)),
+  );
+
   const due = vestedAt(stream.schedule, time) - BigInt(stream.claimed);
   const held = vesting ? await heldBy(STREAM_MODULE, id, state) : due;
   const payable = held < due ? held : due;

@@ -69,8 +69,11 @@ export class AccountList {
     if (!this.rows.length) throw new ListError('the list has no rows');
   }
 
-  /** Accounts for every row and column. */
-  get notes() {
+  /**
+   * Accounts for every row and column.
+   * @param {number[]} shown columns that the review displays
+   */
+  notes(shown) {
     const { rows, skipped, table } = this;
     const reasons = [...new Set(skipped.map(({ text }) => text))].map((reason) => {
       const lines = skipped.filter(({ text }) => text === reason).map(({ line }) => line);
@@ -79,7 +82,10 @@ export class AccountList {
       return `Skipped ${lines.length > 1 ? 'lines' : 'line'} ${shown}${more}: ${reason}.`;
     });
     const ignored = table.names.filter(
-      (_, at) => !USED.includes(table.columns[at]) && rows.some(({ cells }) => cells[at]),
+      (_, at) =>
+        !USED.includes(table.columns[at]) &&
+        !shown.includes(at) &&
+        rows.some(({ cells }) => cells[at]),
     );
     return [
       `Rows read: ${rows.length + skipped.length}, skipped: ${skipped.length}.`,

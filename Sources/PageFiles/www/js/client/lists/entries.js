@@ -9,6 +9,8 @@ import { ListError } from './csv.js';
 
 /** @typedef {import('../numbers.js').Unit} Unit */
 
+const NAME_LENGTH_MAX = 100;
+
 export const nativeAsset = () => ({ asset: 0, symbol: chain.symbol, decimals: chain.decimals });
 
 /**
@@ -44,8 +46,9 @@ export function listPayments(list, assets) {
  * @param {import('./account-list.js').AccountList} list
  * @param {{asset?: number, amount: string}[]} entries
  * @param {(Unit & {asset: number})[]} assets
+ * @param {number[]} shown columns that the review displays
  */
-export function listSummary(list, entries, assets = [nativeAsset()]) {
+export function listSummary(list, entries, assets = [nativeAsset()], shown = []) {
   const extremes = [...new Map(assets.map((unit) => [unit.asset, unit]))].flatMap(([id, unit]) => {
     const amounts = entries
       .filter(({ asset = 0 }) => asset === id)
@@ -54,7 +57,7 @@ export function listSummary(list, entries, assets = [nativeAsset()]) {
     if (amounts.length < 2) return [];
     return `Smallest: ${inUnits(amounts[0], unit)}, largest: ${inUnits(amounts.at(-1), unit)}.`;
   });
-  return [...list.notes, ...extremes];
+  return [...list.notes(shown), ...extremes];
 }
 
 /**
@@ -81,6 +84,13 @@ function identity(list, row) {
   const person = (email || name).normalize().toLowerCase().replace(/['\s]/g, '');
   return { label: name || email, person };
 }
+
+/**
+ * Each row's name or e-mail address, by line.
+ * @param {import('./account-list.js').AccountList} list
+ */
+export const listNames = (list) =>
+  new Map(list.rows.map((row) => [row.line, identity(list, row).label.slice(0, NAME_LENGTH_MAX)]));
 
 /**
  * The rows without an address, each a different person, with the cells that have no meaning on the

@@ -1,0 +1,124 @@
+// The payments of a budget, grant or stream, read from its account's statement.
+
+import { grouped } from '../client/format.js';
+import { chain } from '../client/session.js';
+import { Statement } from '../client/statements.js';
+import { totalAmount } from '../client/streams.js';
+import { html } from './dom.js';
+import { statementDownloads } from './downloads.js';
+import {
+  button,
+  caution,
+  link,
+  paragraph,
+  section,
+  small,
+  soft,
+  table,
+  time,
+  trouble,
+  userText,
+  who,
+} from './parts.js';
+import { amountOf } from './say.js';
+import { gapNotice } from './statements.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** Both keep the screen within the node's rate limit. */
+const PAGES_MAX = 20;
+const ASSETS_MAX = 5;
+const ROWS_PER_STEP = 50;
+
+/** @param {Statement} statement */
+const outflows = ({ items }) =>
+  items
+    .filter(({ kind, amount }) => kind === 'stream' && BigInt(amount) < 0n)
+    .map((entry) => ({ ...entry, amount: -BigInt(entry.amount) }));
+
+/**
+ * Never throws, so that an older node still shows the stream.
+ * @param {string} address the stream's account
+ * @param {number} [asset] unknown once the stream has ended
+ */
+export async function loadPayments(address, asset) {
+  /** @param {number} id */
+  const read = (id) => new Statement(address, id, {}).read(PAGES_MAX);
+  try {
+    let statement = await read(asset ?? 0);
+    for (const other of asset == null ? statement.assets.slice(1, ASSETS_MAX) : []) {
+      if (!outflows(statement).length) statement = await read(other);
+    }
+    return { statement };
+  } catch (problem) {
+    return { problem };
+  }
+}
+
+/** @type {(statement: Statement, stream: Fields | null) => unknown} */
+function completenessNotice(statement, stream) {
+  if (!statement.isComplete) {
+    return caution(
+      'care',
+      'The latest payments are not shown.',
+      'Download the file, or choose a period in the statement.',
+    );
+  }
+  // A budget's total is proven, unlike its statement.
+  const unlisted = stream?.managed ? BigInt(stream.claimed) - totalAmount(outflows(statement)) : 0n;
+  return (
+    unlisted > 0n &&
+    caution(
+      'care',
+      ['This node does not list payments of ', amountOf(unlisted, statement.asset), '.'],
+      'Use another node.',
+    )
+  );
+}
+
+/** @param {Fields} page */
+export function paymentSection(page) {
+  const { statement, problem } = page.data.payments;
+  if (problem) return section('payments', 'Payments', trouble(problem));
+  const { address, asset } = statement;
+  const { paymentRows = ROWS_PER_STEP } = page.state;
+  const rows = outflows(statement).reverse();
+  const paid = rows.filter(({ counterparty }) => counterparty !== chain.treasury);
+  /** @type {Parameters<typeof table>[0]} */
+  const columns = [
+    [
+      'Recipient',
+      ({ counterparty }) =>
+        counterparty === chain.treasury
+          ? 'Returned to the treasury'
+          : counterparty && who(counterparty),
+    ],
+    ['Date', ({ tx, height, timeMs }) => link(tx ? `txs/${tx}` : `blocks/${height}`, time(timeMs))],
+    ['Note', ({ memo }) => (memo ? html`<span>${userText(memo)}</span>` : '–')],
+    ['Amount', ({ amount }) => amountOf(amount, asset), 'n'],
+  ];
+  const summary = [
+    `${grouped(paid.length)} payment${paid.length === 1 ? '' : 's'}, totalling `,
+    amountOf(totalAmount(paid), asset),
+    '. The list is not verified.',
+  ];
+  return section(
+    'payments',
+    'Payments',
+    [
+      gapNotice(statement),
+      completenessNotice(statement, page.data.stream),
+      statementDownloads(page, statement, `payments-${page.id}`),
+      rows.length ? table(columns, rows.slice(0, paymentRows)) : soft('No payments recorded.'),
+      paragraph(
+        [
+          rows.length > paymentRows &&
+            button('Older payments', () => page.set({ paymentRows: paymentRows + ROWS_PER_STEP })),
+          link(`statements/${address}?asset=${asset}`, 'Statement for a period'),
+        ],
+        'row',
+      ),
+    ],
+    rows.length > 0 && small(summary),
+  );
+}

@@ -1,0 +1,108 @@
+// All ballots of a proposal, for the minutes, and their CSV export.
+
+import { ballotCSV } from '../client/ballot-csv.js';
+import { publicNames } from '../client/export.js';
+import { grouped } from '../client/format.js';
+import { hasPart } from '../client/governance.js';
+import { lie } from '../client/light/seal.js';
+import { pageProblem } from '../client/node.js';
+import { listBallots, provenProposal } from '../client/proposals.js';
+import { chain } from '../client/session.js';
+import { exclusively, taskStatus } from '../components/downloads.js';
+import { html } from '../components/dom.js';
+import {
+  answered,
+  button,
+  caution,
+  heading,
+  paragraph,
+  save,
+  section,
+  small,
+  soft,
+  table,
+  terminal,
+  who,
+} from '../components/parts.js';
+import { titled } from '../components/proposals.js';
+import { sure } from '../components/verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+const ROWS_MAX = 500;
+/** Ends the list of a node that never stops paging. */
+const BALLOTS_MAX = 100_000;
+
+/**
+ * Loads once, so that the file has the ballots that the screen shows.
+ * @param {Fields} page
+ */
+export async function load({ id, data }) {
+  if (data) return data;
+  const proposal = await provenProposal(id);
+  return { proposal, ballots: await listBallots(proposal, BALLOTS_MAX) };
+}
+
+/** @type {(data: {proposal: Fields, ballots: Fields[]}, mark: string) => Promise<void>} */
+async function download({ proposal, ballots }, mark) {
+  const names = await publicNames(ballots.map(({ voter }) => voter));
+  if (lie)
+    throw pageProblem(
+      'export',
+      'Cannot export: this node returned false data.',
+      'Use another node.',
+    );
+  save(`ballots-${proposal.id}.csv`, ballotCSV(proposal, ballots, names, mark));
+}
+
+/** @param {{proposal: Fields, ballots: Fields[]}} data */
+function completenessNotice({ proposal, ballots }) {
+  const count = new Set(ballots.map(({ voter }) => voter)).size;
+  const isComplete =
+    hasPart(proposal, 'ballots') && count >= proposal.tally.ballots && count === ballots.length;
+  return (
+    proposal.totalPower &&
+    !isComplete &&
+    caution('care', 'This node omits or repeats ballots.', 'Use another node for complete minutes.')
+  );
+}
+
+/** @param {Fields} page */
+export function view(page) {
+  const { proposal, ballots } = page.data;
+  /** @param {string} mark */
+  const exporter = (mark) => exclusively(page, 'export', () => download(page.data, mark));
+  const largest = [...ballots].sort((one, other) => other.power - one.power).slice(0, ROWS_MAX);
+  /** @type {Parameters<typeof table>[0]} */
+  const columns = [
+    ['Voter', ({ voter }) => who(voter)],
+    [
+      'Vote',
+      (each) => html`<span>${sure(each, answered({ ...each, options: proposal.options }))}</span>`,
+    ],
+    ['Voting power', (each) => sure(each, chain.staked(each.power)), 'n'],
+    ['Of which delegated', (each) => sure(each, chain.staked(each.received)), 'n'],
+  ];
+  return [
+    heading(`Ballots on proposal ${proposal.id}`, '', titled(proposal, ''), [
+      completenessNotice(page.data),
+      proposal.status === 'voting' && soft('Voting is still open. Reload for the latest ballots.'),
+      paragraph(
+        [
+          button('Download CSV', exporter('.'), ''),
+          button('Download with decimal commas', exporter(',')),
+        ],
+        'row',
+      ),
+      small('The file also has exact amounts and reasons. Its names are self-declared.'),
+      taskStatus(page, 'export'),
+    ]),
+    section(
+      'voters',
+      `Voters: ${grouped(ballots.length)}`,
+      ballots.length > 0 && table(columns, largest),
+      ballots.length > ROWS_MAX && small(`The ${ROWS_MAX} largest are shown. The file has all.`),
+    ),
+    terminal(`gov votes ${proposal.id} --csv ballots.csv`),
+  ];
+}
