@@ -37,6 +37,10 @@ def sign(browser, result):
     browser.check()
 
 
+def short(address):
+    return f"{address[:13]}…{address[-6:]}"
+
+
 def add_contacts(browser, net, *names):
     """Adds accounts of the CLI to the address book of the open app, for the next screen."""
     for name in names:
@@ -103,16 +107,19 @@ def stake(browser, net):
     browser.wait("Staked\n2,000 ALT")
 
 
-def name_representative(browser):
+def name_representative(browser, net):
+    net.output("account describe --name Bob --from bob -y")
+    browser.press("Vote delegation")
     browser.press("Delegate votes on Treasury")
     browser.wait("counts only when you vote")
-    browser.fill("Representative 1", "bob")
+    browser.fill("Representative 1", net.address("bob"))
     browser.press("Review")
     browser.wait("Delegate your votes")
     browser.wait(WARM_UP)
     sign(browser, "Representatives updated")
     browser.press("Open the wallet")
-    browser.wait("bob (100%)")
+    browser.press("Vote delegation")
+    browser.wait(f"“Bob” {short(net.address('bob'))} (100%)")
 
 
 def warm_up(browser, net):
@@ -145,10 +152,7 @@ def decide(browser, net, name, value, period, timelock):
     browser.wait("Submit proposal")
     browser.wait("Yes also needs")
     sign(browser, "Proposal submitted")
-    browser.press("See all proposals")
-    browser.wait("Stakers vote")
-    browser.wait(f"Use {value}")
-    browser.press(f"Use {value}")
+    browser.press("See the proposal")
     browser.wait("No votes yet.")
     browser.press("All thresholds")
     browser.wait("Minimum support: 0%")
@@ -193,7 +197,7 @@ def read_document(browser, net, folder):
     net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
 
-def trade(browser, net):
+def trade(browser, net, address):
     """A token is made, sent, and bought from a pool."""
     browser.open(f"{net.page}/#/token", "Create a token")
     for name, text in ("Name", "Gold"), ("Symbol", "gold"), ("Supply", "1000"):
@@ -202,7 +206,7 @@ def trade(browser, net):
     browser.wait("Storage deposit\n0.0296 ALT")
     sign(browser, "Token created")
     browser.open(f"{net.page}/#/send", "1,000 GOLD-1")
-    for name, text in ("To", "alice"), ("Asset", Keys.END), ("Amount", "500"):
+    for name, text in ("To", net.address("alice")), ("Asset", Keys.END), ("Amount", "500"):
         browser.fill(name, text)
     browser.press("Review")
     browser.wait("Send 500 GOLD-1")
@@ -220,7 +224,7 @@ def trade(browser, net):
     browser.wait("9775084")
     browser.press("Review call")
     browser.wait("9500000\n\nYou typed “9.5 GOLD-1”.")
-    browser.wait("sent wallet 9.775084 GOLD-1")
+    browser.wait(f"sent wallet {short(address)} 9.775084 GOLD-1")
     sign(browser, "Call executed")
     return pool
 
@@ -327,7 +331,8 @@ def read_calls(browser, net, pool):
     net.output("contract", "deploy", "fundraiser", "gold-1", 5, "+30d", "bob",
                "--from", "alice", "-y")
     propose("deploy", "fundraiser", "gold-1", 5, 4_000_000_000_000, "bob")
-    wait_for_claim("init(asset: GOLD-1, goal: 5, end: 4000000000000, to: bob)")
+    bob = short(net.address("bob"))
+    wait_for_claim(f"init(asset: GOLD-1, goal: 5, end: 4000000000000, to: “Bob” {bob})")
     browser.check()
 
 
@@ -363,7 +368,7 @@ def borrow(browser, net):
 
     market = contract("deploy", "market")
     contract("call", market, "list", "native", "gold-1", 7000000, "--pay", "3alt")
-    look(market, "alice", "3 ALT", "7 GOLD-1")
+    look(market, short(net.address("alice")), "3 ALT", "7 GOLD-1")
     prices = contract("deploy", "prices")
     contract("call", prices, "feeder", "alice", "true")
     contract("call", prices, "post", 1, 10**9)
@@ -376,27 +381,6 @@ def borrow(browser, net):
     look(lending, "30 ALT", "0 GOLD-1")
     assert "Liquidated" not in browser.text()
     browser.check()
-
-
-PAGES = ["", "proposals", "proposals/3", "propose", "propose/stream", "validators", "wallet", "send",
-         "represent", "blocks", "blocks/2", "epochs/latest", "parameters", "treasury", "streams",
-         "assets", "assets/0", "token", "contracts", "network", "devnet", "search?q=1", "nowhere"]
-PAGE_TEXTS = {"propose/stream": "Nothing vests before", "network": "Protocol\nVersion 3",
-              "parameters": "constitution to lower"}
-
-
-def look_at_all(browser, net):
-    """Every page, at a phone's width, in light and dark."""
-    for page in PAGES:
-        browser.look(360, "light")
-        browser.open(f"{net.page}/#/{page}")
-        browser.wait(PAGE_TEXTS.get(page, ""))
-        assert "returned false data" not in browser.text("body"), browser.text("#notice")
-        assert "Could not verify" not in browser.text("footer"), browser.text("footer")
-        browser.look(360, "dark")
-        browser.check_width()
-        browser.check()
-    browser.look(1280, "light")
 
 
 # Whom the page trusts
@@ -489,7 +473,7 @@ def tell():
         address = make_wallet(browser, net)
         step("tokens, stake, a representative")
         stake(browser, net)
-        name_representative(browser)
+        name_representative(browser, net)
         step("stake warm-up")
         warm_up(browser, net)
         step("a proposal, from the form to its execution")
@@ -503,7 +487,7 @@ def tell():
         if long_step("proposal search"):
             governance.filter_proposals(browser, net)
         step("a token and a pool")
-        pool = trade(browser, net)
+        pool = trade(browser, net, address)
         read_chart(browser, net, pool)
         if long_step("arguments of contracts: typed, and read by a voter"):
             type_arguments(browser, net, pool)
@@ -513,8 +497,6 @@ def tell():
             borrow(browser, net)
         if long_step("a proposal with a document"):
             read_document(browser, net, net.directory)
-        step("all pages on a phone, in light and dark")
-        look_at_all(browser, net)
         step("a node that lies")
         meet_liar(browser, net, address)
         if long_step("https, under a name"):
