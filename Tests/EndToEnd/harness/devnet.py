@@ -46,7 +46,7 @@ class Devnet(Sandbox):
         for node in self.home.glob("validator*"):
             shutil.rmtree(node / "data")
             (node / "data").mkdir()
-            (node / "signer/signed-votes").unlink(missing_ok=True)
+            (node / "signer/signed-votes").write_text("")
         self.output("devnet up")
 
     def close(self) -> None:
