@@ -240,10 +240,10 @@ const recentActivity = ({ history: { items } }, address) => section('history', '
 export function view(page, wallet) {
   const { id: address, data } = page;
   const identity = identityOf(address);
-  const stream = module && labelOf(address)?.stream;
   const frame = wallet ? foldedSection : section;
   const { account, staking, set } = data;
   const { authority: { module }, guardians, sessions = [] } = account;
+  const stream = module && labelOf(address)?.stream;
   const mine = address === me?.address;
   // A filter link opens the screen at its top, so the history that was asked for comes first.
   const isFiltered = page.query.has('kind');
