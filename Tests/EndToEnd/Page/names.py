@@ -18,6 +18,7 @@ def name_keys(story: Story) -> None:
     for owner, name in ("carol", "Carol"), ("dave", "Dave"):
         story.cli(f"account describe --name {name} --from {owner} -y")
     story.cli("account create --keys carol,dave --threshold 1 --name board --from carol -y")
+    story.cli("send board 1alt --from carol -y")
     story.cli("account describe --name Board --from board -y")
     dave, board = net.address("dave"), net.address("board")
     former = net.get(f"accounts/{dave}")["authority"]
