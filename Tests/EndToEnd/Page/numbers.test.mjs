@@ -176,13 +176,13 @@ test('duration fields take months and words, as the CLI does', () => {
 
 test('dates follow the browser’s first valid locale', async () => {
   for (const [locale, expected] of Object.entries({
-    'en-GB': /^8 January 2020, 15:00$/,
-    'en-US': /^January 8, 2020, 3:00\sPM$/,
-    de: /^8\. Januar 2020.* 15:00$/,
-    he: /^\u200f8 .*15:00\u200e$/,
+    'en-GB': /^8 January 2020, 03:00$/,
+    'en-US': /^January 8, 2020, 3:00\sAM$/,
+    de: /^8\. Januar 2020.* 03:00$/,
+    he: /^\u200f8 .*03:00\u200e$/,
   })) {
     navigator.languages = ['en-US@posix', locale];
     const { date } = await import(`../../../Sources/PageFiles/www/js/client/format.js?${locale}`);
-    assert.match(date(new Date(2020, 0, 8, 15).getTime()), expected);
+    assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });

@@ -61,8 +61,11 @@ export const browserLocales = () => (globalThis.navigator?.languages ?? []).flat
 });
 
 function writer(more) {
+  // Without its leading zero, 03:58 could be read as the afternoon.
+  const { hour12 } = new Intl.DateTimeFormat(browserLocales(), { hour: 'numeric' })
+    .resolvedOptions();
   const { format } = new Intl.DateTimeFormat(browserLocales(), { day: 'numeric', month: 'long',
-    hour: 'numeric', minute: '2-digit', ...more });
+    hour: hour12 ? 'numeric' : '2-digit', minute: '2-digit', ...more });
   // Anybody can sign a time that no calendar has.
   return (time) => format(Math.min(time, 8e15)).replace(' at ', ', ')
     // Direction marks keep a right-to-left date in order within an English sentence.

@@ -68,7 +68,7 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
     after: [['Irreversible', 'Only the recipient can return the tokens.']],
     action: { type: 'transfer', to, asset, amount }, memo,
     command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
-    done: 'Transfer complete',
+    done: 'Transfer complete', remedy: unit === chain ? 'Or go back and send less.' : '',
   };
 }
 
@@ -185,6 +185,7 @@ export async function delegate({ validator, amount: text }) {
       risk],
     action: { type: 'delegate', validator, amount },
     command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Stake delegated',
+    remedy: 'Or go back and stake less.',
   };
 }
 

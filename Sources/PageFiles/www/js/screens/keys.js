@@ -44,7 +44,8 @@ async function keyNamed(text, place) {
   const { publicKey } = addressBytes(address, chain.prefix)
     ? await learnKeys((await get(`accounts/${address}`)).authority) : {};
   if (homes.get(publicKey) === address) return { kind, publicKey };
-  throw new Mistake(place, 'Unknown key. Ask its owner for the public key in their wallet.');
+  throw new Mistake(place,
+    'Unknown key. Ask its owner for the public key under “Accounts and tools” in their wallet.');
 }
 
 const ascending = (items, by) => items.sort((one, other) => (by(one) < by(other) ? -1 : 1));
@@ -123,7 +124,8 @@ export const forms = {
   },
   recover: {
     title: 'Recover an account', fields: [must('account', 'account'), ...signers],
-    lead: 'As a guardian, vote for the new public keys that the owner gives you.',
+    lead: `As a guardian, vote for the new public keys that the owner gives you. The owner finds
+      them under “Accounts and tools” in the new wallet.`,
     first: (_, query) => ({ account: query.get('account'), threshold: 1 }),
     async deed(values) {
       const { account } = values;
