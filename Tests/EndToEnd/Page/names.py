@@ -92,6 +92,10 @@ def switch_accounts(story: Story) -> None:
     browser.wait("bob", "#switcher summary")
     sign(browser, "Transfer complete")
     equal(net.get(f"accounts/{carol}/history")["items"][0]["sender"], bob)
+    browser.press("Active account: bob")
+    browser.press("Switch to alice")
+    browser.wait("alice", "h1")
+    assert "Sign and send" not in browser.text(), "The payment is offered again"
     browser.leave()
 
 

@@ -76,7 +76,7 @@ test('names load in batches, and expire only between screens', async (t) => {
 test('an imitation of a contact is flagged, without revealing the contact to the node', async () => {
   const real = account('Robert Berg');
   await callIt(real, 'Bob');
-  for (const name of ['Bob', 'B0b ✓', '\u0412\u043eb', 'b\u200dob.']) {
+  for (const name of ['Bob', 'B0b ✓', 'Bo\u05c4b', 'B\u1d0fb', '\u0412\u043eb', 'b\u200dob.']) {
     const fake = account(name);
     for (const text of [...(await screen(who(fake), inFull(fake))), whoText(fake)]) {
       assert.match(text, /Not your contact/, name);
@@ -103,10 +103,19 @@ test('imitations of internal accounts and addresses are flagged, but ordinary na
   community.name = 'Harbour';
   for (const [expected, ...names] of [
     [/Not an internal/, 'Tre\u0430sury', 'The staking pool', 'Budget： Payroll', 'Grant #4'],
-    [/Not an internal/, 'Invitation 7', "This proposal's budget"],
+    [/Not an internal/, 'Budget - Payroll', 'Invitation 7', "This proposal's budget"],
     [/Not the community/, 'HARBOUR'],
     [/imitates an address/, served[0].address, `Nora” ${short(served[0].address)}`],
-    [/…\w{6}$/, 'Grant Lee', 'Treasurer', 'Althing fans of Iceland', 'Healthier', '東京', '🌻'],
+    [
+      /…\w{6}$/,
+      'Grant Lee',
+      'Grant-Smith',
+      'Treasurer',
+      'Althing fans of Iceland',
+      'Healthier',
+      '東京',
+      '🌻',
+    ],
   ]) {
     for (const name of names) assert.match((await screen(who(account(name))))[0], expected);
   }

@@ -178,6 +178,11 @@ async function switchAccount(id) {
   closeSwitcher();
   if (id === me.id) return;
   await actAs(id);
+  // Reopening a signed review would offer the same payment again, from the other account.
+  const { section, state, data } = visit;
+  if (section === 'do' && (state.step || state.problem || data?.earlier)) {
+    history.replaceState(null, '', '#/wallet');
+  }
   // The previous account's forms and reviews must not stay usable while the screen reloads.
   draw(places.main, null);
   showFrame();
@@ -192,6 +197,7 @@ function closeSwitcher() {
 const switcher = () => html`<summary><span class="hear">Active account: </span>${
   identicon(me.address)}${bdi(me.name)}${icon('down')}</summary>
   <ul>${accounts.map(({ id, name, address }) => html`<li><button type="button"
+    ?disabled="${visit.state.step === 'sending'}"
     aria-current="${id === me.id}" @click="${() => switchAccount(id)}">${identicon(address)}<span>
       <span class="hear">Switch to </span>${bdi(name)}
       <span class="code soft">${short(address)}</span></span>${id === me.id && icon('check')}

@@ -2,11 +2,11 @@
 
 import { MODULE_IDS, STREAM_KINDS } from './labels.js';
 
-/** Common Cyrillic and Greek homoglyphs of Latin letters; not all of Unicode's confusables. */
+/** Common Cyrillic, Greek and small-capital homoglyphs; not all of Unicode's confusables. */
 const HOMOGLYPHS = {
   a: 'аАΑαɑ',
   b: 'ВΒЬ',
-  c: 'сС',
+  c: 'ᴄсС',
   d: 'ԁ',
   e: 'еЕΕ',
   g: 'ɡ',
@@ -16,17 +16,17 @@ const HOMOGLYPHS = {
   k: 'кКΚκ',
   m: 'МΜ',
   n: 'Ν',
-  o: 'оОΟο',
+  o: 'ᴏоОΟο',
   p: 'рРΡρ',
   q: 'ԛԚ',
-  s: 'ѕЅ',
+  s: 'ꜱѕЅ',
   t: 'ТΤ',
-  u: 'υ',
-  v: 'νѵѴ',
-  w: 'ԝԜ',
+  u: 'ᴜυ',
+  v: 'ᴠνѵѴ',
+  w: 'ᴡԝԜ',
   x: 'хХΧχ',
   y: 'уУүҮΥγ',
-  z: 'Ζ',
+  z: 'ᴢΖ',
 };
 const LATIN = new Map(
   Object.entries(HOMOGLYPHS).flatMap(([latin, all]) => [...all].map((each) => [each, latin])),
@@ -39,6 +39,7 @@ const skeleton = (name) =>
     .replace(/[\u0300-\u036f]|[\p{Default_Ignorable_Code_Point}\p{Cc}\p{Cf}\p{Z}\u2800]/gu, '')
     .replace(/./gu, (character) => LATIN.get(character) ?? character)
     .toLowerCase()
+    .replace(/(\w)\p{M}+/gu, '$1')
     .replace(/\p{Dash}/gu, '-')
     .replace(/[i1|]/g, 'l')
     .replaceAll('0', 'o')
@@ -76,7 +77,8 @@ const RESERVED = [...MODULE_IDS.keys(), ...STREAM_KINDS.map((kind) => `This prop
 
 /** @param {string} name matches `Grant 4` and `Grant: Roof`, but not `Grant Lee` */
 export function resemblesInternal(name) {
-  const [, kind = ''] = /^(.+?)(?:[:꞉∶ː։]|\d+(?!\p{L}))/u.exec(name.normalize('NFKC')) ?? [];
+  const [, kind = ''] =
+    /^(.+?)(?:[:꞉∶ː։]|\p{Dash} |\d+(?!\p{L}))/u.exec(name.normalize('NFKC')) ?? [];
   return RESERVED.includes(nameKey(name)) || NUMBERED_KINDS.includes(nameKey(kind));
 }
 
