@@ -11,7 +11,6 @@ import json
 import os
 import pathlib
 import random
-import re
 
 from selenium.webdriver.common.keys import Keys
 
@@ -58,6 +57,11 @@ const [sender, done] = arguments;
     await api.sleep(30);
   }
 })().then(done, (error) => done(error.message));
+"""
+PUBLIC_KEY = """
+return [...document.querySelectorAll('[aria-labelledby=own] .key')]
+  .find((each) => each.querySelector('bdi').textContent === arguments[0])
+  .lastElementChild.textContent;
 """
 # Voting power has no proof.
 UNVERIFIED = """
@@ -120,8 +124,7 @@ class World:
         self.press("Open the wallet")
         self.press("Accounts and tools")
         browser.wait("Keys in this browser")
-        return re.search(rf"(?m)^{name} .*Ed25519 key.*\n(\w+)",
-                         browser.text("[aria-labelledby=own]"))[1]
+        return browser.run(PUBLIC_KEY, name)
 
     def act_for(self, device, address, name):
         self.on(device, f"/keys/use?account={address}", "Account address")
