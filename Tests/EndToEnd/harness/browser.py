@@ -116,6 +116,7 @@ class Browser:
         """Saves the page as a desktop and a phone show it, if $SCREENSHOTS names a directory."""
         if not (directory := os.environ.get("SCREENSHOTS")):
             return
+        os.makedirs(directory, exist_ok=True)
         for width in (1280, 360):
             self.look(width, "light")
             height = min(6000, self.run("return document.documentElement.scrollHeight"))

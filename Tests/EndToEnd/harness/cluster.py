@@ -73,7 +73,7 @@ class Cluster(Sandbox):
         self.nodes += self.validators
         for name in ["alice", *(node.name for node in self.validators)]:
             self.accounts[name] = self.run(f"keys new {name} --unencrypted")["address"]
-            self.output(f"genesis add-account {name} 1000000alt")
+            self.output(f"genesis add-account {self.accounts[name]} 1000000alt")
         for node, stake in zip(self.validators, stakes, strict=True):
             node.init("")
             node.output(

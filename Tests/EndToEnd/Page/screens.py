@@ -1,0 +1,310 @@
+"""Every screen passes axe, fits a phone and names its accounts, on a real `main` chain.
+
+Screens that need a passed proposal use a `dev` chain, whose clock can advance.
+
+With --long, every screen is also checked on a desktop in dark mode. $SCREENSHOTS may name a
+directory for pictures of each screen.
+"""
+
+import re
+
+import newcomer
+from audit import Audit
+from cooperative import (
+    BUDGET,
+    DRAFT,
+    ELECTION,
+    GRANT,
+    SPEND,
+    TIMELOCKED,
+    UNFUNDED,
+    VESTING,
+    Cooperative,
+)
+from harness.browser import Browser
+from harness.expect import equal, wait_for
+from harness.steps import play, step
+from proxy import Proxy
+from story import short, sign
+
+# By module and ID.
+PURPOSES = {
+    (2,): "Staking pool",
+    (3,): "Proposal deposits",
+    (4,): "Slashing escrow",
+    (5,): "Collected fees",
+    (6, BUDGET): "Budget",  # On the main chain, open proposals would create it.
+    (6, GRANT): "Grant: Website",
+    (6, VESTING): "Vesting: Harbour master",
+    (8,): "Storage deposits",
+    (9, 1): "Invitation",
+    (9, 2): "Invitation",
+}
+MODULE_ADDRESS = """
+const [module, id] = arguments;
+const { addressText, numberedAccount } = await import('./js/client/address.js');
+const { digest, integer } = await import('./js/client/bytes.js');
+const bytes = id ? numberedAccount(module, id) : digest('alt.module.v1', integer(module, 2));
+return addressText(await bytes, 'alth');
+"""
+PLANT = """
+const [tag, textContent, style = ''] = arguments;
+const element = Object.assign(document.createElement(tag), { textContent, style });
+return document.body.appendChild(element);
+"""
+# The gate checks these on a desktop in dark mode too.
+MAIN_SCREENS = "", "wallet", "treasury", f"proposals/{SPEND}", f"proposals/{ELECTION}"
+
+
+def file_name(text: str) -> str:
+    return "-".join(re.findall(r"\w+", text.lower())) or "home"
+
+
+class Tour:
+    def __init__(self, audit: Audit, net: Cooperative, page: str) -> None:
+        self.audit, self.net, self.page = audit, net, page
+        self.browser = browser = audit.browser
+        self.values, audit.names = net.accounts | net.values, net.names
+        browser.open(page)
+        for module, purpose in PURPOSES.items():
+            net.names[browser.run(MODULE_ADDRESS, *module)] = purpose
+
+    def go(self, route: str) -> None:
+        """A route names its values as in `accounts/<nora>`."""
+        browser = self.browser
+        path = re.sub(r"<(\w+)>", lambda match: str(self.values[match[1]]), route)
+        browser.run("document.activeElement.blur(); location.hash = arguments[0]", f"#/{path}")
+        # The app moves the focus once it has drawn the new screen.
+        wait_for(route, lambda: browser.run("return document.activeElement.matches('h1')"))
+
+    def show(self, screens: dict[str, str]) -> None:
+        """Each route comes with a text that its screen must show."""
+        for route, text in screens.items():
+            self.go(route)
+            self.audit.inspect(file_name(route), text, on_desktop=route in MAIN_SCREENS)
+
+    def submit(self, button: str, fields: dict[str, str]) -> None:
+        for label, text in fields.items():
+            self.browser.fill(label, text)
+        self.browser.press(button)
+
+    def plant_faults(self) -> None:
+        self.go("nowhere")
+        nora, key = (each for each, name in self.net.names.items() if name == "Nora Nyberg")
+        for expected, *element in (
+            ("bare account", "p", nora),
+            ("bare account", "p", f"Paul Pereira {short(nora)}"),
+            ("bare account", "p", key),
+            ("axe label", "input", ""),
+            ("axe color-contrast", "p", "Pale", "color: #ccc"),
+            ("too wide", "p", "Wide", "min-width: 400px"),
+        ):
+            planted = self.browser.run(PLANT, *element)
+            faults = self.audit.find_faults()
+            assert any(fault.startswith(expected) for fault in faults), (element, faults)
+            self.browser.run("arguments[0].remove()", planted)
+        assert {"wallet", "blocks/*", "do/vote", "keys/group"} < set(self.audit.missed_routes())
+
+    def join(self) -> None:
+        def see(text: str) -> None:
+            self.audit.inspect(file_name(f"invite {text}"), text)
+
+        self.go("wallet")
+        self.audit.inspect("wallet-none", "Create a wallet")
+        member = newcomer.join(self.browser, self.net.invite(self.page), see)
+        self.net.names[member] = newcomer.NAME
+        see("You have staked")
+
+    def restore_wallet(self) -> None:
+        self.go("wallet?new")
+        self.browser.press("Restore a wallet")
+        self.audit.inspect("wallet-restore", "phrase")
+        phrase = self.net.output("keys export alice -q")
+        for field, text in {"phrase": phrase, "name": "Alice Ash"}.items():
+            self.browser.run(f"document.getElementById('{field}').value = arguments[0]", text)
+        self.browser.press("Restore")
+        self.audit.inspect("wallet-ready", "is ready")
+
+    def read_governance(self) -> None:
+        self.show(
+            {
+                "": "Board election",
+                "proposals": "Nora Nyberg",
+                f"proposals/{ELECTION}": "Harbour Board",
+                f"proposals/{SPEND}": "Oak costs more.",
+                f"proposals/{DRAFT}": "Regatta",
+                f"proposals/{UNFUNDED}": "Paul Pereira",
+                f"ballots/{SPEND}": "Paul Pereira",
+                "delegates": "For open books.",
+                "parameters": "constitution to lower",
+                "treasury": "Propose a payment",
+                "statements/<alice>": "Closing balance",
+            }
+        )
+
+    def read_books(self) -> None:
+        self.show(
+            {
+                "treasury": "Payroll",
+                "streams": "Website",
+                "statements/treasury": "Closing balance",
+                "statements/consolidated": "March",
+                "": "Website",
+                "accounts/<board>": "Payroll",
+                "txs/<hash>": "Budget: Payroll",
+                "devnet": "Faucet",
+                f"proposals/{GRANT}": "Paul Pereira",
+                f"proposals/{TIMELOCKED}": "Executes in",
+                f"streams/{BUDGET}": "March",
+                f"streams/{GRANT}": "Next milestone",
+                f"streams/{VESTING}": "Stake from this stream",
+                f"do/claim-stream?id={VESTING}": "is claimable",
+                f"do/claim-deposit?id={BUDGET}": "Claim your deposit",
+                f"do/execute?id={TIMELOCKED}": "Retry execution",
+                f"do/petition?id={TIMELOCKED}&kind=cancel": "Petition to cancel",
+            }
+        )
+        self.go(f"streams/{GRANT}")
+        self.browser.press("Approve milestone")
+        self.audit.inspect("review-milestone", "Signing account")
+        sign(self.browser, "Milestone approved")
+        self.audit.inspect("receipt")
+
+    def explore(self) -> None:
+        self.show(
+            {
+                "accounts/<paul>": "Nora Nyberg",
+                "accounts/<board>": "Paul Pereira",
+                "validators": "Staking timeline",
+                "validators/<v1>": "Commission",
+                "blocks": "Blocks",
+                "blocks/<height>": "Harbour Board",
+                "txs/<hash>": "Nora Nyberg",
+                "epochs/latest": "In progress",
+                "assets": "GOLD",
+                "assets/1": "Nora Nyberg",
+                "contracts": "Smart contracts",
+                "contracts/<pool>": "Call a method",
+                "search?q=<nora>": "Nora Nyberg",
+                "network": "Protocol\nVersion 3",
+                "devnet": "only on a devnet",
+                "nowhere": "Page not found",
+            }
+        )
+
+    def open_wallet_forms(self) -> None:
+        self.show(
+            {
+                "wallet": "Staked",
+                "send": "Amount",
+                "represent": "Representative 1",
+                "leave?validator=<v1>": "Unbond stake",
+                "move?validator=<v1>": "Redelegate stake",
+                "token": "Create a token",
+                "profile": "Display name",
+                "invitations": "Review invitations",
+                "payroll": "Review payments",
+                "discover": "Harbour Board",
+                "keys/change": "Change keys",
+                "keys/guardians": "Set guardians",
+                "keys/group": "Create a multisig",
+                "keys/recover?account=<paul>": "Recover an account",
+                "keys/grant": "Grant a session key",
+                "keys/use": "Add an existing account",
+                "sign": "Open a transaction",
+                "sign?file=<file>": "Paul Pereira",
+            }
+        )
+        self.browser.press("Active account")
+        self.audit.inspect("switcher")
+
+    def open_proposal_forms(self) -> None:
+        self.show({"propose": "Choose a proposal type"})
+        links = "return [...document.querySelectorAll('.types a')].map(({ hash }) => hash.slice(2))"
+        forms = dict.fromkeys([*self.browser.run(links), f"propose/revise?id={DRAFT}"], "Title")
+        assert "propose/budget" in forms, forms
+        self.show(forms | {"propose/stream": "Nothing vests before"})
+
+    def review_links(self) -> None:
+        self.show(
+            {
+                "do/send?to=<nora>&amount=5": "Nora Nyberg",
+                "do/delegate?validator=<v2>&amount=5": "Stake 5 ALT",
+                "do/leave?validator=<v1>": "Unbond",
+                "do/move?validator=<v1>&to=<v2>": "Redelegate all",
+                "do/return?validator=<v1>&epoch=0": "Rebond stake",
+                "do/collect": "of staking rewards",
+                "do/represent?topic=treasury&account=<paul>&weight=10000": "Paul Pereira",
+                f"do/deposit?id={UNFUNDED}": "Voting opens",
+                f"do/cancel?id={DRAFT}": "Withdraw your proposal",
+                f"do/rank?id={ELECTION}&ranks=1,2,3": "Confirm your ranking",
+                f"do/vote?id={SPEND}&answer=yes": "Vote Yes",
+                "do/unknown": "Cannot load this page",
+            }
+        )
+
+    def review_forms(self) -> None:
+        nora, paul = self.net.accounts["nora"], self.net.accounts["paul"]
+        for route, button, fields in (
+            ("token", "Review", {"Name": "Tin", "Symbol": "tin", "Supply": "9", "Mint": nora}),
+            ("contracts/<pool>", "Review call", {"Least": "1"}),
+            ("keys/recover?account=<paul>", "Review", {"Key": nora}),
+            (f"proposals/{SPEND}", "Review comment", {"Your comment": "Agreed."}),
+            ("propose/spend", "Review proposal", {"Recipient": paul, "Amount": "5", "Title": "A"}),
+        ):
+            self.go(route)
+            self.submit(button, fields)
+            self.audit.inspect(file_name(f"review {route}"), "Signing account")
+        sign(self.browser, "Proposal submitted")
+        self.audit.inspect("receipt")
+
+        file = self.net.directory / "payroll.csv"
+        file.write_text(f"name,address,amount\nN. Nyberg,{nora},310\nP. Pereira,{paul},4000\n")
+        self.go("payroll")
+        self.browser.driver.find_element("id", "list").send_keys(str(file))
+        self.browser.press("Review payments")
+        self.audit.inspect("review-payroll", "Send 2 payments")
+
+        # Last, because a contact's name would hide a missing profile name.
+        self.go("book")
+        self.submit("Save", {"Address": nora, "Name": "Nora Nyberg"})
+        self.audit.inspect("book", "Remove")
+
+
+HISTORY = {"main": (Cooperative.open_votes, Cooperative.trade), "dev": (Cooperative.fund_work,)}
+CHAPTERS = {
+    "main": (
+        Tour.plant_faults,
+        Tour.join,
+        Tour.restore_wallet,
+        Tour.read_governance,
+        Tour.explore,
+        Tour.open_wallet_forms,
+        Tour.open_proposal_forms,
+        Tour.review_links,
+        Tour.review_forms,
+    ),
+    "dev": (Tour.restore_wallet, Tour.read_books),
+}
+
+
+def main() -> None:
+    with Browser() as browser:
+        audit = Audit(browser)
+        for kind, chapters in CHAPTERS.items():
+            step(f"a {kind} chain")
+            audit.prefix = f"{kind}-"
+            with Cooperative() as net:
+                net.launch(kind, {"api.exempt": "127.0.0.1"})
+                play(HISTORY[kind], net)
+                with Proxy(net.node.api) as page:
+                    browser.allowed.add(page.host)
+                    play(chapters, Tour(audit, net, page.address))
+                    missed = audit.missed_routes()
+                    browser.leave()
+    equal(audit.faults + [f"screens.py never visits #/{route}" for route in missed], [])
+    step("done")
+
+
+if __name__ == "__main__":
+    main()
