@@ -9,7 +9,7 @@ import {
 } from '../client/delegates.js';
 import { profileOf } from '../client/light/community.js';
 import { gather, list } from '../client/node.js';
-import { chain, me, nameOf, short } from '../client/session.js';
+import { chain, me, nameOf, whoText } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { handOver } from '../components/forms.js';
 import {
@@ -117,7 +117,7 @@ function entry(delegate) {
         [
           address !== me?.address &&
             button(
-              html`Delegate votes<span class="hear"> to ${short(address)}</span>`,
+              html`Delegate votes<span class="hear"> to ${whoText(address)}</span>`,
               () => delegateVotes(address),
               'slim',
             ),

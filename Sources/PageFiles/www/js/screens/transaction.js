@@ -48,6 +48,6 @@ export function view({ id, data: transaction }) {
     memoText && ['Public note', userText(memoText)],
     ['Hash', mono(hash)],
   ])}
-    ${folded('Raw actions', listed('stack', actions, plain))}
+    ${folded('Raw actions', listed('stack raw', actions, plain))}
     ${terminal(`tx show ${hash}`)}`;
 }
