@@ -11,6 +11,7 @@ import pathlib
 from debate import Debate
 from harness import api
 from harness.expect import wait_for
+from harness.ports import is_listening, new_port
 from harness.steps import play, step
 from proxy import Proxy
 from story import sign, visit
@@ -120,8 +121,19 @@ class Records(Debate):
             self.browser.leave()
 
     def subscribe(self):
-        """the feed and calendar links"""
+        """the feed and calendar links, also through `althing open`"""
         self.show("proposals", "proposals", "Atom feed")
+        self.fetch_subscriptions()
+        port = new_port()
+        with self.net.background(f"open --no-browser --port {port}"):
+            wait_for("`althing open`", lambda: is_listening(port))
+            self.browser.allowed.add(f"localhost:{port}")
+            self.browser.open(f"http://localhost:{port}/#/proposals", "only on this computer")
+            self.fetch_subscriptions()
+            assert self.download("Calendar", "calendar.ics").startswith(b"BEGIN:VCALENDAR")
+            self.browser.leave()
+
+    def fetch_subscriptions(self):
         types = []
         for url in self.browser.run(SUBSCRIPTIONS):
             with api.request(url) as response:
