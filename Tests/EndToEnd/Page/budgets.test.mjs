@@ -19,10 +19,11 @@ responses.labels = {
 };
 
 /** A budget of 9 units that has paid 2 and returned the rest. Without `claimed`, it has ended. */
-async function screen({ claimed, asset = 0, hasStatements = true } = {}) {
+async function screen({ claimed, asset = 0, hasStatements = true, extra = [] } = {}) {
   const empty = { height: 1, balance: '0', stake: '0' };
   const items = [
     ['9', '9', chain.treasury],
+    ...extra,
     ['-2', '7', payee],
     ['-7', '0', chain.treasury],
   ].map(([amount, balance, counterparty]) => ({
@@ -62,6 +63,14 @@ test('an ended budget keeps its title and payments, in any asset', async () => {
   assert.ok(text.includes(short(payee)));
   assert.match(await screen({ asset: 3 }), /totalling 2 units of asset 3/);
   await assert.rejects(loadOne({ id: '5' }), { status: 404 });
+});
+
+test('stake that returns to a vesting stream is not counted as paid', async () => {
+  const extra = [
+    ['-9', '0', payee],
+    ['9', '9', payee],
+  ];
+  assert.match(await screen({ extra }), /totalling 0.000002 ALT after returned stake.*−0.000009/);
 });
 
 test('a statement that omits payments is reported, and an older node shows the rest', async () => {

@@ -148,10 +148,18 @@ test('an export has no contact names, and fails if the names do not load', async
   assert.deepEqual([...(await publicNames(voters)).values()], ['Anna', '']);
 });
 
-test('an omitted or repeated ballot is reported', () => {
-  const text = (list) =>
-    mainText(ballotScreen.view({ state: {}, data: { proposal: executed, ballots: list } }));
-  assert.doesNotMatch(text(ballots), /omits/);
-  for (const list of [ballots.slice(1), ballots.with(0, ballots[1]), [...ballots, ballots[0]]])
-    assert.match(text(list), /omits or repeats ballots/);
+test('ballots that are omitted, repeated or flipped cannot be exported', () => {
+  const text = (list, proposal = executed) =>
+    mainText(ballotScreen.view({ state: {}, data: { proposal, ballots: list } }));
+  const unanimous = poll({ 'tally.yes': executed.tally.cast, 'tally.no': '0' });
+  const [first] = ballots;
+  const flipped = { ...first, amounts: { ...first.amounts, yes: '0', no: first.power } };
+  for (const honest of [text(ballots), text(ballots, unanimous)]) assert.match(honest, /Download/);
+  for (const forged of [
+    text(ballots.slice(1), recorded('ranked')),
+    text(ballots.with(0, ballots[1]), recorded('ranked')),
+    text(ballots.slice(1), recorded('executed', { 'tally.ballots': 4 })),
+    text(ballots.with(0, flipped), unanimous),
+  ])
+    assert.match(forged, /^(?!.*Download).*do not match the tally/);
 });

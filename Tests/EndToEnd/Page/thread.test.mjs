@@ -101,7 +101,7 @@ test('a member cannot fill a page, and muting also collapses the ballot reason',
   assert.match(text(), /Show 41 comments from muted accounts.*Oak/);
   assert.doesNotMatch(text(), /Noise/);
   await setMuted(account(2), false);
-  assert.match(text(), /Noise.*Oak/);
+  assert.match(text(), /Noise.*Show 31 comments from frequent authors.*Oak/);
 });
 
 test('a page shows the threads of 25 members', async () => {

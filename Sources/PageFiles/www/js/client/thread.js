@@ -12,7 +12,7 @@ import { readRecord, updateRecord } from './storage.js';
  * @property {Fields} entry a comment, or a ballot with a reason
  * @property {string} id
  * @property {string} author
- * @property {'muted' | 'unstaked' | null} collapsed
+ * @property {'muted' | 'unstaked' | 'frequent' | null} collapsed
  * @property {Post[]} replies all descendants of a top-level post, each after its parent
  */
 
@@ -20,6 +20,8 @@ import { readRecord, updateRecord } from './storage.js';
 const COMMENTS_PER_STEP = 1_000;
 /** Pages count authors, so that no single account can fill one. */
 const AUTHORS_PER_PAGE = 25;
+/** The minimum stake is cheap and refundable, so stake alone does not stop a flood. */
+const POSTS_PER_AUTHOR = 10;
 
 /** Loads a discussion repeatedly, and requests only what has changed. */
 export class Thread {
@@ -62,13 +64,29 @@ export function interleaved({ items, hasMore }, ballots) {
 }
 
 /**
+ * Returns a function to call for each post, newest first.
+ * @type {(proposal: Fields, votes: Fields[]) => (author: string, stake?: bigint) =>
+ *   Post['collapsed']}
+ */
+function collapseRule({ proposer }, votes) {
+  const [muted, counts] = [mutedAuthors(), new Map()];
+  // A representative may vote with delegated stake alone.
+  const voters = new Set(votes.map(({ voter }) => voter));
+  return (author, stake) => {
+    if (muted.has(author)) return 'muted';
+    if (author === proposer || isMine(author)) return null;
+    if (!stake && !voters.has(author)) return 'unstaked';
+    counts.set(author, (counts.get(author) ?? 0) + 1);
+    return counts.get(author) > POSTS_PER_AUTHOR ? 'frequent' : null;
+  };
+}
+
+/**
  * The top-level posts, newest first. They include replies whose parent is not loaded.
  * @type {(data: {proposal: Fields, comments: Archive, votes: Fields[]}) => Post[]}
  */
 export function threaded({ proposal, comments, votes }) {
-  const muted = mutedAuthors();
-  // A representative may vote with delegated stake alone.
-  const participants = new Set([proposal.proposer, ...votes.map(({ voter }) => voter)]);
+  const collapse = collapseRule(proposal, votes);
   /** @type {Map<number, Post[]>} */
   const children = new Map(comments.items.map(({ number }) => [number, []]));
   /** @type {Post[]} */
@@ -77,13 +95,12 @@ export function threaded({ proposal, comments, votes }) {
   for (const entry of interleaved(comments, votes)) {
     const isBallot = ballots.has(entry);
     const author = isBallot ? entry.voter : entry.author;
-    const hasStanding = entry.stake > 0n || participants.has(author) || isMine(author);
     const siblings = !isBallot && entry.replyTo < entry.number && children.get(entry.replyTo);
     (siblings || roots).push({
       entry,
       id: isBallot ? `reason${author}` : `comment${entry.number}`,
       author,
-      collapsed: muted.has(author) ? 'muted' : hasStanding ? null : 'unstaked',
+      collapsed: collapse(author, entry.stake),
       replies: [],
     });
   }

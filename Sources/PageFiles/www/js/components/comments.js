@@ -22,7 +22,11 @@ import { archiveStatus, sure } from './verification.js';
 /** @typedef {Record<string, any>} Fields */
 /** @import { Post } from '../client/thread.js' */
 
-const COLLAPSED_AUTHORS = { unstaked: 'accounts without stake', muted: 'muted accounts' };
+const COLLAPSED_AUTHORS = {
+  unstaked: 'accounts without stake',
+  frequent: 'frequent authors',
+  muted: 'muted accounts',
+};
 
 /** @type {(comment: Fields, data: Fields) => string | false} */
 function revisionNote({ contentHash, height }, { proposal, revisions }) {

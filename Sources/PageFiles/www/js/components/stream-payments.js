@@ -30,10 +30,17 @@ const PAGES_MAX = 20;
 const ASSETS_MAX = 5;
 const ROWS_PER_STEP = 50;
 
-/** @param {Statement} statement */
+/**
+ * Stake from a vesting stream is a payment, so its return counts as a negative one.
+ * @param {Statement} statement
+ */
 const outflows = ({ items }) =>
   items
-    .filter(({ kind, amount }) => kind === 'stream' && BigInt(amount) < 0n)
+    .filter(
+      ({ kind, amount, counterparty }) =>
+        kind === 'stream' &&
+        (BigInt(amount) < 0n || (counterparty && counterparty !== chain.treasury)),
+    )
     .map((entry) => ({ ...entry, amount: -BigInt(entry.amount) }));
 
 /**
@@ -84,6 +91,10 @@ export function paymentSection(page) {
   const { paymentRows = ROWS_PER_STEP } = page.state;
   const rows = outflows(statement).reverse();
   const paid = rows.filter(({ counterparty }) => counterparty !== chain.treasury);
+  const count = paid.filter(({ amount }) => amount > 0n).length;
+  /** @param {bigint} amount */
+  const signed = (amount) =>
+    amount < 0n ? html`<span>−${amountOf(-amount, asset)}</span>` : amountOf(amount, asset);
   /** @type {Parameters<typeof table>[0]} */
   const columns = [
     [
@@ -95,11 +106,12 @@ export function paymentSection(page) {
     ],
     ['Date', ({ tx, height, timeMs }) => link(tx ? `txs/${tx}` : `blocks/${height}`, time(timeMs))],
     ['Note', ({ memo }) => (memo ? html`<span>${userText(memo)}</span>` : '–')],
-    ['Amount', ({ amount }) => amountOf(amount, asset), 'n'],
+    ['Amount', ({ amount }) => signed(amount), 'n'],
   ];
   const summary = [
-    `${grouped(paid.length)} payment${paid.length === 1 ? '' : 's'}, totalling `,
-    amountOf(totalAmount(paid), asset),
+    `${grouped(count)} payment${count === 1 ? '' : 's'}, totalling `,
+    signed(totalAmount(paid)),
+    count < paid.length && ' after returned stake',
     '. The list is not verified.',
   ];
   return section(

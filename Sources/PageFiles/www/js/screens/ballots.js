@@ -7,7 +7,9 @@ import { hasPart } from '../client/governance.js';
 import { lie } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/proposals.js';
+import { isRanked } from '../client/ranking.js';
 import { chain } from '../client/session.js';
+import { answers } from '../client/tally.js';
 import { exclusively, taskStatus } from '../components/downloads.js';
 import { html } from '../components/dom.js';
 import {
@@ -55,16 +57,23 @@ async function download({ proposal, ballots }, mark) {
   save(`ballots-${proposal.id}.csv`, ballotCSV(proposal, ballots, names, mark));
 }
 
-/** @param {{proposal: Fields, ballots: Fields[]}} data */
-function completenessNotice({ proposal, ballots }) {
+/**
+ * No proof shows that a list is complete, and archived ballots have none. But the tally is proven.
+ * @param {{proposal: Fields, ballots: Fields[]}} data
+ */
+function isComplete({ proposal, ballots }) {
+  const { status, tally, totalPower } = proposal;
   const count = new Set(ballots.map(({ voter }) => voter)).size;
-  const isComplete =
-    hasPart(proposal, 'ballots') && count >= proposal.tally.ballots && count === ballots.length;
-  return (
-    proposal.totalPower &&
-    !isComplete &&
-    caution('care', 'This node omits or repeats ballots.', 'Use another node for complete minutes.')
+  if (count !== ballots.length || count < tally.ballots) return false;
+  if (totalPower && !hasPart(proposal, 'ballots')) return false;
+  // An open vote's tally changes while its ballots load.
+  if (status === 'voting') return true;
+  const [yes, no, abstain, veto] = answers.map((answer) =>
+    ballots.reduce((rest, { amounts }) => rest - BigInt(amounts[answer]), BigInt(tally[answer])),
   );
+  // A ranked tally splits Yes and No by its best option, and a ballot by its own.
+  const mayBeRanked = isRanked(proposal) || !hasPart(proposal, 'text');
+  return !abstain && !veto && yes + no === 0n && (mayBeRanked || !yes);
 }
 
 /** @param {Fields} page */
@@ -85,15 +94,20 @@ export function view(page) {
   ];
   return [
     heading(`Ballots on proposal ${proposal.id}`, '', titled(proposal, ''), [
-      completenessNotice(page.data),
       proposal.status === 'voting' && soft('Voting is still open. Reload for the latest ballots.'),
-      paragraph(
-        [
-          button('Download CSV', exporter('.'), ''),
-          button('Download with decimal commas', exporter(',')),
-        ],
-        'row',
-      ),
+      !isComplete(page.data)
+        ? caution(
+            'care',
+            'Cannot export: this node’s ballots do not match the tally.',
+            'Use another node for complete minutes.',
+          )
+        : paragraph(
+            [
+              button('Download CSV', exporter('.'), ''),
+              button('Download with decimal commas', exporter(',')),
+            ],
+            'row',
+          ),
       small('The file also has exact amounts and reasons. Its names are self-declared.'),
       taskStatus(page, 'export'),
     ]),

@@ -8,7 +8,7 @@ import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
 import { countVote, hasPart, petitionThreshold } from '../governance.js';
 import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
-import { chain, whoText } from '../session.js';
+import { chain, short, whoText } from '../session.js';
 import { answers } from '../tally.js';
 import { refuseUnless } from './blocks.js';
 import { readParameters, readValue } from './genesis.js';
@@ -392,14 +392,14 @@ export const votes = (id) => async ({ items }, state) => {
       ({ weights: answers.map(() => reader.u16()), own: reader.u64(), received: reader.u64(),
         amounts: answers.map(() => reader.u64()), height: reader.u64(), reason: reader.text(),
         ranks: reader.rest ? [...reader.blob()] : null })));
-    sameJSON(`${whoText(voter)} ranked`, ranks, ballot.ranks);
-    sameJSON(`${whoText(voter)} gave the reason`, reason, ballot.reason);
-    same(`${whoText(voter)} voted in block`, height, ballot.height);
-    same(`${whoText(voter)} voted`, answers.map((each) => weights[each]), ballot.weights);
-    same(`${whoText(voter)} voted with`, power, ballot.own + ballot.received, exact);
-    same(`the own and delegated power of ${whoText(voter)} are`, [own, received],
+    sameJSON(`${short(voter)} ranked`, ranks, ballot.ranks);
+    sameJSON(`${short(voter)} gave the reason`, reason, ballot.reason);
+    same(`${short(voter)} voted in block`, height, ballot.height);
+    same(`${short(voter)} voted`, answers.map((each) => weights[each]), ballot.weights);
+    same(`${short(voter)} voted with`, power, ballot.own + ballot.received, exact);
+    same(`the own and delegated power of ${short(voter)} are`, [own, received],
       [ballot.own, ballot.received]);
-    same(`${whoText(voter)} cast`, answers.map((each) => amounts[each]), ballot.amounts);
+    same(`${short(voter)} cast`, answers.map((each) => amounts[each]), ballot.amounts);
   }
 };
 
