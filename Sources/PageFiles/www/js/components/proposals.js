@@ -198,7 +198,7 @@ function byline(proposal) {
   const facts = [['By ', who(proposer)],
     // A receipt keeps only its last step.
     hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
-    voterCount(proposal), comments && `Comments: ${comments.count}`];
+    voterCount(proposal), comments && `${comments.count} comment${comments.count === 1 ? '' : 's'}`];
   return paragraph(facts.map((fact) => fact && html`<span>${fact}</span> `), 'meta');
 }
 

@@ -334,8 +334,7 @@ function castBy(account, reported, { votes, proposal: { options } }) {
 const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weight.lent,
   ({ representative, power, votes, ranks }) => html`<span><b>${who(representative)}</b>
     ${votes ? html`voted ${castBy(representative, { weights: votes, ranks }, data)}`
-    : 'has not voted'} with</span>
-    <span>${chain.staked(power)}</span>`),
+    : 'has not voted'} with your ${chain.staked(power)}</span>`),
 small('Your own vote overrides your representatives.')];
 
 const ownVote = (data) => [weighs('Your voting power', sure(null, chain.staked(data.weight.power))),
