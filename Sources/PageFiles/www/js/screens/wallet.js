@@ -189,11 +189,13 @@ function ready(page) {
   if (page.state.isReplaced) {
     return html`${head('This key no longer controls its account', `The account’s keys were changed.
       Restore a current key before you receive tokens at this address.`)}
+      <b>${identicon(me.address)}${bdi(me.name)}</b>
       <p class="code">${me.address}</p><p>${button('Open the wallet', open)}</p>
       ${discoveryNotice(page.state.found)}`;
   }
   return html`${head('Your wallet is ready', 'Store your recovery phrase in a safe place.')}
     <div><p class="soft small">Your address. Share it to receive tokens.</p>
+      <b>${identicon(me.address)}${bdi(me.name)}</b>
       <p class="code">${me.address}</p></div>
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
     ${discoveryNotice(page.state.found)}${evictionWarning(page)}${backup(page)}`;
