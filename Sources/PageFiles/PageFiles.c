@@ -32,6 +32,9 @@ static const struct PageFile files[] = {
     {"js/client/authority.js", (const unsigned char[]){
 #embed "www/js/client/authority.js" suffix(, 0)
     }},
+    {"js/client/ballot-csv.js", (const unsigned char[]){
+#embed "www/js/client/ballot-csv.js" suffix(, 0)
+    }},
     {"js/client/bulk/guests.js", (const unsigned char[]){
 #embed "www/js/client/bulk/guests.js" suffix(, 0)
     }},
@@ -68,6 +71,9 @@ static const struct PageFile files[] = {
     {"js/client/draft.js", (const unsigned char[]){
 #embed "www/js/client/draft.js" suffix(, 0)
     }},
+    {"js/client/export.js", (const unsigned char[]){
+#embed "www/js/client/export.js" suffix(, 0)
+    }},
     {"js/client/fees.js", (const unsigned char[]){
 #embed "www/js/client/fees.js" suffix(, 0)
     }},
@@ -80,8 +86,14 @@ static const struct PageFile files[] = {
     {"js/client/invitations.js", (const unsigned char[]){
 #embed "www/js/client/invitations.js" suffix(, 0)
     }},
+    {"js/client/joining.js", (const unsigned char[]){
+#embed "www/js/client/joining.js" suffix(, 0)
+    }},
     {"js/client/keys.js", (const unsigned char[]){
 #embed "www/js/client/keys.js" suffix(, 0)
+    }},
+    {"js/client/labels.js", (const unsigned char[]){
+#embed "www/js/client/labels.js" suffix(, 0)
     }},
     {"js/client/lanes.js", (const unsigned char[]){
 #embed "www/js/client/lanes.js" suffix(, 0)
@@ -233,6 +245,9 @@ static const struct PageFile files[] = {
     {"js/components/content-editor.js", (const unsigned char[]){
 #embed "www/js/components/content-editor.js" suffix(, 0)
     }},
+    {"js/components/costs.js", (const unsigned char[]){
+#embed "www/js/components/costs.js" suffix(, 0)
+    }},
     {"js/components/details.js", (const unsigned char[]){
 #embed "www/js/components/details.js" suffix(, 0)
     }},
@@ -241,6 +256,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/dom.js", (const unsigned char[]){
 #embed "www/js/components/dom.js" suffix(, 0)
+    }},
+    {"js/components/downloads.js", (const unsigned char[]){
+#embed "www/js/components/downloads.js" suffix(, 0)
     }},
     {"js/components/earlier-lists.js", (const unsigned char[]){
 #embed "www/js/components/earlier-lists.js" suffix(, 0)
@@ -259,6 +277,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/list-form.js", (const unsigned char[]){
 #embed "www/js/components/list-form.js" suffix(, 0)
+    }},
+    {"js/components/list-review.js", (const unsigned char[]){
+#embed "www/js/components/list-review.js" suffix(, 0)
     }},
     {"js/components/markdown.js", (const unsigned char[]){
 #embed "www/js/components/markdown.js" suffix(, 0)
@@ -283,9 +304,6 @@ static const struct PageFile files[] = {
     }},
     {"js/components/proposals.js", (const unsigned char[]){
 #embed "www/js/components/proposals.js" suffix(, 0)
-    }},
-    {"js/components/ranked-results.js", (const unsigned char[]){
-#embed "www/js/components/ranked-results.js" suffix(, 0)
     }},
     {"js/components/ranking-form.js", (const unsigned char[]){
 #embed "www/js/components/ranking-form.js" suffix(, 0)
@@ -317,6 +335,9 @@ static const struct PageFile files[] = {
     {"js/components/stream-actions.js", (const unsigned char[]){
 #embed "www/js/components/stream-actions.js" suffix(, 0)
     }},
+    {"js/components/stream-payments.js", (const unsigned char[]){
+#embed "www/js/components/stream-payments.js" suffix(, 0)
+    }},
     {"js/components/stream-table.js", (const unsigned char[]){
 #embed "www/js/components/stream-table.js" suffix(, 0)
     }},
@@ -340,6 +361,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/assets.js", (const unsigned char[]){
 #embed "www/js/screens/assets.js" suffix(, 0)
+    }},
+    {"js/screens/ballots.js", (const unsigned char[]){
+#embed "www/js/screens/ballots.js" suffix(, 0)
     }},
     {"js/screens/blocks.js", (const unsigned char[]){
 #embed "www/js/screens/blocks.js" suffix(, 0)
