@@ -35,6 +35,8 @@ public struct BlockPruner<Disk: Tables> {
         let (first, current) = (blocks.lowest, Queries.epoch(over: state))
         var height = first
         var writes: [RowWrite] = []
+        let journal = Journal(blocks)
+        lazy var permanent = journal.permanentAccounts
         for _ in 0..<Self.blocksPerStep where height < end && writes.count < Self.rowsPerStep {
             // A block that cannot be read is left to `db check`, and nothing above it goes.
             guard let block = blocks.hash(at: height).flatMap({ blocks.block($0) }),
@@ -44,7 +46,7 @@ public struct BlockPruner<Disk: Tables> {
             let epoch = block.header.epoch
             guard epoch == current || blocks.hasProof(of: epoch) else { break }
             blocks.remove(block, in: &writes)
-            Journal(blocks).prune(behind: height, in: &writes)
+            journal.prune(behind: height, keeping: permanent, in: &writes)
             height = height.advanced(by: 1)
         }
         guard height > first else { return false }

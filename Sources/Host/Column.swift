@@ -44,6 +44,10 @@ public enum MetaKey: String, CaseIterable, Sendable {
     /// The blocks that the `Journal` has recorded.
     case journalGaps
     case journalThrough
+    /// `lowest` as of the last pruning that kept the books of streams, and the blocks before that
+    /// which an older release pruned.
+    case streamsLowest
+    case streamsGap
 
     public var bytes: [UInt8] { Array(rawValue.utf8) }
 

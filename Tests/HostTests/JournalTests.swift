@@ -18,28 +18,6 @@ import Testing
         history = try RecordedHistory.newest.get()
     }
 
-    /// All pages, checked to add up.
-    private func statement(
-        of account: Address, asset: AssetID = .native,
-        in period: Range<Timestamp> = Timestamp(0)..<Timestamp(.max),
-        limit: Int = 100, _ node: BlockStore<NodeDisk>
-    ) throws -> AccountStatement {
-        let state = try #require(node.tables.state())
-        var request = AccountStatement.Request(
-            account: account, asset: asset, period: period, limit: limit)
-        var whole = try StatementBuilder(request, node, over: state).page()
-        while let next = whole.next {
-            request.cursor = next
-            let page = try StatementBuilder(request, node, over: state).page()
-            try #require(page.entries.count <= limit && page.next != next)
-            (whole.entries, whole.next) = (whole.entries + page.entries, page.next)
-        }
-        guard let opening = whole.opening else { return whole }
-        #expect(whole.entries.reduce(opening.balance) { $0 + $1.amount } == whole.closing?.balance)
-        #expect(whole.entries.reduce(opening.stake) { $0 + $1.stakeChange } == whole.closing?.stake)
-        return whole
-    }
-
     @Test(arguments: Revision.allCases)
     func `statements agree with the state after every block`(revision: Revision) throws {
         let history = revision == .newest ? history : try RecordedHistory(revision, steps: 300)
@@ -109,7 +87,7 @@ import Testing
         var writes: [RowWrite] = []
         for block in history.blocks[..<1_424] {
             node.remove(block.block, in: &writes)
-            journal.prune(behind: block.block.header.height, in: &writes)
+            journal.prune(behind: block.block.header.height, keeping: [treasury], in: &writes)
         }
         node.putLowest(Height(1_425), in: &writes)
         node.tables.write(writes)
@@ -212,4 +190,27 @@ import Testing
         #expect(rows().map(\.1) == expected.map(\.1))
         #expect(try statement(of: treasury, node).missing == [])
     }
+}
+
+/// All pages, checked to add up.
+func statement(
+    of account: Address, asset: AssetID = .native,
+    in period: Range<Timestamp> = Timestamp(0)..<Timestamp(.max),
+    limit: Int = 100, isConsolidated: Bool = false, _ node: BlockStore<NodeDisk>
+) throws -> AccountStatement {
+    let state = try #require(node.tables.state())
+    var request = AccountStatement.Request(
+        account: account, asset: asset, period: period, limit: limit)
+    request.isConsolidated = isConsolidated
+    var whole = try StatementBuilder(request, node, over: state).page()
+    while let next = whole.next {
+        request.cursor = next
+        let page = try StatementBuilder(request, node, over: state).page()
+        try #require(page.entries.count <= limit && page.next != next)
+        (whole.entries, whole.next) = (whole.entries + page.entries, page.next)
+    }
+    guard let opening = whole.opening else { return whole }
+    #expect(whole.entries.reduce(opening.balance) { $0 + $1.amount } == whole.closing?.balance)
+    #expect(whole.entries.reduce(opening.stake) { $0 + $1.stakeChange } == whole.closing?.stake)
+    return whole
 }

@@ -26,8 +26,12 @@ struct RecordedHistory: Sendable {
         var history = RandomHistory(revision, kind: .main)
         history.chain.log = []
         try history.run(RandomHistory.program(seed: 4, steps: steps))
-        genesis = history.chain.genesis
-        blocks = (history.chain.log ?? []).map {
+        self.init(history.chain)
+    }
+
+    init(_ chain: AuditedChain) {
+        genesis = chain.genesis
+        blocks = (chain.log ?? []).map {
             FinalBlock($0.block, $0.execution, certificate: nil)
         }
         var state = state(at: 0)

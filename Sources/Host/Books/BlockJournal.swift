@@ -33,13 +33,13 @@ struct BlockJournal: CanonicalCodable {
         movement.transaction.flatMap { transactions.dropFirst(Int($0)).first }
     }
 
-    /// The part that is kept permanently; nil if the treasury had no movement.
-    var ofTreasury: BlockJournal? {
+    /// Nil if none of the accounts had a movement.
+    func part(of accounts: Set<Address>) -> BlockJournal? {
         var part = BlockJournal(height: height, time: time)
-        for var movement in movements where movement.involves(ModuleAccounts.treasury) {
+        for var movement in movements where movement.leaves(accounts) || movement.enters(accounts) {
             if let source = source(of: movement) {
-                movement.transaction = UInt32(part.transactions.count)
-                part.transactions.append(source)
+                if source.id != part.transactions.last?.id { part.transactions.append(source) }
+                movement.transaction = UInt32(part.transactions.count - 1)
             }
             part.movements.append(movement)
         }
@@ -87,4 +87,9 @@ extension BlockJournal.Source {
         writer.write(id)
         writer.writeByteVector(memo)
     }
+}
+
+extension Movement {
+    func leaves(_ accounts: Set<Address>) -> Bool { from.map(accounts.contains) ?? false }
+    func enters(_ accounts: Set<Address>) -> Bool { to.map(accounts.contains) ?? false }
 }

@@ -16,7 +16,7 @@ extension Journal {
     /// The gap that opens if the next blocks are not recorded.
     private var end: JournalGap? { tables.decoded(.meta, MetaKey.journalThrough.bytes) }
 
-    /// The blocks that are missing for accounts other than the treasury.
+    /// The blocks that are missing for all but the `permanentAccounts`.
     var unavailable: JournalGap? {
         let (gap, lowest) = (gaps.last, blocks.lowest)
         let pruned = lowest.lowered(by: 1)
@@ -52,7 +52,12 @@ extension Journal {
 
     /// Notes the blocks that were committed without the journal. Call it before the first commit.
     public func begin(at head: BlockSummary, over state: some StateReader) {
-        guard end?.first != head.height.advanced(by: 1) else { return }
+        discoverStreams(over: state)
+        if end?.first != head.height.advanced(by: 1) { addGap(through: head, over: state) }
+        openStreams(over: state)
+    }
+
+    private func addGap(through head: BlockSummary, over state: some StateReader) {
         var writes: [RowWrite] = []
         // A node that has all blocks replays them instead (`RecordReplay`).
         if let end, end.first > Height(1), end.first <= head.height, blocks.lowest > Height(1) {
@@ -68,28 +73,32 @@ extension Journal {
         tables.write(writes)
     }
 
-    /// Books the treasury's net change over a gap, so that its earlier statement stays usable.
+    /// Books the permanent accounts' net changes over a gap, so that their statements continue.
     private func bridge(_ gap: JournalGap, to state: some StateReader, in writes: inout [RowWrite])
     {
-        let treasury = ModuleAccounts.treasury
         var journal = BlockJournal(height: gap.last, time: gap.until)
-        let (old, new) = (lastTreasuryBalances(), Self.treasuryBalances(over: state))
-        for asset in Set(old.keys).union(new.keys).sorted() {
-            let (before, after) = (old[asset] ?? .zero, new[asset] ?? .zero)
-            guard before != after else { continue }
-            journal.movements.append(
-                Movement(
-                    .unrecorded, max(before, after).lowered(by: min(before, after).value),
-                    of: asset,
-                    from: after < before ? treasury : nil, to: after < before ? nil : treasury))
-            let key = JournalKey.undo(BalanceID(treasury, asset).key, gap.last)
-            writes.append(.put(.index, key, before == .zero ? [] : before.encoded()))
-            put(TreasuryFlow(time: gap.until, balance: after), of: asset, in: &writes)
+        for account in permanentAccounts.sorted() {
+            let isTreasury = account == ModuleAccounts.treasury
+            let old = isTreasury ? lastTreasuryBalances() : lastBalances(of: account)
+            let new = Self.balances(of: account, over: state)
+            for asset in Set(old.keys).union(new.keys).sorted() {
+                let (before, after) = (old[asset] ?? .zero, new[asset] ?? .zero)
+                guard before != after else { continue }
+                journal.movements.append(
+                    Movement(
+                        .unrecorded, max(before, after).lowered(by: min(before, after).value),
+                        of: asset,
+                        from: after < before ? account : nil, to: after < before ? nil : account))
+                let key = JournalKey.undo(BalanceID(account, asset).key, gap.last)
+                writes.append(.put(.index, key, before == .zero ? [] : before.encoded()))
+                guard isTreasury else { continue }
+                put(TreasuryFlow(time: gap.until, balance: after), of: asset, in: &writes)
+            }
         }
         put(journal, in: &writes)
     }
 
-    /// Copies the treasury's books into a database that a snapshot was installed in.
+    /// Copies the permanent books into a database that a snapshot was installed in.
     ///
     /// - Parameter last: the snapshot's height. A continued chain discards the blocks above it.
     public func copyTreasury(through last: Height, to other: Journal) {
@@ -98,24 +107,31 @@ extension Journal {
             guard let header = blocks.header(at: last) else { return }
             end = JournalGap(after: header.summary)
         }
+        // This release may never have run on the database.
+        if let state = tables.state() { discoverStreams(over: state) }
+        let permanent = permanentAccounts
         tables.forEachPage(.receipts, prefix: JournalKey.blocks) { rows in
             var writes: [RowWrite] = []
             for row in rows where Height(endOf: row.key) <= last {
-                if let kept = try? BlockJournal(decoding: row.value).ofTreasury {
+                if let kept = try? BlockJournal(decoding: row.value).part(of: permanent) {
                     put(kept, in: &writes)
                 }
             }
             other.tables.write(writes)
         }
-        let balances = StateKeyRange.balances(of: ModuleAccounts.treasury).lower
-        tables.copyIndex(prefix: JournalKey.undos + balances, to: other.tables) {
-            Height(endOf: $0.key) <= last
+        for account in permanent.sorted() {
+            let balances = StateKeyRange.balances(of: account).lower
+            tables.copyIndex(prefix: JournalKey.undos + balances, to: other.tables) {
+                Height(endOf: $0.key) <= last
+            }
         }
+        tables.copyIndex(prefix: JournalKey.streams, to: other.tables)
         tables.copyIndex(prefix: JournalKey.flows, to: other.tables) {
             ~bigEndian($0.key.suffix(8)) < end.since.value
         }
         var writes = [RowWrite.put(.meta, MetaKey.journalThrough.bytes, end.encoded())]
         putGaps(gaps, in: &writes)
+        copyStreamCoverage(to: other, in: &writes)
         other.tables.write(writes)
     }
 }

@@ -30,7 +30,8 @@ extension Journal {
     func putOpeningFlows(
         at time: Timestamp, over state: some StateReader, in writes: inout [RowWrite]
     ) {
-        for (asset, balance) in Self.treasuryBalances(over: state).sorted(by: { $0.key < $1.key }) {
+        let balances = Self.balances(of: ModuleAccounts.treasury, over: state)
+        for (asset, balance) in balances.sorted(by: { $0.key < $1.key }) {
             put(TreasuryFlow(time: time, balance: balance), of: asset, in: &writes)
         }
     }
@@ -39,9 +40,8 @@ extension Journal {
         writes.append(.put(.index, JournalKey.flow(asset, flow.time), flow.encoded()))
     }
 
-    static func treasuryBalances(over state: some StateReader) -> [AssetID: Amount] {
-        let entries = State(over: state).entries(
-            in: .balances(of: ModuleAccounts.treasury), limit: .max)
+    static func balances(of account: Address, over state: some StateReader) -> [AssetID: Amount] {
+        let entries = State(over: state).entries(in: .balances(of: account), limit: .max)
         return Dictionary(
             uniqueKeysWithValues: entries.map { (AssetID(endOf: $0.key), State.decode($0.value)) })
     }

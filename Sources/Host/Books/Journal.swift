@@ -6,7 +6,7 @@ import StateTree
 
 /// A node's books: the movements of each block, and an undo log from which `PastBalances` restores
 /// balances and stake. Rows are written with the commit of their block and pruned after it, except
-/// for the treasury's.
+/// for those of the treasury and the streams that it funded.
 ///
 /// | Key | Value |
 /// |---|---|
@@ -14,6 +14,7 @@ import StateTree
 /// | `d` ‖ time | that block's height |
 /// | `w` ‖ state key ‖ height | the value before that block; empty for none |
 /// | `y` ‖ asset ‖ ~time | `TreasuryFlow` |
+/// | `z` ‖ a stream's account | the proposal that funded it |
 public struct Journal<Disk: Tables> {
     /// Rows outlive their block by this many blocks, so that pruning does not overtake a reader.
     static var graceBlocks: UInt64 { 1_024 }
@@ -37,6 +38,7 @@ public struct Journal<Disk: Tables> {
         }
         writes.append(.putAll(.index, undo))
         addFlows(of: journal, before: before, in: &writes)
+        addStreams(of: journal, in: &writes)
     }
 
     func put(_ journal: BlockJournal, in writes: inout [RowWrite]) {
@@ -45,13 +47,15 @@ public struct Journal<Disk: Tables> {
     }
 
     /// - Parameter pruned: the block that the same write deletes.
-    func prune(behind pruned: Height, in writes: inout [RowWrite]) {
+    func prune(behind pruned: Height, keeping permanent: Set<Address>, in writes: inout [RowWrite])
+    {
+        putStreamsLowest(pruned.advanced(by: 1), in: &writes)
         guard let journal = journal(at: pruned.lowered(by: Self.graceBlocks)) else { return }
-        let balances = journal.balances.filter { $0.account != ModuleAccounts.treasury }
+        let balances = journal.balances.filter { !permanent.contains($0.account) }
         writes += (balances.map(\.key) + journal.stakeKeys).map {
             .delete(.index, JournalKey.undo($0, journal.height))
         }
-        if let kept = journal.ofTreasury { return put(kept, in: &writes) }
+        if let kept = journal.part(of: permanent) { return put(kept, in: &writes) }
         writes.append(.delete(.receipts, JournalKey.block(journal.height)))
         writes.append(.delete(.index, JournalKey.time(journal.time)))
     }
@@ -112,9 +116,11 @@ enum JournalKey {
     static let times = [UInt8(ascii: "d")]
     static let undos = [UInt8(ascii: "w")]
     static let flows = [UInt8(ascii: "y")]
+    static let streams = [UInt8(ascii: "z")]
 
     static func block(_ height: Height) -> [UInt8] { blocks + bigEndian(height.value) }
     static func time(_ time: Timestamp) -> [UInt8] { times + bigEndian(time.value) }
+    static func stream(_ account: Address) -> [UInt8] { streams + account.bytes }
     static func flows(_ asset: AssetID) -> [UInt8] { flows + bigEndian(asset.value) }
 
     /// Newest first.

@@ -10,6 +10,8 @@ public struct AccountStatement: Sendable {
         public let period: Range<Timestamp>
         public var cursor: Cursor?
         public let limit: Int
+        /// For the treasury: whether to include the streams that it funded.
+        public var isConsolidated = false
 
         public init(
             account: Address, asset: AssetID, period: Range<Timestamp>, cursor: Cursor? = nil,
@@ -54,6 +56,8 @@ public struct AccountStatement: Sendable {
         public let amount: Int128
         public let stakeChange: Int128
         public let position: Position
+        /// In a consolidated statement, the account that paid or received.
+        public var account: Address?
         public var counterparty: Address?
         public var proposal: ProposalID?
         public var transaction: Digest?
