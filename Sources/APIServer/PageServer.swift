@@ -40,11 +40,13 @@ public struct PageServer: Sendable {
     private static let keptHeaders = [
         "cache-control", "etag", "retry-after", NodeStatus.lagHeader.lowercased(),
     ]
-    private static let binaryType = "application/octet-stream"
-    /// The API's media types. A browser runs none of them as a document or a script.
-    private static let relayedTypes = [
-        "application/json", "application/problem+json", "text/event-stream", binaryType,
+    /// Sent as attachments: a browser may render a feed as XML, which can embed a page.
+    private static let downloadedTypes = [
+        "application/octet-stream", "application/atom+xml", "text/calendar",
     ]
+    /// The API's media types. A browser runs none of them as a document or a script.
+    private static let relayedTypes =
+        ["application/json", "application/problem+json", "text/event-stream"] + downloadedTypes
 
     private let port: Int
     private let ask: @Sendable (Question) async throws -> Answer
@@ -126,7 +128,7 @@ public struct PageServer: Sendable {
         // A proxy's HTML error page keeps its status and loses its body.
         guard let type else { return Response(status: status, headers: headers) }
         headers[.contentType] = type
-        if type == binaryType { headers[.contentDisposition] = "attachment" }
+        if downloadedTypes.contains(type) { headers[.contentDisposition] = "attachment" }
         return Response(
             status: status, headers: headers,
             body: ResponseBody { writer in

@@ -167,6 +167,8 @@ struct Handlers: Sendable {
     let validatorIndex = ValidatorIndexCache()
     let keyIndex = KeyIndex()
     let names = NameIndexCache()
+    let streamAccounts = NumberedAccounts(module: StreamID.moduleID)
+    let invitationAccounts = NumberedAccounts(module: InvitationID.moduleID)
     let paidPrices = PaidPricesCache()
     let clearingPrices = ClearingPriceCache()
     let pagedBlocks = SmallCache<Height, FinalizedBlock>(capacity: 4)
@@ -202,6 +204,7 @@ struct Handlers: Sendable {
         addContractRoutes(to: &table)
         addRepresentationRoutes(to: &table)
         addGasRoute(to: &table)
+        addLabelRoute(to: &table)
         addSearchRoute(to: &table)
         addStreamRoute(to: &table)
         return table

@@ -46,6 +46,7 @@ extension NodeAccess {
         books.movements = { journal.movements(at: $0) }
         books.statement = { try StatementBuilder($0, blocks, over: state()).page() }
         books.balances = { try journal.balances(at: $0, after: $1, limit: $2, over: state()) }
+        books.funding = { journal.proposal(funding: $0) }
         books.treasuryDays = { journal.treasuryDays(of: $0, before: $1, limit: $2) }
     }
 

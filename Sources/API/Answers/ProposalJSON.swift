@@ -70,6 +70,8 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     /// Only in a ranked vote. The other fields then describe the leader or, without one, the option
     /// with the most support.
     public let ranked: RankedTallyJSON?
+    /// Absent unless the vote is tied.
+    public let tie: TieJSON?
 
     init(_ view: ProposalView) {
         let vote = view.proposal.vote
@@ -94,6 +96,7 @@ public struct TallyJSON: Codable, Hashable, Sendable {
             ?? (view.proposal.status == .executed || Tally.isPassing(tally, total: total, row: row))
         secondCall = SecondCallJSON(vote)
         ranked = RankedTallyJSON(vote)
+        tie = TieJSON(vote)
     }
 }
 

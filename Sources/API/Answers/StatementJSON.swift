@@ -82,6 +82,8 @@ public struct StatementEntryJSON: Codable, Sendable {
     public let balance: SignedAmountJSON
     public let stake: SignedAmountJSON
     public let memo: String
+    /// Only in the consolidated statement: the account that paid or received.
+    public let account: AddressJSON?
     @Nullable public var tx: Digest?
     @Nullable public var counterparty: AddressJSON?
     @Nullable public var proposal: ProposalID?
@@ -91,6 +93,7 @@ public struct StatementEntryJSON: Codable, Sendable {
         (time, timeMs) = entry.time.told
         (amount, stakeChange) = (.init(entry.amount), .init(entry.stakeChange))
         (balance, stake) = (.init(entry.position.balance), .init(entry.position.stake))
+        account = entry.account.map { chain.text($0) }
         tx = entry.transaction
         counterparty = entry.counterparty.map { chain.text($0) }
         proposal = entry.proposal

@@ -52,7 +52,7 @@ public struct ChainDescription: Sendable {
 }
 
 extension ChainDescription {
-    func text(_ address: Address) -> AddressJSON {
+    package func text(_ address: Address) -> AddressJSON {
         AddressJSON(address.text(prefix: addressPrefix))
     }
 

@@ -5,6 +5,8 @@ import Foundation
 public enum RequestLimits {
     public static let pageItemsMax = 100
     public static let pageItemsStandard = 20
+    /// So many addresses keep a URL within the limits of common proxies.
+    public static let labelsMax = 50
     /// What a search looks for, in characters.
     public static let queryMax = 100
     /// Blocks that a stream may begin behind.
@@ -54,6 +56,11 @@ extension Parameter {
     static let table = Parameter(
         "table", "Table number.", ["type": "integer", "minimum": 0, "maximum": 255])
     static let asset = text("asset", "Asset ID or symbol (default: the native token).")
+    static let statement =
+        [
+            asset, number("sinceMs", "Start of the period, inclusive."),
+            number("untilMs", "End of the period, exclusive."),
+        ] + page("statement-cursor")
     static let proposal = number("id", "Proposal ID.")
     static let root = text("root", "Document root.", format: "hash")
     /// Anybody can propose the root of another's document with a wrong length.

@@ -152,11 +152,12 @@ public enum Routes {
     public static let statement = Route<StatementJSON>(
         "/v1/accounts/:address/statement",
         "An account's opening balance, movements and closing balance.",
-        [
-            .account, .asset, .number("sinceMs", "Start of the period, inclusive."),
-            .number("untilMs", "End of the period, exclusive."),
-        ] + Parameter.page("statement-cursor"),
+        [.account] + Parameter.statement,
         problems: [.assetNotFound, .blockNotFound, .statePruned])
+    public static let treasuryStatement = Route<StatementJSON>(
+        "/v1/treasury/statement",
+        "The consolidated statement of the treasury and the streams that it funded.",
+        Parameter.statement, problems: [.assetNotFound, .blockNotFound])
     public static let balanceSheet = Route<BalanceSheetJSON>(
         "/v1/balances", "The balances of all accounts after a block.",
         [.number("height", "0 for genesis (default: the latest block).")]
@@ -186,6 +187,12 @@ public enum Routes {
         "/v1/community", "The community's name, statement and link.")
     public static let profile = Route<PublicProfileJSON>.ofState(
         "/v1/accounts/:address/profile", "An account's self-declared profile.", [.account])
+    public static let labels = Route<LabelsJSON>(
+        "/v1/labels", "The profile names or purposes of up to 50 accounts.",
+        [
+            .text("accounts", "Comma-separated addresses.", format: "addresses"),
+            .text("streams", "Comma-separated stream IDs.", format: "numbers"),
+        ])
     public static let delegates = Route<Page<DelegateJSON>>.ofState(
         "/v1/delegates", "Accounts with a profile or delegated votes; at most 20 per page.",
         Parameter.page("address"))

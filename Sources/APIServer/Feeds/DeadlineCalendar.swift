@@ -13,36 +13,31 @@ struct DeadlineCalendar {
         let header = [
             "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Althing//Governance//EN",
             "X-WR-CALNAME:" + escaped(source.name), "REFRESH-INTERVAL;VALUE=DURATION:PT1H",
+            "X-PUBLISHED-TTL:PT1H",
             "BEGIN:VTIMEZONE", "TZID:UTC", "BEGIN:STANDARD", "DTSTART:19700101T000000",
             "TZOFFSETFROM:+0000", "TZOFFSETTO:+0000", "END:STANDARD", "END:VTIMEZONE",
         ]
         return (header + source.proposals.flatMap(event) + ["END:VCALENDAR"]).map(folded).joined()
     }
 
-    /// The UID has no time in it, so an extended vote moves its event.
+    /// The UID has no time in it, so an extended vote moves its event. Deadlines only move later,
+    /// which lets the deadline number the event's revisions (section 3.8.7.4).
     private func event(_ proposal: ProposalJSON) -> [String] {
-        guard case (let name, let time?)? = deadline(of: proposal) else { return [] }
+        let moments = proposal.moments(at: source.now, lead: 0)
+        guard let (name, time) = proposal.deadline, let first = moments.first,
+            let latest = moments.last
+        else { return [] }
+        let phase = proposal.failure == nil ? proposal.status.text : "retries"
+        let sequence = max(time, first.time).value / 1_000 - first.time.value / 1_000
         return [
-            "BEGIN:VEVENT", "UID:" + source.identifier(proposal.id, proposal.status.text),
-            "DTSTAMP:" + date(source.now), "DTSTART:" + date(time),
+            "BEGIN:VEVENT", "UID:" + source.identifier(proposal.id, phase),
+            "SEQUENCE:\(Int32(clamping: sequence))", "DTSTAMP:" + date(latest.time),
+            "DTSTART:" + date(time),
+            "DESCRIPTION:" + escaped("\(latest.headline). \(latest.details)"),
             "SUMMARY:" + escaped("\(name): proposal \(proposal.id), \(proposal.title)"),
             "URL:" + source.link(to: proposal).feedText(escaping: [:]), "TRANSP:TRANSPARENT",
             "END:VEVENT",
         ]
-    }
-
-    private func deadline(of proposal: ProposalJSON) -> (String, Timestamp?)? {
-        switch proposal.status.value {
-        case .draft: ("Discussion ends", proposal.discussion?.untilMs)
-        case .deposit:
-            proposal.deposit.missing > .zero ? ("Deposit due", proposal.depositUntilMs) : nil
-        case .voting: ("Voting ends", proposal.endsAtMs)
-        case .queued:
-            proposal.failure.map { ("Retries end", $0.untilMs) } ?? (
-                "Timelock ends", proposal.etaMs
-            )
-        case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil: nil
-        }
     }
 
     private func date(_ time: Timestamp) -> String {

@@ -16,6 +16,8 @@ public struct BookAccess: Sendable {
     }
     public var balances: @Sendable (Height, _ after: BalanceID?, _ limit: Int) throws -> Balances =
         { _, _, _ in ([], nil) }
+    /// The proposal that funded a stream's account.
+    public var funding: @Sendable (Address) -> ProposalID? = { _ in nil }
     public var treasuryDays: @Sendable (AssetID, _ before: Timestamp?, _ limit: Int) -> Days = {
         _, _, _ in ([], nil)
     }
@@ -23,7 +25,10 @@ public struct BookAccess: Sendable {
 
 extension Handlers {
     func addBookRoutes(to table: inout RouteTable) {
-        table.answer(Routes.statement) { try await statement($0.query, $1) }
+        table.answer(Routes.statement) { try await statement(of: address(in: $1), $0.query) }
+        table.answer(Routes.treasuryStatement) { request, _ in
+            try await statement(of: ModuleAccounts.treasury, request.query, isConsolidated: true)
+        }
         table.answer(Routes.balanceSheet) { request, _ in try await balanceSheet(request.query) }
         table.answer(Routes.treasuryDays) { request, _ in
             let query = request.query
@@ -41,14 +46,17 @@ extension Handlers {
         }
     }
 
-    private func statement(_ query: Query, _ context: APIContext) async throws -> StatementJSON {
+    private func statement(of account: Address, _ query: Query, isConsolidated: Bool = false)
+        async throws -> StatementJSON
+    {
         let since = Timestamp(try query.integer("sinceMs") ?? 0)
         let until = Timestamp(try query.integer("untilMs") ?? .max)
-        let request = AccountStatement.Request(
-            account: try address(in: context), asset: try await asset(in: query),
+        var request = AccountStatement.Request(
+            account: account, asset: try await asset(in: query),
             period: since..<max(since, until),
             cursor: try query.text("cursor").map { try AccountStatement.Cursor($0) },
             limit: try query.pageSize())
+        request.isConsolidated = isConsolidated
         let now = await node.status().timestamp
         let page = try await readBooks(through: request.cursor?.closing ?? .genesis) {
             try node.books.statement(request)

@@ -43,6 +43,8 @@ holding = st.sampled_from(
 )
 
 format("address", address)
+format("addresses", st.lists(address, min_size=1, max_size=25).map(",".join))
+format("numbers", st.lists(st.integers(0, 9).map(str), min_size=1, max_size=25).map(",".join))
 balance = st.tuples(height, address, st.integers(0, 3))
 format("balance-cursor", balance.map(lambda it: ".".join(map(str, it))))
 format("block", height, digest, st.just("latest"), st.sampled_from(blocks).map(lambda it: it["hash"]))

@@ -1,0 +1,166 @@
+import Chain
+import Texts
+
+/// Something that happens to a proposal. Notifications, the feed and the calendar all derive from
+/// `ProposalJSON.moments` (<doc:Records#Notifications>).
+package struct ProposalMoment: Sendable {
+    package enum Kind: String, Sendable {
+        case draftPublished, awaitingVote, voteOpened, voteExtended, secondCall, voteClosing
+        case proposalPassed, proposalRejected, executionDelayed, proposalExecuted, proposalEnded
+    }
+
+    package let kind: Kind
+    /// Identifies the moment within its chain, on every node alike.
+    package let key: String
+    package let time: Timestamp
+    /// Nil for an extension or a reminder, which change no status.
+    package let step: StepJSON?
+    /// Contains no user text.
+    package let headline: String
+    package let details: String
+    /// False for a moment that is not worth a message. The feed still lists it.
+    package let isAnnounced: Bool
+}
+
+extension ProposalJSON {
+    /// Oldest first.
+    ///
+    /// - Parameter lead: how many milliseconds before its end a vote is closing soon.
+    package func moments(at now: Timestamp, lead: UInt64) -> [ProposalMoment] {
+        let steps = history.indices.map { moment(ofStep: $0) }
+        guard status == .voting, let opening = history.last, let end = endsAtMs else {
+            return steps
+        }
+        func make(_ kind: ProposalMoment.Kind, _ key: String, before span: UInt64) -> ProposalMoment
+        {
+            ProposalMoment(
+                kind: kind, key: key, time: max(opening.timeMs, end.lowered(by: span)), step: nil,
+                headline: headline(kind, status),
+                details: details(kind, reason: "", isCurrent: true),
+                isAnnounced: true)
+        }
+        var current: [ProposalMoment] = []
+        if let number = extensionNumber {
+            let key = "extended.\(id).\(opening.height).\(number)"
+            current.append(make(.voteExtended, key, before: rules.confirm.value))
+        }
+        if now < end, end <= now.advanced(by: lead) {
+            current.append(make(.voteClosing, "closing.\(id).\(opening.height)", before: lead))
+        }
+        return steps + current.sorted { $0.time < $1.time }
+    }
+
+    /// The moment of a status change, even if a receipt no longer has that step.
+    package func moment(of status: Name<ProposalStatus>, at height: Height) -> ProposalMoment {
+        if let index = history.lastIndex(where: { $0.height == height && $0.status == status }) {
+            return moment(ofStep: index)
+        }
+        let kind = Self.kind(of: status, after: nil)
+        return ProposalMoment(
+            kind: kind, key: "\(id):\(height)", time: submittedAtMs ?? Timestamp(0), step: nil,
+            headline: headline(kind, status), details: details(kind, reason: "", isCurrent: false),
+            isAnnounced: isAnnounced(kind))
+    }
+
+    /// What ends the current phase.
+    package var deadline: (name: String, time: Timestamp)? {
+        switch status.value {
+        case .draft: discussion.map { ("Discussion ends", $0.untilMs) }
+        case .deposit: deposit.missing > .zero ? depositUntilMs.map { ("Deposit due", $0) } : nil
+        case .voting: endsAtMs.map { ("Voting ends", $0) }
+        case .queued:
+            failure.map { ("Retries end", $0.untilMs) } ?? etaMs.map { ("Timelock ends", $0) }
+        case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil: nil
+        }
+    }
+
+    /// Nil unless the vote is extended. Extensions count in tenths of the confirmation period, so
+    /// that a voter who flips the outcome in every block cannot flood a mailing list.
+    private var extensionNumber: UInt64? {
+        guard let end = endsAtMs, let hardEnd = hardEndsAtMs else { return nil }
+        // The inverse of `TrackRow.hardEnd`.
+        let scheduled = hardEnd.lowered(by: UInt64(clamping: 5 * UInt128(rules.confirm.value)))
+        guard end > scheduled else { return nil }
+        return (end.value - scheduled.value) / max(1, rules.confirm.value / 10)
+    }
+
+    private var isPoll: Bool { actions.isEmpty && !title.isEmpty }
+
+    private func moment(ofStep index: Int) -> ProposalMoment {
+        let step = history[index]
+        let kind = Self.kind(of: step.status, after: history[..<index].last?.status)
+        return ProposalMoment(
+            kind: kind, key: "\(id):\(step.height):\(index)", time: step.timeMs, step: step,
+            headline: headline(kind, step.status),
+            details: details(kind, reason: step.reason, isCurrent: index == history.count - 1),
+            isAnnounced: isAnnounced(kind))
+    }
+
+    private static func kind(of status: Name<ProposalStatus>, after previous: Name<ProposalStatus>?)
+        -> ProposalMoment.Kind
+    {
+        switch status.value {
+        case .draft: .draftPublished
+        case .deposit: .awaitingVote
+        case .voting: status == previous ? .secondCall : .voteOpened
+        case .queued: status == previous ? .executionDelayed : .proposalPassed
+        case .executed: .proposalExecuted
+        case .rejected, .vetoed: .proposalRejected
+        case .expired, .failed, .cancelled, nil: .proposalEnded
+        }
+    }
+
+    private func isAnnounced(_ kind: ProposalMoment.Kind) -> Bool {
+        // A poll without a timelock is adopted in the next block.
+        if kind == .proposalPassed { return !isPoll || rules.delay.value > 0 }
+        // Withdrawing is free while a proposal awaits its vote, and nobody has heard of it yet.
+        if kind == .proposalEnded { return totalPower != nil || revisions != nil }
+        return kind != .awaitingVote
+    }
+
+    private func headline(_ kind: ProposalMoment.Kind, _ status: Name<ProposalStatus>) -> String {
+        let text =
+            switch kind {
+            case .draftPublished: "Open for discussion"
+            case .awaitingVote: "Awaiting a vote"
+            case .voteOpened: "Voting is open"
+            case .voteExtended: "Voting extended"
+            case .secondCall: "Second call"
+            case .voteClosing: "Voting closes soon"
+            case .proposalPassed: "Passed"
+            case .executionDelayed: "Passed, execution delayed"
+            case .proposalExecuted: isPoll ? "Adopted" : "Executed"
+            case .proposalRejected, .proposalEnded:
+                status.text.prefix(1).uppercased() + status.text.dropFirst()
+            }
+        return "\(text): proposal \(id)"
+    }
+
+    private func details(_ kind: ProposalMoment.Kind, reason: String, isCurrent: Bool) -> String {
+        var sentences: [String?] = []
+        if kind == .secondCall {
+            sentences.append("Turnout was too low. It now passes unless enough members vote No.")
+        } else if kind == .voteExtended {
+            sentences.append("A late ballot changed the outcome.")
+        } else if !reason.isEmpty {
+            sentences.append("Reason: " + reason + (reason.hasSuffix(".") ? "" : "."))
+        }
+        if isCurrent, let deadline {
+            sentences.append("\(deadline.name) at \(deadline.time.minuteText).")
+        } else if kind == .voteOpened || kind == .secondCall, status != .voting {
+            sentences.append("Voting has since ended.")
+        }
+        if [.proposalPassed, .proposalRejected, .proposalExecuted].contains(kind), status != .voting
+        {
+            sentences += [winner.map { "The winner is option \(optionText($0))." }, tieExplanation]
+        }
+        return sentences.compactMap(\.self).joined(separator: " ")
+    }
+}
+
+extension Timestamp {
+    /// `2027-01-31 12:00 UTC`
+    package var minuteText: String {
+        String(TimeText.print(self).prefix(16)).replacing("T", with: " ") + " UTC"
+    }
+}
