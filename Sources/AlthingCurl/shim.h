@@ -9,6 +9,11 @@ static inline void curl_set_pointer(CURL *handle, CURLoption option, const void 
     curl_easy_setopt(handle, option, value);
 }
 
+// The constant's type differs between libcurl versions.
+static inline void curl_require_tls(CURL *handle) {
+    curl_easy_setopt(handle, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL);
+}
+
 static inline void curl_set_callbacks(
     CURL *handle, void *context, curl_write_callback header, curl_write_callback body,
     curl_xferinfo_callback progress) {

@@ -6,12 +6,12 @@ import Synchronization
 /// One blocking libcurl request, confined to the thread that performs it.
 final class CurlTransfer {
     typealias HeadSink = AsyncThrowingStream<NodeTransport.Head, any Error>.Continuation
-    private typealias Handle = UnsafeMutableRawPointer
+    typealias Handle = UnsafeMutableRawPointer
 
     private static let bytesPerSecondMin = 16 << 10
     private static let headerBytesMax = 64 << 10
     private static let idleHandlesMax = 8
-    private static let isInitialized = curl_global_init(Int(CURL_GLOBAL_SSL)) == CURLE_OK
+    static let isInitialized = curl_global_init(Int(CURL_GLOBAL_SSL)) == CURLE_OK
     /// Addresses of handles, which keep their connections open for later requests.
     private static let idleHandles = Mutex<[UInt]>([])
 
@@ -93,21 +93,30 @@ final class CurlTransfer {
             String(cString: message.pointee == 0 ? curl_easy_strerror(result) : .init(message)))
     }
 
-    private static func configure(_ handle: Handle, for request: URLRequest) {
+    /// The settings that HTTP and SMTP share.
+    static func configure(_ handle: Handle, for url: URL?, _ texts: [(CURLoption, String?)]) {
         // As for curl, an empty variable counts as unset.
         let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
-        let texts: [(CURLoption, String?)] = [
-            (CURLOPT_URL, request.url?.absoluteString),
-            (CURLOPT_CUSTOMREQUEST, request.httpMethod),
-            (CURLOPT_USERAGENT, "althing"),
-            // Every encoding that libcurl can decode.
-            (CURLOPT_ACCEPT_ENCODING, ""),
-            (CURLOPT_NOPROXY, ProxyExemption.isThisMachine(request.url?.host ?? "") ? "*" : nil),
+        let shared: [(CURLoption, String?)] = [
+            (CURLOPT_URL, url?.absoluteString),
+            (CURLOPT_NOPROXY, ProxyExemption.isThisMachine(url?.host ?? "") ? "*" : nil),
             (CURLOPT_CAINFO, environment["SSL_CERT_FILE"] ?? environment["CURL_CA_BUNDLE"]),
             (CURLOPT_CAPATH, environment["SSL_CERT_DIR"]),
         ]
-        for case (let option, let text?) in texts { curl_set_pointer(handle, option, text) }
+        for case (let option, let text?) in shared + texts {
+            curl_set_pointer(handle, option, text)
+        }
         curl_set_number(handle, CURLOPT_NOSIGNAL, 1)
+    }
+
+    private static func configure(_ handle: Handle, for request: URLRequest) {
+        configure(
+            handle, for: request.url,
+            [
+                (CURLOPT_CUSTOMREQUEST, request.httpMethod), (CURLOPT_USERAGENT, "althing"),
+                // Every encoding that libcurl can decode.
+                (CURLOPT_ACCEPT_ENCODING, ""),
+            ])
         curl_set_number(handle, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1)
         curl_set_number(handle, CURLOPT_NOBODY, request.httpMethod == "HEAD" ? 1 : 0)
         guard let body = request.httpBody else { return }

@@ -6,17 +6,43 @@ import Terminal
 /// Follows a node and posts notices. Progress is saved after each delivery, so a crash repeats at
 /// most one notice and loses none.
 struct Notifier {
+    private static let pollSeconds = 2
+    private static let attemptsOnceMax = 3
+
     let client: Client
-    let webhook: Webhook
+    let destination: any NoticeDestination
     /// Milliseconds between a reminder and the end of its vote.
     let lead: UInt64
     let output: OutputOptions
     let notices: NoticeSource
     var progress: NotifyProgress
+    /// Since the last delivery or complete poll.
+    var failures = 0
 
-    mutating func poll() async throws {
-        while try await postNextPage() {}
-        try await remind()
+    /// Posts what is due. It never waits out a failure, which would delay other destinations.
+    ///
+    /// - Returns: the seconds until the next poll; nil if a single run is complete.
+    mutating func poll(isOnce: Bool) async throws -> Int? {
+        let mayRetry = { (failures: Int) in !isOnce || failures < Self.attemptsOnceMax }
+        do {
+            while try await postNextPage() {}
+            try await postCurrent()
+            failures = 0
+            return isOnce ? nil : Self.pollSeconds
+        } catch let failure as DeliveryFailure {
+            failures += 1
+            guard let requested = failure.retrySeconds, mayRetry(failures) else {
+                throw addingResumeHint(to: failure.error)
+            }
+            let seconds = max(requested, 1 << min(failures - 1, 6))
+            Console.note("warning: \(failure.error.message); retrying in \(seconds)s")
+            return seconds
+        } catch let error as CommandError where error.isTransient {
+            failures += 1
+            guard mayRetry(failures) else { throw error }
+            if failures == 1 { Console.note("warning: \(error.message); retrying") }
+            return 1 << min(failures, 4)
+        }
     }
 
     /// - Returns: whether more events may follow.
@@ -34,7 +60,7 @@ struct Notifier {
         return hasAdvanced && page.next != nil
     }
 
-    private func nextPage() async throws -> EventPageJSON {
+    private mutating func nextPage() async throws -> EventPageJSON {
         let (cursor, filter) = (progress.state.cursor, [("type", NoticeSource.eventTypes)])
         do {
             return try await client.trusting.get(
@@ -47,31 +73,39 @@ struct Notifier {
         }
     }
 
-    private mutating func remind() async throws {
-        let now = try await client.trusting.get(Routes.status).timeMs
-        let open = try await client.list(
-            Routes.proposals, query: [("status", "voting")], limit: 10_000)
-        for proposal in open.reversed() {
-            let notice = notices.reminder(for: proposal.value)
-            guard let end = proposal.endsAtMs, now < end, end <= now.advanced(by: lead),
-                !progress.state.reminded.contains(notice.id)
-            else { continue }
+    private mutating func postCurrent() async throws {
+        for notice in try await notices.current(lead: lead)
+        where !progress.state.reminded.contains(notice.id) {
             try await post(notice)
-            let current = Set(open.map { notices.reminder(for: $0.value).id })
-            try progress.update { $0.reminded = $0.reminded.filter(current.contains) + [notice.id] }
+            try progress.update {
+                $0.reminded = $0.reminded.suffix(NotifyProgress.remindedMax - 1) + [notice.id]
+            }
         }
     }
 
-    private func post(_ notice: ChainNotice) async throws {
-        do {
-            try await webhook.post(notice)
-        } catch let error as CommandError {
-            let height = progress.state.cursor.height.lowered(by: 1)
-            throw CommandError(
-                error.code, error.message,
-                hint: "the next run posts this notification again; if you correct the URL, add "
-                    + "--since \(height), because each URL has its own progress")
-        }
+    private mutating func post(_ notice: ChainNotice) async throws {
+        try await destination.deliver(notice)
+        failures = 0
         output.show(JSON(sent: notice), id: notice.id) { [notice.text] }
+    }
+
+    private func addingResumeHint(to error: CommandError) -> CommandError {
+        let height = progress.state.cursor.height.lowered(by: 1)
+        return CommandError(
+            error.code, error.message,
+            hint: (error.hint.map { $0 + "; " } ?? "")
+                + "the next run sends this notification again; if you correct the webhook or the "
+                + "recipients, add --since \(height), because each has its own progress")
+    }
+}
+
+extension CommandError {
+    /// From the node or from a proxy in front of it.
+    var isRateLimit: Bool { [ProblemKind.rateLimited.code, "http.408", "http.429"].contains(code) }
+
+    /// A node may be down or busy, or report an event just before the state that it refers to.
+    fileprivate var isTransient: Bool {
+        exit == .notReached || isRateLimit || code.hasPrefix("http.5")
+            || code == ProblemKind.proposalNotFound.code
     }
 }

@@ -7,11 +7,11 @@ import Terminal
 
 package struct NotifyCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "notify", abstract: "Post governance and security notifications to a webhook.",
+        commandName: "notify", abstract: "Send notifications to a webhook or by e-mail.",
         discussion: """
-            Posts when a vote opens, is about to close or executes, when a validator is jailed, \
-            and when a watched account's keys are being recovered or changed. It resumes where it \
-            stopped, and delivers each notification at least once.
+            Reports each proposal from its draft to its execution, jailed validators, and the \
+            recovery or key change of a watched account. It resumes where it stopped, and \
+            delivers each notification at least once.
 
             Example:
               althing notify --webhook URL --format slack --watch alice --once
@@ -41,15 +41,20 @@ package struct NotifyCommand: AsyncParsableCommand {
     @Flag(help: "Post what is due and exit, as for a cron job.")
     var once = false
 
+    @Flag(help: "Send a test message and exit.")
+    var test = false
+
+    @OptionGroup(title: "E-mail") var mail: MailOptions
     @OptionGroup var options: ClientOptions
 
     package init() {}
 
-    private static let pollInterval = Duration.seconds(2)
-
     package func validate() throws {
-        guard (webhook == nil) != (webhookFile == nil) else {
+        guard webhook == nil || webhookFile == nil else {
             throw ValidationError("pass either --webhook or --webhook-file")
+        }
+        guard webhook != nil || webhookFile != nil || mail.isGiven else {
+            throw ValidationError("pass --webhook, --webhook-file or --mail-to")
         }
         guard page.map({ URL(web: $0) != nil && $0.utf8.count <= 256 }) ?? true else {
             throw ValidationError("--page must be a URL such as https://dao.example.org")
@@ -57,45 +62,84 @@ package struct NotifyCommand: AsyncParsableCommand {
     }
 
     package func run() async throws {
-        let address =
-            try webhook ?? GivenText.read(fileOrInput: webhookFile ?? "", missing: "file.read")
-        let hook = try Webhook(address, format: format, attemptsMax: once ? 3 : .max)
+        let destinations = try destinations()
         let lead = try DurationHint.parse(remind, "--remind", code: "notify.remind")
-        let (client, chain) = try await options.connect()
+        let (client, chain, head) = try await connect()
         let watched = try watch.map { chain.text(try chain.address($0, home: options.home)) }
-        let head = try await client.trusting.get(Routes.status).height
         guard since ?? 0 <= head.value else {
             throw CommandError(
                 "notify.since", "--since is after the latest block, \(head)", exit: .usage)
         }
-        var notifier = Notifier(
-            client: client, webhook: hook, lead: lead, output: options.output,
-            notices: NoticeSource(client: client, chain: chain, watched: Set(watched), page: page),
-            progress: try NotifyProgress(
-                for: hook, chain, home: options.home, start: since.map { Height($0) } ?? head))
-        options.output.note([
-            "posting events after block \(notifier.progress.state.cursor.height) to \(hook.host)",
-            "progress is saved in \(notifier.progress.path)",
-        ])
-        guard !once else { return try await notifier.poll() }
-        var isFailing = false
+        let notices = NoticeSource(client: client, chain: chain, watched: Set(watched), page: page)
+        guard !test else { return try await send(notices.test(), to: destinations) }
+        let notifiers = try destinations.map { destination in
+            let progress = try NotifyProgress(
+                for: destination, chain, home: options.home, start: since.map { Height($0) } ?? head
+            )
+            options.output.note([
+                "sending events after block \(progress.state.cursor.height) to \(destination.name)",
+                "progress is saved in \(progress.path)",
+            ])
+            return Notifier(
+                client: client, destination: destination, lead: lead, output: options.output,
+                notices: notices, progress: progress)
+        }
+        try await follow(notifiers)
+    }
+
+    private func destinations() throws -> [any NoticeDestination] {
+        var all: [any NoticeDestination] = mail.isGiven ? [try mail.list()] : []
+        let saved = try webhookFile.map {
+            try GivenText.read(fileOrInput: $0, missing: "file.read")
+        }
+        if let address = webhook ?? saved { all.append(try Webhook(address, format: format)) }
+        return all
+    }
+
+    /// Waits out a rate limit. Any other failure at the start is more likely a wrong `--node`.
+    private func connect() async throws -> (Client, ChainInfo, head: Height) {
         while true {
             do {
-                try await notifier.poll()
-                isFailing = false
-            } catch let error as CommandError where error.isTransient {
-                if !isFailing { Console.note("warning: \(error.message); retrying") }
-                isFailing = true
+                let (client, chain) = try await options.connect()
+                return (client, chain, try await client.trusting.get(Routes.status).height)
+            } catch let error as CommandError where error.isRateLimit && !once && !test {
+                Console.note("warning: \(error.message); retrying")
+                try await Task.sleep(for: .seconds(5))
             }
-            try await Task.sleep(for: Self.pollInterval)
         }
     }
-}
 
-extension CommandError {
-    /// A node may be down or busy, or report an event just before the state that it refers to.
-    fileprivate var isTransient: Bool {
-        exit == .notReached || code.hasPrefix("http.5")
-            || [ProblemKind.rateLimited.code, ProblemKind.proposalNotFound.code].contains(code)
+    private func send(_ notice: ChainNotice, to destinations: [any NoticeDestination]) async throws
+    {
+        for destination in destinations {
+            do {
+                try await destination.deliver(notice)
+            } catch let failure as DeliveryFailure {
+                throw failure.error
+            }
+            options.output.show(JSON(sent: notice), id: notice.id) {
+                ["sent a test message to \(destination.name)"]
+            }
+        }
+    }
+
+    /// After a permanent failure the other destinations get one last poll, so that they still
+    /// receive everything while cron or systemd keeps restarting the command.
+    private func follow(_ notifiers: [Notifier]) async throws {
+        var queue = notifiers.map { (due: ContinuousClock.now, notifier: $0) }
+        var failure: (any Error)?
+        while !queue.isEmpty {
+            queue.sort { $0.due < $1.due }
+            var next = queue.removeFirst()
+            try await Task.sleep(until: next.due)
+            do {
+                guard let seconds = try await next.notifier.poll(isOnce: once || failure != nil)
+                else { continue }
+                queue.append((.now + .seconds(seconds), next.notifier))
+            } catch {
+                failure = failure ?? error
+            }
+        }
+        if let failure { throw failure }
     }
 }

@@ -6,33 +6,38 @@ import Foundation
 import KeyTool
 import Terminal
 
-/// What has been delivered to one webhook from one chain.
+/// What has been delivered to one destination from one chain.
 struct NotifyProgress {
     struct State: Codable {
         var cursor: Cursor
-        /// The IDs of the reminders for votes that are still open.
+        /// The IDs of the latest reminders and extensions.
         var reminded: [String] = []
     }
+
+    /// Far more than can be current at once.
+    static let remindedMax = 2_000
 
     let path: String
     private(set) var state: State
 
     /// Holds a lock until the process ends: two notifiers would skip each other's accounts.
     ///
-    /// - Parameter start: the height after which a new webhook begins.
-    init(for webhook: Webhook, _ chain: ChainInfo, home: String?, start: Height) throws {
+    /// - Parameter start: the height after which a new destination begins.
+    init(for destination: some NoticeDestination, _ chain: ChainInfo, home: String?, start: Height)
+        throws
+    {
         let directory = Home.path(home) + "/notify"
         try? FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700])
         let scope = Digest(
-            .message, chain.genesisHash.bytes + Array(webhook.url.absoluteString.utf8))
+            .message, chain.genesisHash.bytes + Array(destination.identity.utf8))
         path = "\(directory)/\(scope.hex.prefix(32)).json"
         state = State(cursor: Cursor(endOf: start))
         let lock = open(path + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         if flock(lock, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
             throw CommandError(
-                "notify.running", "another process is already posting to this webhook",
+                "notify.running", "another process is already notifying \(destination.name)",
                 hint: "stop it, and pass every --watch to one process", exit: .refused)
         }
         guard FileManager.default.fileExists(atPath: path) else {

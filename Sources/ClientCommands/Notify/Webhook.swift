@@ -3,18 +3,18 @@ import Foundation
 import FoundationNetworking
 import Terminal
 
-/// Delivers notices. A webhook's URL is a secret, so messages name only its host.
-struct Webhook {
+/// A webhook's URL is a secret, so messages name only its host.
+struct Webhook: NoticeDestination {
     private static let pauseSecondsMax = 3_600
 
-    let url: URL
+    private let url: URL
     private let format: WebhookFormat
-    private let attemptsMax: Int
     private let http = NodeTransport(timeout: .seconds(30))
 
-    var host: String { url.host ?? "" }
+    var name: String { url.host ?? "" }
+    var identity: String { url.absoluteString }
 
-    init(_ address: String, format: WebhookFormat?, attemptsMax: Int) throws {
+    init(_ address: String, format: WebhookFormat?) throws {
         let words = address.split(whereSeparator: \.isWhitespace)
         guard words.count == 1, let url = URL(web: String(words[0])) else {
             throw CommandError(
@@ -22,38 +22,27 @@ struct Webhook {
         }
         self.url = url
         self.format = format ?? WebhookFormat(host: url.host ?? "")
-        self.attemptsMax = attemptsMax
     }
 
-    /// Returns once the receiver has accepted the notice.
-    func post(_ notice: ChainNotice) async throws {
+    func deliver(_ notice: ChainNotice) async throws {
         // Without `wait`, Discord reports success even for a message that it drops.
         let wait = [URLQueryItem(name: "wait", value: "true")]
         var request = URLRequest(url: format == .discord ? url.appending(queryItems: wait) : url)
         request.post(format.payload(notice), as: "application/json")
         request.setValue("althing-notify", forHTTPHeaderField: "User-Agent")
-        var backoff = 1
-        for attempt in 1...attemptsMax {
-            let response = try? await http.fetch(request)
-            let head = response?.head
-            if let head, (200..<300).contains(head.status) {
-                return try await Task.sleep(for: format.pause)
-            }
-            let cause =
-                response.map { "\(host) responded with status \($0.status)" + reason(in: $1) }
-                ?? "cannot reach \(host)"
-            let mayRecover =
-                head.map { [408, 429].contains($0.status) || $0.status >= 500 } ?? true
-            guard mayRecover, attempt < attemptsMax else {
-                throw CommandError(
-                    "webhook.failed", cause)
-            }
-            let requested = head?.headers["retry-after"].flatMap(Self.seconds) ?? 0
-            let seconds = min(max(requested, backoff), Self.pauseSecondsMax)
-            Console.note("warning: \(cause); retrying in \(seconds)s")
-            try await Task.sleep(for: .seconds(seconds))
-            backoff = min(2 * backoff, 60)
+        guard let (head, body) = try? await http.fetch(request) else {
+            throw DeliveryFailure(
+                error: CommandError("webhook.failed", "cannot reach \(name)"), retrySeconds: 0)
         }
+        guard (200..<300).contains(head.status) else {
+            let cause = "\(name) responded with status \(head.status)" + reason(in: body)
+            let mayRecover = [408, 429].contains(head.status) || head.status >= 500
+            let requested = head.headers["retry-after"].flatMap(Self.seconds) ?? 0
+            throw DeliveryFailure(
+                error: CommandError("webhook.failed", cause),
+                retrySeconds: mayRecover ? min(requested, Self.pauseSecondsMax) : nil)
+        }
+        try await Task.sleep(for: format.pause)
     }
 
     /// Slack and Discord name the cause only in the body, which may echo the secret URL.

@@ -5,9 +5,6 @@ import ArgumentParser
 enum WebhookFormat: String, CaseIterable, ExpressibleByArgument {
     case json, slack, discord
 
-    /// Even when escaped, this stays below Discord's 2,000 and Slack's 4,000 characters.
-    private static let textScalarsMax = 600
-
     init(host: String) {
         let isDiscord = [".discord.com", ".discordapp.com"].contains(where: ("." + host).hasSuffix)
         self = isDiscord ? .discord : host == "hooks.slack.com" ? .slack : .json
@@ -21,14 +18,14 @@ enum WebhookFormat: String, CaseIterable, ExpressibleByArgument {
         switch self {
         case .json: return API.json(notice)
         case .slack:
-            let text = (Self.defused(notice.text) + link).unicodeScalars.map {
+            let text = (ChainNotice.defused(notice.text) + link).unicodeScalars.map {
                 ["&": "&amp;", "<": "&lt;", ">": "&gt;"][$0] ?? String($0)
             }
             let no = AnyJSON.boolean(false)
             return API.json(
                 ["text": .text(text.joined()), "mrkdwn": no, "unfurl_links": no] as AnyJSON)
         case .discord:
-            let text = Self.defused(notice.text).unicodeScalars.map {
+            let text = ChainNotice.defused(notice.text).unicodeScalars.map {
                 (#"\*_~`|<>[]"#.unicodeScalars.contains($0) ? "\\" : "") + String($0)
             }
             let suppressEmbeds: AnyJSON = 4
@@ -38,14 +35,5 @@ enum WebhookFormat: String, CaseIterable, ExpressibleByArgument {
                     "allowed_mentions": ["parse": .list([])],
                 ] as AnyJSON)
         }
-    }
-
-    /// A zero-width space breaks `@everyone` and URLs, also on servers that only imitate Slack.
-    private static func defused(_ text: String) -> String {
-        let scalars = Array(text.unicodeScalars.prefix(textScalarsMax))
-        return zip(scalars, scalars.dropFirst() + [" "]).map { scalar, next in
-            String(scalar)
-                + ("@/.".unicodeScalars.contains(scalar) && next != " " ? "\u{200B}" : "")
-        }.joined()
     }
 }

@@ -23,7 +23,7 @@ from harness.proxy import Request, serve
 SECRET = "s3cr3t"
 HANG = 0
 RETRY_AFTER = 2
-VOTES = 7  # Every proposal except the unfunded one.
+NOTICES = 8  # One draft, and the opening of every proposal except the unfunded one.
 
 
 class Webhook:
@@ -78,16 +78,16 @@ def defuse_chat_messages(net: DAO) -> None:
         lambda name: replay(net, f"--format {name} --page {page}"), ("slack", "discord")
     )
     for hook, key, limit in ((slack, "text", 4_000), (discord, "content", 2_000)):
-        equal(len(hook.posts), VOTES)
+        equal(len(hook.posts), NOTICES)
         assert min(hook.pauses()) >= 1, hook.pauses()
         for message in hook.field(key):
             text, link = message.split("\n")
             assert len(message.encode("utf-16-le")) // 2 <= limit, message
             assert not re.search("@[^\u200b]|://|example\\.org|\u202e", text), text
             assert link.startswith(f"{page}/#/proposals/"), link
-    equal(slack.field("mrkdwn"), [False] * VOTES)
+    equal(slack.field("mrkdwn"), [False] * NOTICES)
     assert not re.search("[<>]|&(?!amp;|lt;|gt;)", "".join(slack.field("text")))
-    equal(discord.field("allowed_mentions"), [{"parse": []}] * VOTES)
+    equal(discord.field("allowed_mentions"), [{"parse": []}] * NOTICES)
     equal(discord.path, f"/{SECRET}?thread_id=1&wait=true")
     source = "".join(discord.field("content"))
     assert not re.search(r"[<>*`\[\]]", re.sub(r"\\.", "", source)), source
@@ -166,6 +166,10 @@ def report_every_trigger(net: DAO) -> None:
     hook, numbers, ivan = replay(net, "--watch ivan"), net.proposals, net.address("ivan")
     equal(set(hook.field("proposal", "voteOpened")), set(numbers.values()) - {numbers["unfunded"]})
     equal(hook.field("proposal", "proposalExecuted"), [numbers["venue"], numbers["pier"]])
+    for kind in ("draftPublished", "proposalPassed"):
+        equal(hook.field("proposal", kind), [numbers["pier"]])
+    rejected = {numbers[name] for name in ("statue", *TITLES)}
+    equal(set(hook.field("proposal", "proposalRejected")), rejected)
     equal(hook.field("account", "validatorJailed"), [net.validator(SLASHED)["operator"]])
     equal(hook.field("account", "accountRecovery"), [ivan] * 3)  # Two votes and their agreement.
     equal(set(hook.field("account", "keyChange")), {ivan})

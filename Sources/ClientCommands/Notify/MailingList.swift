@@ -1,0 +1,72 @@
+import AlthingClient
+import Cryptography
+import Foundation
+import Terminal
+
+/// Sends each notice as one plain-text message.
+struct MailingList: NoticeDestination {
+    /// Keeps a line with an encoded word within 76 characters (RFC 2047, section 2).
+    private static let wordBytesMax = 39
+
+    let transport: MailTransport
+    let sender: String
+    let recipients: [String]
+
+    var name: String { recipients.joined(separator: ", ") }
+    /// Without the server, so that changing the mail provider loses and repeats nothing.
+    var identity: String { "mailto:" + recipients.sorted().joined(separator: ",") }
+
+    func deliver(_ notice: ChainNotice) async throws {
+        do {
+            try await transport.send(message(notice), from: sender, to: recipients)
+        } catch {
+            // A title that trips a spam filter must not block all later notices.
+            if error.kind == .content, notice.title != nil {
+                var plain = notice
+                (plain.title, plain.text) = (nil, notice.headline + ".")
+                return try await deliver(plain)
+            }
+            let host = transport.server.host ?? ""
+            throw DeliveryFailure(
+                error: CommandError(
+                    "mail.failed", "cannot send mail through \(host): \(printable(error.cause))",
+                    hint: "check --smtp, the login and the addresses; to trust a private CA, set "
+                        + "SSL_CERT_FILE"),
+                retrySeconds: error.kind == .temporary ? 0 : nil)
+        }
+    }
+
+    /// RFC 5322. All text from the chain is in Base64, so it cannot add a header or end the body.
+    func message(_ notice: ChainNotice) -> String {
+        let title = notice.title.map { ", " + ChainNotice.defused($0) } ?? ""
+        let body = ChainNotice.defused(notice.text) + (notice.url.map { "\r\n\r\n" + $0 } ?? "")
+        let id = Digest(.message, Array((notice.id + identity).utf8)).hex.prefix(32)
+        let lines: [String] = [
+            "From: \(sender)", "To: " + recipients.joined(separator: ",\r\n "),
+            "Subject: " + Self.encodedWords("[\(notice.chainId)] \(notice.headline)\(title)"),
+            "Date: \(Self.now)", "Message-ID: <\(id)\(sender.drop { $0 != "@" })>",
+            "MIME-Version: 1.0", "Content-Type: text/plain; charset=utf-8",
+            "Content-Transfer-Encoding: base64", "",
+            Data((body + "\r\n").utf8).base64EncodedString(options: .lineLength76Characters), "",
+        ]
+        return lines.joined(separator: "\r\n")
+    }
+
+    private static func encodedWords(_ text: String) -> String {
+        var words = [Data()]
+        for scalar in text.unicodeScalars {
+            if words[words.count - 1].count + scalar.utf8.count > wordBytesMax {
+                words.append(Data())
+            }
+            words[words.count - 1].append(contentsOf: scalar.utf8)
+        }
+        return words.map { "=?utf-8?B?\($0.base64EncodedString())?=" }.joined(separator: "\r\n ")
+    }
+
+    private static var now: String {
+        let formatter = DateFormatter()
+        (formatter.locale, formatter.timeZone) = (Locale(identifier: "en_US_POSIX"), .gmt)
+        formatter.dateFormat = "EEE, d MMM yyyy HH:mm:ss Z"
+        return formatter.string(from: .now)
+    }
+}

@@ -1,0 +1,20 @@
+import Terminal
+
+/// A webhook or a mailing list.
+protocol NoticeDestination {
+    /// For messages, so it contains no secret.
+    var name: String { get }
+    /// Selects the saved progress.
+    var identity: String { get }
+
+    /// Makes one attempt, and returns once the receiver has accepted the notice.
+    ///
+    /// - Throws: `DeliveryFailure`
+    func deliver(_ notice: ChainNotice) async throws
+}
+
+struct DeliveryFailure: Error {
+    let error: CommandError
+    /// The least wait before another attempt; nil if waiting cannot help.
+    let retrySeconds: Int?
+}
