@@ -37,16 +37,20 @@ package struct AccountCommand: ParsableCommand {
             let account = try await client.get(Routes.account, address)
             var lines: [String] = []
             if options.format == .table, !options.quiet {
-                let names = NameBook(chain, home: options.home)
+                let names = await options.names(in: account.value, client, chain)
+                    .adding(account.authority.signers, client, chain)
                 let book = try await AssetBook(chain).adding(in: account.sessions ?? [], client)
                 let keys = try Keystore.open(home: options.home).readableEntries().map(\.accountKey)
                 let text = AccountText(chain: chain, names: names, book: book, ownKeys: keys)
-                lines += text.changes(of: account.value, called: names.short(address))
+                lines += text.changes(of: account.value, called: names.argument(address))
                 lines += await text.wards(of: address, client)
                 lines += [
                     "address   \(address)", "sequence  \(account.sequence.value)",
                     "bonded    \(chain.text(account.bonded))",
                 ]
+                if let purpose = names.purpose(of: address) {
+                    lines.append("purpose   \(printable(purpose))")
+                }
                 lines += chain.texts(account.balances).map { "balance   \($0)" }
                 lines += try await Self.streams(of: address, client, chain)
                 if chain.revision.hasCommunityFeatures {

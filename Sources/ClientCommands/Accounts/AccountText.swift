@@ -115,7 +115,7 @@ struct AccountText {
             guard let account = try? await client.get(Routes.account, ward),
                 account.change != nil || account.recovery != nil
             else { continue }
-            let name = names.short(ward)
+            let name = names.argument(ward)
             lines.append("GUARDS    \(name), which may have a pending key change:")
             lines.append("          " + NextCommand.text(["account", "show", name]))
         }

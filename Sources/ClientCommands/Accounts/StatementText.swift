@@ -16,7 +16,10 @@ struct StatementText {
     let book: AssetBook
     let names: NameBook
     let account: String
-    let decimalMark: DecimalMark
+    let isConsolidated: Bool
+    let export: CSVOptions
+
+    private var columns: [String] { Self.columns + (isConsolidated ? ["account", "purpose"] : []) }
 
     func lines(_ statement: StatementJSON, hasEntries: Bool) -> [String] {
         let (asset, symbol) = (statement.asset, book.symbol(of: statement.asset))
@@ -42,35 +45,34 @@ struct StatementText {
         func change(_ amount: SignedAmountJSON) -> String {
             amount.value == 0 ? "" : (amount.value > 0 ? "+" : "") + number(amount, statement.asset)
         }
-        let rows = statement.items.map { entry in
-            [
-                String(TimeText.print(entry.timeMs).prefix(16)).replacing("T", with: " "),
-                printable(entry.kind),
-                change(entry.amount), change(entry.stakeChange),
+        let rows = statement.items.map { entry -> [String] in
+            let figures = [
+                String(entry.timeMs.minuteText.prefix(16)), printable(entry.kind),
+                change(entry.amount),
+                entry.account.map { names.short($0.text) } ?? change(entry.stakeChange),
                 number(entry.balance, statement.asset),
+            ]
+            return figures + [
                 entry.counterparty.map { names.short($0.text) } ?? "",
-                entry.proposal?.description ?? "",
-                printable(entry.memo),
+                entry.proposal?.description ?? "", printable(entry.memo),
             ]
         }
         return TextTable(
             [
-                "time (UTC)", "kind", "amount", "stake", "balance", "counterparty", "proposal",
-                "memo",
+                "time (UTC)", "kind", "amount", isConsolidated ? "account" : "stake", "balance",
+                "counterparty", "proposal", "memo",
             ], rows: rows)
     }
 
-    /// RFC 4180. Without the byte order mark, Excel would not read it as UTF-8.
-    func csv(_ statements: [StatementJSON]) -> String {
-        var rows = [Self.columns]
+    func rows(_ statements: [StatementJSON]) -> [[String]] {
+        var rows = [columns]
         for statement in statements {
-            let asset = Self.word(book.symbol(of: statement.asset).lowercased())
+            let asset = export.word(book.symbol(of: statement.asset).lowercased())
             rows += cells(of: statement).map { row in
-                Self.columns.map { $0 == "asset" ? asset : row[$0] ?? "" }
+                columns.map { $0 == "asset" ? asset : row[$0] ?? "" }
             }
         }
-        let separator = decimalMark == .point ? "," : ";"
-        return "\u{FEFF}" + rows.map { $0.joined(separator: separator) + "\r\n" }.joined()
+        return rows
     }
 
     /// Whether a file is a statement of this account to which nobody has added a column or a note.
@@ -79,16 +81,16 @@ struct StatementText {
         // Large statements exceed a list's limits, so only the first rows are compared.
         return [DelimitedText.Separator.comma, .semicolon].contains { separator in
             let rows = (try? DelimitedText.records(in: text, separator: separator, limit: 10_000))
-            return rows?.first?.cells == Self.columns
+            return rows?.first?.cells == columns
                 && (rows ?? []).allSatisfy {
-                    $0.cells.count == Self.columns.count
+                    $0.cells.count == columns.count
                         && ($0[2] != "opening" || ["", heading].contains($0[10]))
                 }
         }
     }
 
     /// The memo of each `opening` row.
-    private var heading: String { "Account \(account)" }
+    private var heading: String { "Account \(account)" + (isConsolidated ? ", consolidated" : "") }
 
     private func cells(of statement: StatementJSON) -> [[String: String]] {
         let asset = statement.asset
@@ -100,25 +102,27 @@ struct StatementText {
                     "time": position.time.flatMap { TimeText.parse($0.text) }.map(TimeText.print)
                         ?? "",
                     "height": "\(position.height)", "kind": kind, "balance": balance,
-                    "stake": stake, "memo": kind == "opening" ? Self.cell(heading) : "",
+                    "stake": stake, "memo": kind == "opening" ? export.text(heading) : "",
                 ]
             ]
         }
         let missing = statement.missing.map {
             [
                 "kind": "missing",
-                "memo": Self.cell("This node lacks blocks \($0.fromHeight) to \($0.toHeight)."),
+                "memo": export.text("This node lacks blocks \($0.fromHeight) to \($0.toHeight)."),
             ]
         }
         let entries = statement.items.map { entry -> [String: String] in
             [
                 "time": TimeText.print(entry.timeMs), "height": "\(entry.height)",
-                "kind": Self.word(entry.kind),
+                "kind": export.word(entry.kind),
                 "amount": cell(entry.amount, asset), "stake_change": cell(entry.stakeChange, asset),
                 "balance": cell(entry.balance, asset), "stake": cell(entry.stake, asset),
-                "counterparty": Self.word(entry.counterparty?.text ?? ""),
+                "counterparty": export.word(entry.counterparty?.text ?? ""),
                 "proposal": entry.proposal?.description ?? "",
-                "memo": Self.cell(entry.memo), "transaction": entry.tx?.hex ?? "",
+                "memo": export.text(entry.memo), "transaction": entry.tx?.hex ?? "",
+                "account": export.word(entry.account?.text ?? ""),
+                "purpose": export.text(entry.account.map(purpose) ?? ""),
             ]
         }
         return missing + row("opening", statement.opening) + entries
@@ -131,19 +135,11 @@ struct StatementText {
             + AmountText.number(magnitude, decimals: book[asset]?.decimals ?? 0)
     }
 
-    /// Never has three decimals, which a spreadsheet in another locale reads as thousands.
     private func cell(_ amount: SignedAmountJSON, _ asset: AssetID) -> String {
-        let text = number(amount, asset)
-        return (text.dropLast(3).last == "." ? text + "0" : text)
-            .replacing(".", with: String(decimalMark.character))
+        export.number(number(amount, asset))
     }
 
-    /// A name from the node, which is not trusted either.
-    private static func word(_ text: String) -> String {
-        AssetBook.isSymbol(text) && text.first != "-" ? text : cell(text)
-    }
-
-    private static func cell(_ text: String) -> String {
-        text.isEmpty ? "" : DelimitedText.quoted(text)
+    private func purpose(of account: AddressJSON) -> String {
+        account.text == self.account ? "Treasury" : names.purpose(of: account.text) ?? ""
     }
 }

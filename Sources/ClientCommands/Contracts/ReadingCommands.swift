@@ -66,7 +66,6 @@ extension ContractCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let names = NameBook(chain, home: options.home)
             let standard = code.flatMap(StandardContract.init)
             let codes: [String?] =
                 standard.map { [Digest(.code, $0.image).hex] + $0.earlierCodes } ?? [code]
@@ -76,6 +75,7 @@ extension ContractCommand {
                     Routes.contracts, query: code.map { [("code", $0)] } ?? [],
                     limit: limit - contracts.count)
             }
+            let names = await options.names(in: contracts.map(\.value), client, chain)
             options.output.show(
                 list: contracts,
                 id: { printable($0.address) }, header: ["contract", "code", "creator", "admin"]
@@ -116,7 +116,7 @@ extension ContractCommand {
             let desk = try await CallDesk(options)
             let (address, code) = try await desk.contract(name)
             let found = try await desk.client.get(Routes.contract, desk.chain.text(address))
-            let names = NameBook(desk.chain, home: options.home)
+            let names = await options.names(in: found.value, desk.client, desk.chain)
             let keeper = found.keeper.map { names.short($0.text) + ", who can upgrade the code" }
             let lines = [
                 "address  \(printable(found.address))",

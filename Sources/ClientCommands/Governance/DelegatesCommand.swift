@@ -26,14 +26,17 @@ extension GovernanceCommand {
                     chain.text(chain.address(account, home: options.home)), client, chain)
             }
             let list = try await client.list(Routes.delegates, limit: limit)
-            let names = NameBook(chain, home: options.home)
+            var names = NameBook(chain, home: options.home)
+            let named = list.filter { !$0.profile.name.isEmpty }
+            names.add(
+                named.map { LabelJSON($0.address, kind: "profile", name: $0.profile.name) }, chain)
             options.output.show(
                 list: list.sorted { $0.delegated > $1.delegated }, id: { printable($0.address) },
-                header: ["account", "own votes", "delegated", "self-declared name"]
+                header: ["account", "own votes", "delegated"]
             ) {
                 [
-                    names.short($0.address.text), chain.text($0.topics.first?.own ?? .zero),
-                    chain.text($0.delegated), printable($0.profile.name),
+                    names.long($0.address.text), chain.text($0.topics.first?.own ?? .zero),
+                    chain.text($0.delegated),
                 ]
             }
             if list.count == limit { Console.note("there may be more; raise --limit") }

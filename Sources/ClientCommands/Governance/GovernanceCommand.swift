@@ -13,7 +13,7 @@ package struct GovernanceCommand: ParsableCommand {
         commandName: "gov", abstract: "DAO governance: propose, vote and follow proposals.",
         subcommands: [
             ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
-            Simulate.self, Kinds.self,
+            Votes.self, Simulate.self, Kinds.self,
             QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
             Delegates.self, Comment.self, Comments.self, Diff.self,
             Petition.self, Execute.self, Attach.self, Fetch.self,

@@ -23,15 +23,18 @@ extension GovernanceCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let view = ProposalView(chain, home: options.home)
             let query = status.map { [("status", $0)] } ?? []
             let list = try await client.list(Routes.proposals, query: query, limit: limit)
+            let view = ProposalView(
+                chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
-                list: list, id: { "\($0.id)" }, header: ["id", "status", "track", "title"]
+                list: list, id: { "\($0.id)" },
+                header: ["id", "status", "track", "submitted", "proposer", "title"]
             ) { proposal in
                 [
                     "\(proposal.id)", view.line(proposal.value), printable(proposal.track),
-                    printable(proposal.title),
+                    proposal.submittedAtMs.map { String($0.minuteText.prefix(10)) } ?? "",
+                    view.names.short(proposal.proposer.text), printable(proposal.title),
                 ]
             }
         }
@@ -56,12 +59,13 @@ extension GovernanceCommand {
             let (client, chain) = try await options.connect()
             let answer = try await ProposalView.present(id, client)
             let proposal = answer.value
-            let view = try await ProposalView(chain, home: options.home).knowing(proposal, client)
+            var view = try await ProposalView(chain, home: options.home).knowing(proposal, client)
             let weights = try await OwnWeights(proposal, account, client, chain, home: options.home)
             let isTable = options.format == .table
             let depositors =
                 proposal.isOver && isTable
                 ? try await client.list(Routes.deposits, id, limit: 100).map(\.value) : nil
+            view.names = await view.names.adding(in: depositors ?? [], client, chain)
             let outage = isTable ? try await OutageText.line(proposal, client, chain) : nil
             let earliest =
                 (proposal.status == .deposit || proposal.status == .draft) && isTable
@@ -183,12 +187,15 @@ struct OwnWeights {
         }
         let keystore = try Keystore.open(home: home)
         let all = (try? keystore.names()) ?? []
-        let text = RepresentationText(chain: chain, names: NameBook(chain, home: home))
+        var names = NameBook(chain, home: home)
         var lines: [String] = []
         var voters: [(name: String, weight: WeightJSON)] = []
         for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
             let address = chain.text(try chain.address(name, home: home))
             let weight = try await client.get(Routes.weight, proposal.id, address).value
+            let representatives = JSON(sent: weight).values(named: "representative")
+            names = await names.adding(in: representatives.compactMap(\.text), client, chain)
+            let text = RepresentationText(chain: chain, names: names)
             lines += text.lines(weight, as: name, labels: proposal.labels)
             if weight.power > .zero, all.contains(name) { voters.append((name, weight)) }
         }

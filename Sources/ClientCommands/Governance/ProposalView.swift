@@ -8,7 +8,7 @@ import Texts
 /// A proposal as people read it.
 struct ProposalView {
     let chain: ChainInfo
-    let names: NameBook
+    var names: NameBook
     var book: AssetBook
     /// By which the arguments of calls are told in words.
     var interfaces: [Digest: ContractInterface] = [:]
@@ -357,7 +357,12 @@ struct ProposalView {
 
     private func tallyLines(_ proposal: ProposalJSON) -> [String] {
         guard let total = proposal.totalPower else { return [] }
-        return rankingLines(proposal, total: total)
+        // A receipt without its archive has no count.
+        let hasCount = proposal.tally.ballots.value > 0 || proposal.tally.cast.value == 0
+        var lines = hasCount ? ["voters    \(proposal.tally.ballots.value)"] : []
+        lines += rankingLines(proposal, total: total)
+        if let tie = proposal.tieExplanation { lines.append("tie       \(printable(tie))") }
+        return lines
             + proposal.tally.answers.map {
                 "\($0.name.padding(to: 10))\(share($0.power, of: total))  \(chain.text($0.power))"
             }
@@ -411,7 +416,11 @@ struct ProposalView {
 
 extension ProposalView {
     init(_ chain: ChainInfo, home: String?) {
-        self.init(chain: chain, names: NameBook(chain, home: home), book: AssetBook(chain))
+        self.init(chain, NameBook(chain, home: home))
+    }
+
+    init(_ chain: ChainInfo, _ names: NameBook) {
+        self.init(chain: chain, names: names, book: AssetBook(chain))
     }
 
     /// With the descriptions of the code that a proposal runs, and the assets that it names.
@@ -425,7 +434,13 @@ extension ProposalView {
                 Routes.account, slate.account.text
             )
             .authority.signers
+            view.names = await view.names.adding(view.slateSigners[slate.account], client, chain)
         }
+        // A stream's number in an earlier dry run may have gone to another proposal since.
+        var shown = proposal
+        shown.optionDryRuns = nil
+        if proposal.status != .executed { shown.dryRun = nil }
+        view.names = await view.names.adding(in: shown, client, chain)
         // An executed upgrade may still await its activation.
         for case .decision(.upgrade(_, let version, _, _)) in proposal.actions
         where !proposal.isOver || proposal.status == .executed {

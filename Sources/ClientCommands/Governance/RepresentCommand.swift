@@ -98,9 +98,9 @@ struct RepresentCommand: ParsableCommand {
             let (client, chain) = try await options.connect()
             let address = chain.text(try chain.address(account, home: options.home))
             let answer = try await client.get(Routes.representatives, address)
+            let names = await options.names(in: answer.value, client, chain)
             options.output.show(answer, id: address) {
-                RepresentationText(chain: chain, names: NameBook(chain, home: options.home))
-                    .lines(answer.value)
+                RepresentationText(chain: chain, names: names).lines(answer.value)
             }
         }
     }
@@ -153,7 +153,7 @@ struct RepresentDesk {
     }
 
     func name(_ address: Address) -> String {
-        builder.names.short(builder.chain.text(address))
+        builder.names.long(builder.chain.text(address))
     }
 
     /// `bob=60%`.

@@ -3,6 +3,7 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
+import GenesisTool
 import KeyTool
 import Ledger
 import Terminal
@@ -22,7 +23,10 @@ extension InviteCommand {
         @Option(help: "Create a key with this name, instead of using the account in --from.")
         var name: String?
 
-        @Option(help: "Stake all but a reserve for fees with this validator.")
+        @Option(help: "Publish this name in your profile, for other members to see.")
+        var displayName: String?
+
+        @Option(help: "Stake with this validator, except a reserve for fees and a deposit.")
         var validator: String?
 
         @Option(help: "Let this account vote for you whenever you do not.")
@@ -66,7 +70,11 @@ extension InviteCommand {
                     .staking(
                         .delegate(validator: try chain.address(target.operator), amount: stake)))
                 effects =
-                    ["stake        \(chain.text(stake)) with \(desk.book.title(target))"]
+                    [
+                        "stake        \(chain.text(stake)) with \(desk.book.title(target))",
+                        "keep         about \(chain.text(invitation.amount.lowered(by: stake.value))) "
+                            + "for fees, comments and proposal deposits",
+                    ]
                     + desk.effects(ofStakeTo: target)
             }
             if let account = try representative.map(builder.address(named:)) {
@@ -75,6 +83,10 @@ extension InviteCommand {
                     .representation(RepresentationAction(group: $0, representatives: list))
                 }
                 effects.append("represented  by \(builder.names.long(chain.text(account)))")
+            }
+            if let displayName {
+                actions.insert(try await profile(named: displayName, builder), at: 1)
+                effects.append("public name  \(printable(displayName))")
             }
             // A key from an earlier attempt is used again.
             if let name, try !builder.keystore.names().contains(name) {
@@ -91,10 +103,30 @@ extension InviteCommand {
                     + builder.names.long(invitation.funder.text), effects: effects)
         }
 
-        /// Keeps back the fees for several hundred votes, as far as the minimum delegation allows.
-        private static func stake(of amount: Amount, _ parameters: Parameters) -> Amount {
-            let reserve = Fees.minimumFee(gasLimit: 100_000_000, floor: parameters.priceFloor)
-            return max(parameters.minDelegation, amount.lowered(by: reserve?.value ?? .max))
+        /// Keeps a poll's deposit, 100 comments and the fees for several hundred votes liquid. Only
+        /// the fees may exceed a quarter of the amount. The web app has the same rule.
+        static func stake(of amount: Amount, _ parameters: Parameters) -> Amount {
+            let fees =
+                Fees.minimumFee(gasLimit: 100_000_000, floor: parameters.priceFloor)?.value ?? .max
+            let comments = 100 * UInt128(CommentPost.charge(forBytes: 1, parameters).value)
+            let deposit =
+                UInt128(parameters.depositBase.value) * UInt128(parameters.row(.text).deposit)
+            let wanted = UInt64(clamping: deposit).advanced(clampingBy: UInt64(clamping: comments))
+            let reserve = max(fees, min(wanted.advanced(clampingBy: fees), amount.value / 4))
+            return max(parameters.minDelegation, amount.lowered(by: reserve))
+        }
+
+        /// Keeps the rest of an existing account's profile.
+        private func profile(named name: String, _ builder: TransactionBuilder) async throws
+            -> Action
+        {
+            var profile = PublicProfile()
+            if let address = try? builder.address(of: options.from()) {
+                profile = try await builder.client.get(Routes.profile, address).value.value
+            }
+            profile.name = name
+            try profile.check()
+            return .community(.setProfile(profile))
         }
 
         private func readLink() throws -> InvitationLink {

@@ -53,7 +53,7 @@ package struct InviteCommand: ParsableCommand {
             }
             var items = (open + (try await Self.ended(of: funder, client))).sorted { $0.id < $1.id }
             for index in items.indices { items[index].name = saved[items[index].key] }
-            let names = NameBook(chain, home: options.home)
+            let names = await options.names(in: items.compactMap(\.member), client, chain)
             options.output.show(
                 list: items, id: { "\($0.id)" }, header: ["id", "for", "amount", "status"]
             ) { item in

@@ -32,7 +32,6 @@ package struct EventsCommand: ParsableCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let text = ActionText(chain: chain, names: NameBook(chain, home: options.home))
             var cursor: String
             if let since {
                 cursor = since
@@ -43,6 +42,9 @@ package struct EventsCommand: ParsableCommand {
             while left > 0 {
                 let page = try await client.get(
                     Routes.events, query: [("since", cursor), ("limit", String(min(left, 100)))])
+                let names =
+                    page.items.isEmpty ? nil : await options.names(in: page.items, client, chain)
+                let text = ActionText(chain: chain, names: names)
                 for event in page.each(\.items) {
                     switch options.format {
                     case .json: Console.write(event.json.compact)

@@ -39,7 +39,7 @@ package struct TransactionCommand: Decodable {
             let chain = try await ChainInfo(client)
             let interfaces = await client.interfaces(for: transaction.actions)
             let view = TransactionView(
-                chain: chain, names: NameBook(chain, home: options.home),
+                chain: chain, names: await options.names(in: transaction.value, client, chain),
                 book: try await AssetBook(chain).adding(
                     in: transaction.actions, interfaces, client
                 ).adding(in: transaction.events, client),

@@ -8,7 +8,9 @@ import Terminal
 package struct StreamCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "stream", abstract: "Use budgets, grants, vesting and payment streams.",
-        subcommands: [List.self, Show.self, Claim.self, Pay.self, Approve.self, Close.self])
+        subcommands: [
+            List.self, Show.self, Payments.self, Claim.self, Pay.self, Approve.self, Close.self,
+        ])
 
     package init() {}
 
@@ -32,10 +34,12 @@ package struct StreamCommand: ParsableCommand {
             }
             let list = try await client.list(Routes.streams, query: query ?? [], limit: limit)
             let book = try await AssetBook(chain).adding(list.map(\.value.asset), client)
-            let names = NameBook(chain, home: options.home)
+            let names = await options.names(in: list.map(\.value), client, chain)
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "type", "recipient", "total", "paid", "available", "until"]
+                header: [
+                    "id", "type", "recipient", "total", "paid", "available", "until", "purpose",
+                ]
             ) { stream in
                 [
                     "\(stream.id)", stream.kind, names.short(stream.recipient.text),
@@ -43,6 +47,7 @@ package struct StreamCommand: ParsableCommand {
                     book.text(stream.claimed, of: stream.asset),
                     book.text(stream.managed?.available ?? stream.claimable, of: stream.asset),
                     stream.managed.map { WhenText.print(at: $0.expiresMs) } ?? stream.end,
+                    printable(names.purpose(of: stream.account.text) ?? ""),
                 ]
             }
         }
@@ -62,7 +67,7 @@ package struct StreamCommand: ParsableCommand {
             let (client, chain) = try await options.connect()
             let stream = try await client.get(Routes.paymentStream, id)
             let book = try await AssetBook(chain).adding([stream.asset], client)
-            let names = NameBook(chain, home: options.home)
+            let names = await options.names(in: stream.value, client, chain)
             options.output.show(stream, id: String(id)) {
                 StreamText(stream: stream.value, book: book, names: names).lines
             }
@@ -160,8 +165,8 @@ package struct AssetCommand: ParsableCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let names = NameBook(chain, home: options.home)
             let list = try await client.list(Routes.assets, limit: limit)
+            let names = await options.names(in: list.map(\.value), client, chain)
             options.output.show(
                 list: list, id: { "\($0.asset)" },
                 header: ["asset", "symbol", "supply", "minted by", "name"]

@@ -12,7 +12,9 @@ struct StreamText {
 
     var lines: [String] {
         let origin = stream.proposal.value == 0 ? "the genesis" : "proposal \(stream.proposal)"
-        let head = ["stream     \(stream.id), from \(origin)", "type       \(stream.kind)"]
+        let head =
+            ["stream     \(stream.id), from \(origin)", "type       \(stream.kind)"]
+            + (names.purpose(of: stream.account.text).map { ["purpose    \(printable($0))"] } ?? [])
         if let terms = stream.managed { return head + lines(of: terms) }
         let vesting = stream.vesting.map {
             ["staked     \(text($0.staked))", "stakeable  \(text($0.stakeable))"]

@@ -1,11 +1,12 @@
+import API
 import Chain
 import Cryptography
 import KeyTool
 import Ledger
 import Terminal
 
-/// What addresses are called here: by the keys of the keystore, the contacts, and the ledger's own
-/// accounts. Monikers are no names: any validator can take one.
+/// The one way to show an account: by the name of a key or contact, by its purpose, or by its
+/// self-declared profile name or moniker.
 package struct NameBook {
     /// Streams have accounts of their own; those with a higher number are shown by address.
     private static let streamsMax: UInt64 = 200
@@ -14,6 +15,9 @@ package struct NameBook {
     /// The keys of the keystore by their addresses: who can sign here.
     private let signers: [String: String]
     private var keys: [AccountKey: String] = [:]
+    /// The ledger's own accounts, whose addresses tell a reader nothing.
+    private var internals: Set<String> = []
+    var labels = AccountLabels()
     /// Whose key a suggested command is signed with, where any will do.
     package let signer: String?
 
@@ -33,6 +37,7 @@ package struct NameBook {
         for number in 1...NameBook.streamsMax {
             names[chain.text(StreamID(number).account)] = "the account of stream \(number)"
         }
+        internals = Set(names.keys)
         var signers: [String: String] = [:]
         let keystore = try? Keystore.open(home: home)
         for entry in (try? keystore?.readableEntries()) ?? [] {
@@ -61,23 +66,51 @@ package struct NameBook {
         }
     }
 
-    /// `carol`, or the address of somebody else.
-    package func short(_ address: String) -> String { names[address] ?? printable(address) }
+    /// `carol`, or the address: for a command line.
+    package func argument(_ address: String) -> String { names[address] ?? printable(address) }
 
-    /// `carol (alth1…)`: what a person checks before it signs or votes.
-    package func long(_ address: String) -> String {
-        names[address].map { "\($0) (\(printable(address)))" } ?? printable(address)
+    /// `carol (alth1abcdefgh…uvwxyz)`. An account without a name keeps its whole address.
+    package func short(_ address: String) -> String {
+        if let purpose = labels.purposes[address] { return purpose }
+        guard !internals.contains(address) else { return argument(address) }
+        return text(address, shownAs: "\(address.prefix(13))…\(address.suffix(6))")
+    }
+
+    /// With the whole address, which a person checks before signing or voting.
+    package func long(_ address: String) -> String { text(address, shownAs: address) }
+
+    private func text(_ address: String, shownAs shown: String) -> String {
+        if let name = labels.purposes[address] ?? names[address] {
+            return "\(name) (\(printable(shown)))"
+        }
+        guard let name = labels.profiles[address] else { return printable(address) }
+        return AccountLabels.quoted(name)
+            + (labels.isImitation(address)
+                ? " (self-declared, RESEMBLES ANOTHER NAME, \(printable(address)))"
+                : " (self-declared, \(printable(shown)))")
+    }
+
+    /// Unmarked and untrusted, for a column of its own.
+    package func profileName(of address: String) -> String? { labels.profiles[address] }
+
+    /// `Budget: Payroll 2027`, for a column of its own.
+    package func purpose(of address: String) -> String? { labels.titles[address] }
+
+    package mutating func add(_ found: [LabelJSON], _ chain: ChainInfo) {
+        labels.add(found, beside: names, chain)
     }
 
     /// `laptop`, or the digits of a key that is not here.
     package func short(_ key: AccountKey) -> String { keys[key] ?? key.text }
 
     package func long(_ key: AccountKey) -> String {
-        keys[key].map { "\($0) (\(key.text))" } ?? key.text
+        keys[key].map { "\($0) (\(key.text))" }
+            ?? labels.owners[key].map { "\(key.text), the key of \(short($0))" } ?? key.text
     }
 
     /// A text of the chain as people read it: with every known address in it as its name.
     package func relabel(_ text: String) -> String {
+        func name(_ word: String) -> String { labels.has(word) ? short(word) : names[word] ?? word }
         var result = ""
         var word = ""
         for character in text {
@@ -85,11 +118,11 @@ package struct NameBook {
                 word.append(character)
                 continue
             }
-            result += names[word] ?? word
+            result += name(word)
             result.append(character)
             word = ""
         }
-        result += names[word] ?? word
+        result += name(word)
         // What the ledger owns is called by what it is, not as an account.
         return result.replacing("The account the ", with: "The ")
             .replacing("account the ", with: "the ")

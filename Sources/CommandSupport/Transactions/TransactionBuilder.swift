@@ -188,6 +188,9 @@ package final class TransactionBuilder {
         _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
     ) async throws {
         options.note([summary] + effects.map { "  " + $0 })
+        if options.client.showsNames {
+            options.note(await names.legend(for: [summary] + effects, client, chain))
+        }
         for plan in plans {
             let transaction = plan.transaction
             options.note(try await details(plan.simulation.value))

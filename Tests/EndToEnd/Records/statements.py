@@ -104,6 +104,7 @@ def reject_an_unbalanced_statement(net: DAO) -> None:
 
 def keep_the_treasury_on_a_pruned_node(net: DAO) -> None:
     books.check_the_missing_range(net, "bob", PRUNED)
+    books.check_the_consolidated_statement(net)
     expected = []
     items = books.check_the_pruned_treasury(net)["items"]
     for day, group in itertools.groupby(items, lambda item: item["timeMs"] // DAY_MS):

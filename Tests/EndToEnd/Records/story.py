@@ -8,6 +8,9 @@ import archive
 import community
 import feeds
 import integrators
+import mail
+import minutes
+import moments
 import notifications
 import statements
 from harness.dao import DAO
@@ -52,7 +55,24 @@ CHAPTERS = (
     archive.evict_over_budget,
 )
 LONG = {archive.restore_a_backup, archive.join_by_snapshot, archive.evict_over_budget}
+# These need exact control of the clock and the tally, so they share a chain with one validator.
+MEMBER_CHAPTERS = (
+    minutes.launch,
+    moments.announce_a_second_call_and_an_extension,
+    moments.outlast_a_rate_limit,
+    moments.keep_links_behind_proxies,
+    minutes.name_candidates_and_disclose_a_tie,
+    minutes.export_ballots,
+    minutes.list_a_budgets_payments,
+    mail.send_a_test_message,
+    mail.keep_titles_out_of_headers,
+    mail.deliver_at_least_once,
+    mail.protect_the_password,
+    mail.refuse_bad_input,
+)
 
 if __name__ == "__main__":
+    with DAO("members") as net:
+        play(MEMBER_CHAPTERS, net)
     with DAO("records") as net:
         play(CHAPTERS, net, long=LONG)

@@ -97,8 +97,10 @@ extension GovernanceCommand {
             let thread = CommentThread(
                 count: proposal.comments?.count ?? 0, items: comments,
                 reasons: ballots.filter { !$0.reason.isEmpty })
+            let authors = comments.map(\.author) + thread.reasons.map(\.voter)
+            let names = await options.names(in: authors, client, chain)
             options.output.show(JSON(sent: thread), id: String(comments.count)) {
-                thread.lines(of: proposal, ProposalView(chain, home: options.home))
+                thread.lines(of: proposal, ProposalView(chain, names))
                     + [thread.summary(isLimited: comments.count >= limit)]
             }
             if proposal.tally.ballots.value > limit {

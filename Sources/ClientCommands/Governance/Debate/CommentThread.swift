@@ -11,7 +11,9 @@ struct CommentThread: Encodable {
     let reasons: [BallotJSON]
 
     func lines(of proposal: ProposalJSON, _ view: ProposalView) -> [String] {
-        let comments = items.map { ($0.height, lines(of: $0, on: proposal, view)) }
+        let comments = threads.map { thread in
+            (thread[0].height, thread.flatMap { lines(of: $0, on: proposal, view) })
+        }
         let votes = reasons.map { ballot in
             let answer = RepresentationText.answer(ballot.weights, ballot.ranks, proposal.labels)
             let heading =
@@ -31,6 +33,18 @@ struct CommentThread: Encodable {
             return part + ", complete and verified by the proposal's hash"
         }
         return part + (isLimited ? " shown; raise --limit" : " available; try another --node")
+    }
+
+    /// Each comment whose parent is not shown, followed by all replies below it.
+    private var threads: [[CommentJSON]] {
+        var (threads, indices) = ([[CommentJSON]](), [UInt64: Int]())
+        for comment in items.sorted(by: { $0.number.value < $1.number.value }) {
+            let index = comment.replyTo.flatMap { indices[$0.value] } ?? threads.count
+            if index == threads.count { threads.append([]) }
+            threads[index].append(comment)
+            indices[comment.number.value] = index
+        }
+        return threads
     }
 
     private func lines(of comment: CommentJSON, on proposal: ProposalJSON, _ view: ProposalView)

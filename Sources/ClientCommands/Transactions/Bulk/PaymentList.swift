@@ -16,6 +16,7 @@ struct PaymentListOptions: ParsableArguments {
 /// A list whose accounts and assets have been resolved on a chain.
 struct PaymentList {
     let entries: [AccountList.Entry]
+    let labels: [String]
     let book: AssetBook
     let summary: [String]
     private let builder: TransactionBuilder
@@ -40,11 +41,13 @@ struct PaymentList {
             return (entry.id, Asset(symbol: entry.symbol, decimals: entry.decimals))
         }
         (self.book, self.builder, summary) = (book, builder, list.summary)
-    }
-
-    var labels: [String] {
-        let names = builder.names
-        return entries.map { "line \($0.row.line): \(names.long(builder.chain.text($0.account)))" }
+        let addresses = entries.map { builder.chain.text($0.account) }
+        let names = await builder.options.client.names(in: addresses, builder.client, builder.chain)
+        labels = zip(entries, addresses).map { entry, address in
+            let listed = String(list.table.label(of: entry.row).prefix(40))
+            return "line \(entry.row.line): \(names.long(address))"
+                + (listed.isEmpty ? "" : ", listed as " + printable(listed))
+        }
     }
 
     func send(

@@ -41,8 +41,14 @@ struct SignerView {
         }
         client = connection?.client
         chain = try connection?.chain ?? Self.chain(of: shared, options)
-        names = NameBook(chain, home: home)
-        if let client { parties = try await shared.parties(client, chain) } else { parties = nil }
+        guard let (client, chain) = connection else {
+            (names, parties) = (NameBook(self.chain, home: home), nil)
+            return
+        }
+        let actions = shared.transaction.actions.map { ActionJSON($0, chain.description) }
+        let shown = [chain.text(shared.transaction.sender), JSON(sent: actions).compact]
+        names = await options.client.names(in: shown, client, chain)
+        parties = try await shared.parties(client, chain)
     }
 
     /// Units come from a genesis with the file's hash alone: a wrong one could hide three zeros.

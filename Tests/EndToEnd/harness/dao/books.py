@@ -15,6 +15,7 @@ from . import ALT, ARCHIVE, DAO, MODULES, PRUNED
 Balances = Counter[tuple[str, int]]  # By account and asset.
 
 TREASURY = MODULES["treasury"]
+CONSOLIDATED = "consolidated"  # In place of an address.
 HEADER = (
     "\ufefftime,height,kind,asset,amount,stake_change,balance,stake,counterparty,proposal,memo,"
     "transaction\r\n"
@@ -42,7 +43,8 @@ def state_balances(net: DAO, height: int) -> Balances:
 
 def statement(net: DAO, address: str, node: int = ARCHIVE, **query: object) -> Json:
     """Merges the pages, and requires every running balance to add up."""
-    pages = list(api.pages(net.apis[node], f"accounts/{address}/statement", **query))
+    owner = "treasury" if address == CONSOLIDATED else f"accounts/{address}"
+    pages = list(api.pages(net.apis[node], f"{owner}/statement", **query))
     merged = pages[-1] | {"items": [item for page in pages for item in page["items"]]}
     for page in pages:
         equal((page["opening"], page["closing"]), (merged["opening"], merged["closing"]))
@@ -95,6 +97,17 @@ def check_the_pruned_treasury(net: DAO) -> Json:
     pruned = statement(net, TREASURY, PRUNED, untilMs=end)
     equal(pruned, statement(net, TREASURY, ARCHIVE, untilMs=end))
     equal(export(net, "treasury", PRUNED)[0]["height"], "0")
+    return pruned
+
+
+def check_the_consolidated_statement(net: DAO) -> Json:
+    end = net.get(f"blocks/{net.catch_up()}")["timeMs"]
+    pruned = statement(net, CONSOLIDATED, PRUNED, untilMs=end)
+    equal(pruned, statement(net, CONSOLIDATED, ARCHIVE, untilMs=end))
+    height = pruned["closing"]["height"]
+    held = [stream["account"] for stream in net.items("streams", at=height) if stream["proposal"]]
+    balances = state_balances(net, height)
+    equal(int(pruned["closing"]["balance"]), sum(balances[each, 0] for each in [TREASURY, *held]))
     return pruned
 
 

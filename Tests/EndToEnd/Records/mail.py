@@ -1,0 +1,134 @@
+"""`althing notify` against a real SMTP server."""
+
+import email
+import email.policy
+import logging
+import ssl
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from aiosmtpd.controller import Controller
+from aiosmtpd.smtp import AuthResult
+from harness.dao import DAO
+from harness.expect import equal
+from harness.nginx import self_sign
+from harness.ports import new_port
+from harness.proxy import serve
+from moments import TITLE
+from notifications import replay, webhook
+
+PASSWORD = "p@ss: wörd"
+OK, DISCONNECT = "250 OK", ""
+HEADERS = "From To Subject Date Message-ID MIME-Version Content-Type Content-Transfer-Encoding"
+
+logging.getLogger("mail.log").disabled = True  # Failed handshakes are intended.
+
+
+class Mailbox:
+    """Answers each message with the next of the given replies, and then with OK."""
+
+    def __init__(self, replies: tuple[str, ...]) -> None:
+        self.replies = iter(replies)
+        self.messages, self.logins = [], []
+        self.command = self.recipient = ""
+
+    def authenticate(self, _server, _session, _envelope, _mechanism, login) -> AuthResult:
+        self.logins.append(login)
+        return AuthResult(success=tuple(login) == (b"dao", PASSWORD.encode()), handled=False)
+
+    async def handle_DATA(self, server, session, envelope) -> str:
+        equal((session.authenticated, envelope.rcpt_tos), (True, [self.recipient]))
+        assert all(len(line) <= 78 for line in envelope.content.split(b"\r\n"))
+        self.messages.append(email.message_from_bytes(envelope.content, policy=email.policy.strict))
+        if (reply := next(self.replies, OK)) == DISCONNECT:
+            server.transport.abort()
+        return reply
+
+    def texts(self) -> list[str]:
+        return [each.get_content().replace("\u200b", "").strip() for each in self.messages]
+
+
+@contextmanager
+def mailbox(net: DAO, *replies: str, tls: str | None = "STARTTLS") -> Iterator[Mailbox]:
+    self_sign(net.directory)
+    net.environment["SSL_CERT_FILE"] = str(net.directory / "tls.pem")
+    (net.directory / "password").write_text(f"\ufeff{PASSWORD}\r\n")
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(net.directory / "tls.pem", net.directory / "tls.key")
+    box, port = Mailbox(replies), new_port()
+    box.recipient = f"members-{port}@example.org"
+    box.command = (
+        f"notify --smtp {'smtps' if tls == 'TLS' else 'smtp'}://127.0.0.1:{port} --smtp-user dao "
+        f"--smtp-password-file password --mail-from dao@example.org --mail-to {box.recipient}"
+    )
+    server = Controller(
+        box,
+        "127.0.0.1",
+        port,
+        server_hostname="localhost",
+        ready_timeout=120,
+        authenticator=box.authenticate,
+        auth_require_tls=tls == "STARTTLS",
+        ssl_context=context if tls == "TLS" else None,
+        tls_context=context if tls == "STARTTLS" else None,
+    )
+    server.start()
+    try:
+        yield box
+    finally:
+        server.stop()
+
+
+def send_a_test_message(net: DAO) -> None:
+    for tls, flag in (("TLS", ""), ("STARTTLS", ""), (None, "--smtp-plaintext")):
+        with mailbox(net, tls=tls) as box, webhook() as hook:
+            net.run(f"{box.command} {hook.command.removeprefix('notify')} {flag} --test")
+        equal((hook.field("type"), hook.field("text")), (["test"], box.texts()))
+
+
+def keep_titles_out_of_headers(net: DAO) -> None:
+    """The chain refuses line breaks in titles, so a hostile node supplies them."""
+
+    def forge(body: bytes) -> bytes:
+        return body.replace(b"Lottery", rb"x\r\nBcc: thief\r\n\r\n.\r\nRSET\r\nLottery")
+
+    with mailbox(net) as box, serve(lambda request: request.relay(net.node, forge)) as node:
+        net.run(f"{box.command} --since 0 --once --node {node}")
+    for message in box.messages:
+        equal(message.keys(), HEADERS.split())
+        assert message["Date"].datetime and not set("\r\n") & set(message["Subject"])
+    subject = box.messages[0]["Subject"]
+    assert "Bcc: thief" in subject and subject.endswith(TITLE), subject
+
+
+def deliver_at_least_once(net: DAO) -> None:
+    expected = replay(net, "")
+    first, second, third, *rest = expected.field("text")
+    with mailbox(net, "451 Later", DISCONNECT, OK, "554 Spam", OK, "554 No", "554 No") as box:
+        with webhook() as hook:
+            both = f"{box.command} {hook.command.removeprefix('notify')}"
+            net.expect_error(f"{both} --since 0", "554 No")
+        equal(hook.posts, expected.posts)  # A failing destination does not hold up the other.
+        for _ in range(2):
+            net.run(f"{box.command} --once")
+    bare = [f"{headline}." for headline in expected.field("headline")]
+    equal(box.texts(), [*[first] * 3, second, bare[1], third, bare[2], third, *rest])
+    equal(len({message["Message-ID"] for message in box.messages}), len(expected.posts))
+
+
+def protect_the_password(net: DAO) -> None:
+    with mailbox(net, tls=None) as stripped:
+        net.expect_error(f"{stripped.command} --test", "STARTTLS")
+    with mailbox(net) as impostor:
+        del net.environment["SSL_CERT_FILE"]
+        net.expect_error(f"{impostor.command} --test", "certificate")
+    equal(stripped.logins + impostor.logins, [])
+
+
+def refuse_bad_input(net: DAO) -> None:
+    with mailbox(net) as box:
+        net.expect_error(f"{box.command} --test --mail-to 'a@b\r\nBcc: c@d'", "plain address")
+        net.expect_error(f"{box.command} --test --smtp {net.node}", "--smtp must")
+        (net.directory / "password").write_text("wrong")
+        net.expect_error(f"{box.command} --since 0", "535")
+    equal(box.messages, [])
