@@ -56,6 +56,11 @@ test('a self-declared name is marked, keeps its address and is no recipient', as
   assert.notEqual(markup(identicon(nora)), markup(identicon(account('Nora'))));
 });
 
+test('a moniker in a label is self-declared too', async () => {
+  const [text] = await screen(inFull(account('Olga', { kind: 'validator' })));
+  assert.match(text, /^“Olga” \w+ \(validator, self-declared\)$/);
+});
+
 test('names load in batches, and expire only between screens', async (t) => {
   const all = Array.from({ length: 101 }, (_, index) => who(account(`Member ${index}`)));
   await screen(all, all, who('not,an,address'));

@@ -1,4 +1,4 @@
-// Loads and caches account labels: profile names, and the purposes of internal accounts.
+// Loads and caches account labels: self-declared names, and the purposes of internal accounts.
 //
 // Labels have no proofs. Anybody can declare any name, so a proof would not make a name more
 // trustworthy. A purpose is trusted more, so it must match the address that it labels.
@@ -29,6 +29,7 @@ export const MODULE_IDS = new Map([
   ['Collected fees', 5],
   ['Storage deposits', 8],
 ]);
+export const DECLARED_KINDS = ['profile', 'validator'];
 export const STREAM_KINDS = ['budget', 'grant', 'vesting', 'stream'];
 const STREAM_MODULE = 6;
 const INVITATION_MODULE = 9;
@@ -100,7 +101,7 @@ async function loadBatch(batch) {
 async function isValid(label) {
   if (typeof label.name !== 'string') return false;
   // Over plain HTTP, the app can neither verify nor sign anything.
-  if (label.kind === 'profile' || !hasCrypto) return true;
+  if (DECLARED_KINDS.includes(label.kind) || !hasCrypto) return true;
   const expected = await internalAddress(label);
   return Boolean(expected) && `${expected}` === `${addressBytes(label.address)}`;
 }

@@ -4,7 +4,7 @@ import { addressBytes, addressText } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './format.js';
-import { labelOf, labelsVersion, markShown, shownAddresses } from './labels.js';
+import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './labels.js';
 import { readAccounts } from './light/genesis.js';
 import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './lookalikes.js';
 import { get, getBytes, list, pageProblem } from './node.js';
@@ -237,7 +237,8 @@ export function identityOf(address) {
   const contact = given.get(address) ?? (!monikers.has(address) && common.get(address));
   if (contact) return { address, name: contact, kind: 'contact' };
   if (monikers.has(address)) return declaredIdentity(address, monikers.get(address), 'validator');
-  if (!label || label.kind === 'profile') return declaredIdentity(address, label?.name);
+  if (!label) return { address };
+  if (DECLARED_KINDS.includes(label.kind)) return declaredIdentity(address, label.name, label.kind);
   return { address, name: tidyName(label.name), kind: label.kind };
 }
 
