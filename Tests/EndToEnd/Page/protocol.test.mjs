@@ -162,6 +162,7 @@ const queued = () => ({
     no: '0',
     abstain: '0',
     veto: '0',
+    ballots: 1,
     passing: true,
     secondCall: { started: true, yesNeeded: '100', met: true, decisive: true },
   },
