@@ -3,7 +3,7 @@
 (() => {
   const QUIET_MS = 100;
   /** An address counts as named if the nearest of these elements also has the name. */
-  const CONTEXTS = 'td, th, dd, dt, li, p, h1, h2, h3, option, label, summary, div';
+  const CONTEXTS = 'td, th, dd, dt, li, p, h1, h2, h3, option, label, summary, figcaption, div';
   /** CLI commands and raw transaction fields must show exactly what is signed. */
   const VERBATIM = '.terminal code, details > code, .raw';
   const IDENTIFIERS = /(alth1[a-z0-9]+|\b[0-9a-f]{8,})(?:…([a-z0-9]*))?/g;
@@ -29,8 +29,9 @@
     }
   }
 
-  /** An address on a line of its own may take its name from a title directly above it. */
+  /** An address on a line of its own may take its name from the title above it. */
   function contextOf(element) {
+    if (element.matches('.head > .row > .code')) return document.querySelector('h1').innerText;
     const { innerText, previousElementSibling: above } = element.closest(CONTEXTS) ?? element;
     const hasTitle = /^\w+$/.test(innerText) && above?.matches('h1, h2, h3, b');
     return hasTitle ? `${above.innerText} ${innerText}` : innerText;
@@ -43,6 +44,8 @@
     while (walker.nextNode()) {
       const { data, parentElement: parent } = walker.currentNode;
       for (const [, start, end = ''] of data.matchAll(IDENTIFIERS)) {
+        // The search screen repeats what the user typed.
+        if (location.hash === `#/search?q=${start}` && parent.closest('.head')) continue;
         const isShown = (parent.closest('select') ?? parent).checkVisibility();
         if (isShown && !parent.closest(VERBATIM)) found.push([start, end, contextOf(parent)]);
       }

@@ -79,7 +79,7 @@ class Cooperative(Cluster):
         self.advance(2, VESTING, "executed")
         self.approve(TIMELOCKED, "spend nora 40alt --title 'Travel costs'")
         self.advance(7, TIMELOCKED, "queued")
-        self.values |= self.send(f"stream pay {BUDGET} nora 30alt --memo March", "board")
+        self.values |= self.send(f"stream pay {BUDGET} nora 20alt --memo March", "board")
         self.send(f"stream approve {GRANT} design", "alice")
 
     def approve(self, number: int, proposal: str) -> None:
