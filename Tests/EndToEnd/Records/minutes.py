@@ -87,7 +87,9 @@ def list_a_budgets_payments(net: DAO) -> None:
     net.skip(1.1)
     net.run("stream pay 1 alice 123alt --memo Wages --from dave")
     net.run("stream close 1 --from dave")
-    equal([row["amount"] for row in export(net, "stream payments 1")[1:-1]], ["300", "-123", "-177"])
+    equal(
+        [row["amount"] for row in export(net, "stream payments 1")[1:-1]], ["300", "-123", "-177"]
+    )
     shown = read(net, "stream payments 1")
     assert '"Budget: Payroll"' in shown and '"Nora"' in shown, shown
     rows = export(net, "account history treasury --consolidated")

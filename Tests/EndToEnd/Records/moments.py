@@ -17,7 +17,9 @@ TITLE = "Lottery =?utf-8?Q?=0D=0ABcc:_thief?= " + "🗳" * 30
 
 
 def announce_a_second_call_and_an_extension(net: DAO) -> None:
-    quorum = next(p for p in net.get("chain")["parameters"] if p["name"] == "gov.textQuorum")["value"]
+    quorum = next(p for p in net.get("chain")["parameters"] if p["name"] == "gov.textQuorum")[
+        "value"
+    ]
     total = int(net.get("staking")["bonded"])
     half = total * quorum["numerator"] // quorum["denominator"] // 2 // ALT
     net.run(f"stake delegate validator1 {half}alt --from bob")

@@ -46,7 +46,9 @@ def read_the_charter_on_a_new_node(net: Community) -> None:
 def balance_the_books(net: Community) -> None:
     books.balance_every_account(net)
     books.check_the_pruned_treasury(net)
-    assert "Month 1" in {item["memo"] for item in books.check_the_consolidated_statement(net)["items"]}
+    assert "Month 1" in {
+        item["memo"] for item in books.check_the_consolidated_statement(net)["items"]
+    }
     for account, kind in (("alice", "reward"), ("validator4", "slash"), ("bob", "stream")):
         assert kind in {row["kind"] for row in books.export(net, account)}, (account, kind)
 

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CommandSupport
 
-@Suite struct NameBookTests {
+@Suite struct AccountLabelsTests {
     private let chain: ChainInfo
     private let addresses: [String]
 
