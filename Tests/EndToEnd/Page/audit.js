@@ -33,7 +33,7 @@
   function contextOf(element) {
     if (element.matches('.head > .row > .code')) return document.querySelector('h1').innerText;
     const { innerText, previousElementSibling: above } = element.closest(CONTEXTS) ?? element;
-    const hasTitle = /^\w+$/.test(innerText) && above?.matches('h1, h2, h3, b');
+    const hasTitle = /^[\w…]+$/.test(innerText) && above?.matches('h1, h2, h3, b');
     return hasTitle ? `${above.innerText} ${innerText}` : innerText;
   }
 

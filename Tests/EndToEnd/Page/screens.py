@@ -158,7 +158,7 @@ class Tour:
                 f"streams/{BUDGET}": "March",
                 f"streams/{GRANT}": "Next milestone",
                 f"streams/{VESTING}": "Stake from this stream",
-                f"do/claim-stream?id={VESTING}": "is claimable",
+                f"do/claim-stream?id={VESTING}": "Vesting: Harbour master",
                 f"do/claim-deposit?id={BUDGET}": "Claim your deposit",
                 f"do/execute?id={TIMELOCKED}": "Retry execution",
                 f"do/petition?id={TIMELOCKED}&kind=cancel": "Petition to cancel",
@@ -239,7 +239,7 @@ class Tour:
                 f"do/cancel?id={DRAFT}": "Withdraw your proposal",
                 f"do/rank?id={ELECTION}&ranks=1,2,3": "Confirm your ranking",
                 f"do/vote?id={SPEND}&answer=yes": "Vote Yes",
-                "do/unknown": "Cannot load this page",
+                "do": "Cannot load this page",
             }
         )
 

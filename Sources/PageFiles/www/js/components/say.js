@@ -5,11 +5,12 @@ import { argumentsIn, contractText, parameterUnit } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
 import { hasPart } from '../client/governance.js';
+import { labelOf, loadLabels, lookUp } from '../client/labels.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
 import { isRanked, winnerOf } from '../client/ranking.js';
 import { chain, short } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/streams.js';
-import { html } from './dom.js';
+import { html, live } from './dom.js';
 import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
   userText, who } from './parts.js';
 import { sure } from './verification.js';
@@ -100,7 +101,7 @@ const writers = {
   option: (index) => index + 1,
   taken: native, depositMax: native, treasury: native,
   proposal: (id) => numbered('proposal', id),
-  stream: (id) => numbered('stream', id),
+  stream: (id) => [numbered('stream', id), streamTitle(Number(id))],
   kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'cancel'),
   module: (name) => modules[name] ?? name,
   symbol: (symbol) => symbol.toUpperCase(),
@@ -113,6 +114,13 @@ const writers = {
   window: (_, plan) => windowText(plan),
   atMs: date, endsAtMs: date, key: (key) => mono(short(key)),
 };
+
+/** @param {number} id the title is unverified user text, so it only follows the number */
+const streamTitle = (id) => live(() => {
+  lookUp(`streams${id}`, () => loadLabels([id]));
+  const name = labelOf(id)?.name;
+  return name?.includes(': ') ? [' (', userText(name), ')'] : '';
+});
 
 export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
   (index % 2 ? writers[part]?.(fields[part], fields) ?? plain(fields[part], named) : part));

@@ -76,7 +76,7 @@ async function claimStream({ id }) {
   const { claimable, asset, recipient } = await get(`streams/${id}`);
   return {
     back: [`streams/${id}`, 'Back to the stream'], title: 'Claim a stream payment',
-    lead: html`${amountOf(claimable, asset)} is claimable from stream ${id}.`,
+    lead: html`${amountOf(claimable, asset)} is claimable from ${fill('{stream}', { stream: id })}.`,
     sender: isMine(recipient) ? recipient : undefined,
     ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
   };
