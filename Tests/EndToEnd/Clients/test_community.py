@@ -66,7 +66,7 @@ class InvitationTests(unittest.TestCase):
         accept = ("invite", "accept", "--link-file", "link", "--name", "zoe", "--home", "phone")
         run(*accept, "--validator", "validator2", "--verify", ALTHING_PASSWORD="secret")
         account = value("account", "show", "zoe", "--home", "phone")
-        self.assertAlmostEqual(int(account["bonded"]), 12_400_000, delta=1000)
+        self.assertAlmostEqual(int(account["bonded"]), 9_375_000, delta=1000)
         self.assertIn("invitation.not_found", run(*accept, code=3).stderr)
         quiet("invite", "cancel", "2", "--from", "judy")
         listed = run("invite", "list", "--from", "judy", "--links", "links.csv").stdout

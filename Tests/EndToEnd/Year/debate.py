@@ -79,7 +79,7 @@ def join_by_snapshot(net: Community) -> None:
         path = f"gov/proposals/{number}/comments"
         wait_for("the debate", lambda: len(net.items(path, JOINING)) == len(net.comments))
         check_the_archive(net, JOINING)
-        web.read(net, number, f"of {len(net.comments)} comments shown, verified", node=JOINING)
+        web.read(net, number, f"{len(net.comments)} comments, verified and complete", node=JOINING)
 
 
 def read_after_pruning(net: Community) -> None:

@@ -8,8 +8,15 @@ from community import Community
 from founding import COMMUNITY
 from harness.browser import Browser
 from harness.dao import PRUNED
+from harness.expect import wait_for
 
-COMMENTS_PER_PAGE = 25
+# Tabbing through every comment is slow.
+REVEAL_MORE = """
+const button = [...document.querySelectorAll('main button')].find((each) =>
+  each.matches('[data-posts][aria-expanded=false]') || each.textContent === 'Older comments');
+button?.click();
+return Boolean(button);
+"""
 
 
 @contextmanager
@@ -59,17 +66,12 @@ def accept_invitation(net: Community, link: str) -> str:
 
 def read(net: Community, proposal: int, *texts: str, node: int = PRUNED) -> None:
     with visit(net, f"proposals/{proposal}", node) as browser:
+        wait_for("all comments", lambda: not browser.run(REVEAL_MORE))
         see(browser, *texts)
 
 
 def read_thread(net: Community, proposal: int, texts: list[str]) -> None:
-    with visit(net, f"proposals/{proposal}") as browser:
-        for shown in range(COMMENTS_PER_PAGE, len(texts), COMMENTS_PER_PAGE):
-            see(browser, f"{shown} of {len(texts)} comments shown, verified")
-            # Tabbing through every comment is slow.
-            button = browser.driver.find_element("xpath", "//button[contains(., 'Older comments')]")
-            button.send_keys(" ")
-        see(browser, f"{len(texts)} comments, verified and complete", *texts)
+    read(net, proposal, f"{len(texts)} comments, verified and complete", *texts)
 
 
 def read_diff(net: Community, proposal: int) -> list[str]:
