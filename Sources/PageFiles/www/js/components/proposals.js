@@ -171,8 +171,9 @@ function remark({ status, etaMs, failure, deposit, tally, discussion, result }) 
 }
 
 /** @param {Record<string, any>} proposal a ranked one whose vote is open */
-export const leaderText = ({ options, tally: { ranked: { leader } } }) => (options[leader]
-  ? [userText(options[leader].label), ' is leading.'] : 'No option qualifies yet.');
+export const leaderText = ({ options, tally: { ranked: { leader }, tie } }) => (options[leader]
+  ? [userText(options[leader].label), tie ? ' is leading by the tie-break.' : ' is leading.']
+  : 'No option qualifies yet.');
 
 function standing(proposal) {
   const { status, endsAtMs, tally } = proposal;

@@ -218,7 +218,7 @@ function when({ proposal, canReopen }) {
 function voice(vote, { options }, muted) {
   const { voter, reason, power } = vote;
   const choice = sure(vote, answered({ ...vote, options }));
-  return html`<span>${who(voter)} ${!vote.ranks && choice}</span>
+  return html`<span>${who(voter)} <br>${!vote.ranks && choice}</span>
     <div>${vote.ranks && paragraph(choice)}
       ${!reason ? soft('No reason given')
     : muted.has(voter) ? soft('Muted') : paragraph(userText(reason))}</div>
