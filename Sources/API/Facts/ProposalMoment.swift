@@ -123,7 +123,7 @@ extension ProposalJSON {
             switch kind {
             case .draftPublished: "Open for discussion"
             case .awaitingVote: "Awaiting a vote"
-            case .voteOpened: "Voting is open"
+            case .voteOpened: self.status == .voting ? "Voting is open" : "Voting opened"
             case .voteExtended: "Voting extended"
             case .secondCall: "Second call"
             case .voteClosing: "Voting closes soon"

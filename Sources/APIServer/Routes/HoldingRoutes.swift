@@ -16,7 +16,7 @@ extension Handlers {
             guard let view = Queries.stream(id, at: now, over: state) else {
                 throw Problem(
                     .streamNotFound, "There is no stream \(id).",
-                    hint: "Streams that have ended only appear in events.")
+                    hint: "If it has ended, `stream payments \(id)` still lists what it paid.")
             }
             return json(view, await dates(), over: state)
         }

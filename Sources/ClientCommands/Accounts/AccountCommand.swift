@@ -56,7 +56,7 @@ package struct AccountCommand: ParsableCommand {
                 if chain.revision.hasCommunityFeatures {
                     lines += try await client.get(Routes.profile, address).value.value.lines
                 }
-                lines += text.rights(of: account.value)
+                lines += names.warnings(about: address) + text.rights(of: account.value)
             }
             options.output.show(account, id: address) { lines }
             guard !options.quiet else { return }

@@ -50,6 +50,10 @@ extension GovernanceCommand {
                 "address": .string(address), "profile": profile.json,
                 "topics": power.json["topics"], "votes": .array(votes.map(\.json)),
             ])
+            let names = await options.names(in: [address], client, chain)
+            let heading =
+                ["address   \(address)"] + profile.value.value.lines
+                + names.warnings(about: address)
             options.output.show(json, id: address) {
                 let topics = power.topics.map {
                     "power     \(printable($0.topic)): \(chain.text($0.own)) own, "
@@ -61,7 +65,7 @@ extension GovernanceCommand {
                     return "voted     \(answer) on proposal "
                         + "\($0.first.proposal): \(printable($0.first.title))"
                 }
-                return ["address   \(address)"] + profile.value.value.lines + topics
+                return heading + topics
                     + (record.isEmpty ? ["voted     on no recent proposal"] : record)
             }
         }

@@ -29,12 +29,13 @@ extension GovernanceCommand {
                 chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "status", "track", "submitted", "proposer", "title"]
+                header: ["id", "status", "track", "title", "submitted", "proposer"]
             ) { proposal in
                 [
                     "\(proposal.id)", view.line(proposal.value), printable(proposal.track),
+                    printable(proposal.title),
                     proposal.submittedAtMs.map { String($0.minuteText.prefix(10)) } ?? "",
-                    view.names.short(proposal.proposer.text), printable(proposal.title),
+                    view.names.short(proposal.proposer.text),
                 ]
             }
         }

@@ -66,23 +66,27 @@ extension InviteCommand {
             var effects = ["stake        none; you need stake to vote (--validator)"]
             if let target = try validator.map({ try desk.book.find($0).value }) {
                 let stake = Self.stake(of: invitation.amount, chain.parameters)
+                let reserve = invitation.amount.lowered(by: stake.value)
                 actions.append(
                     .staking(
                         .delegate(validator: try chain.address(target.operator), amount: stake)))
                 effects =
                     [
                         "stake        \(chain.text(stake)) with \(desk.book.title(target))",
-                        "keep         about \(chain.text(invitation.amount.lowered(by: stake.value))) "
+                        "keep         about \(chain.text(reserve)) "
                             + "for fees, comments and proposal deposits",
                     ]
                     + desk.effects(ofStakeTo: target)
             }
-            if let account = try representative.map(builder.address(named:)) {
+            let delegate = try representative.map(builder.address(named:))
+            let shown = [invitation.funder.text, delegate.map { chain.text($0) }]
+            let names = await options.client.names(in: shown, builder.client, chain)
+            if let account = delegate {
                 let list = [Representative(account: account, weight: 10_000)]
                 actions += TopicGroup.allCases.map {
                     .representation(RepresentationAction(group: $0, representatives: list))
                 }
-                effects.append("represented  by \(builder.names.long(chain.text(account)))")
+                effects.append("represented  by \(names.long(chain.text(account)))")
             }
             if let displayName {
                 actions.insert(try await profile(named: displayName, builder), at: 1)
@@ -100,7 +104,7 @@ extension InviteCommand {
                 actions,
                 summary:
                     "accept invitation \(invitation.id): \(chain.text(invitation.amount)) from "
-                    + builder.names.long(invitation.funder.text), effects: effects)
+                    + names.long(invitation.funder.text), effects: effects)
         }
 
         /// Keeps a poll's deposit, 100 comments and the fees for several hundred votes liquid. Only

@@ -36,7 +36,7 @@ struct MailOptions: ParsableArguments {
             .unicodeScalar)
         for address in mailTo + [mailFrom] where address.wholeMatch(of: mailbox) == nil {
             throw ValidationError(
-                "`\(printable(address))` is not one plain address, such as members@example.org")
+                "`\(printable(address))` is not one plain address; repeat --mail-to for several")
         }
         guard let server = URL(string: smtp), ["smtp", "smtps"].contains(server.scheme),
             let host = server.host, !host.isEmpty, !smtp.contains("@")

@@ -30,10 +30,19 @@ struct MailingList: NoticeDestination {
             throw DeliveryFailure(
                 error: CommandError(
                     "mail.failed", "cannot send mail through \(host): \(printable(error.cause))",
-                    hint: "check --smtp, the login and the addresses; to trust a private CA, set "
-                        + "SSL_CERT_FILE"),
+                    hint: Self.hint(for: error.cause)),
                 retrySeconds: error.kind == .temporary ? 0 : nil)
         }
+    }
+
+    private static func hint(for cause: String) -> String {
+        let hints = [
+            ("STARTTLS", "use smtps://, or --smtp-plaintext for a relay on this machine"),
+            ("certificate", "check the host name; to trust a private CA, set SSL_CERT_FILE"),
+            ("SSL", "if this port uses STARTTLS, write smtp://"),
+        ]
+        return hints.first { cause.contains($0.0) }?.1
+            ?? "check --smtp, the login and the addresses"
     }
 
     /// RFC 5322. All text from the chain is in Base64, so it cannot add a header or end the body.

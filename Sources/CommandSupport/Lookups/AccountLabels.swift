@@ -16,6 +16,7 @@ struct AccountLabels {
     private(set) var purposes: [String: String] = [:]
     /// The account that derives from a key, while that key still signs for it.
     var owners: [AccountKey: String] = [:]
+    var requested: Set<String> = []
     /// The addresses that use each `skeleton`.
     private var users: [String: Set<String>] = [:]
     private var addressStart = ""

@@ -105,7 +105,15 @@ package final class ChainInfo: Sendable {
     package func address(_ text: String, home: String?) throws -> Address {
         let keystore = try Keystore.open(home: home)
         guard text.trimmingInvisible == Keystore.treasury else {
-            return try keystore.account(text, prefix: prefix).address
+            do {
+                return try keystore.account(text, prefix: prefix).address
+            } catch let error as CommandError where error.code == "keys.name" {
+                throw CommandError(
+                    error.code, error.message,
+                    hint:
+                        "use an address or a contact; a profile name does not identify an account",
+                    exit: error.exit)
+            }
         }
         let treasury = ModuleID.treasury.address
         // Release 0.1 let people call a key so.

@@ -8,7 +8,12 @@ extension NameBook {
     package func loading(in value: some Encodable, _ client: Client, _ chain: ChainInfo)
         async throws -> NameBook
     {
-        var (book, rest) = (self, Self.addresses(in: value, chain)[...])
+        var book = self
+        let wanted = Self.addresses(in: value, chain)
+        // An impostor would copy a contact's public name, not the private one.
+        let all = contacts.isSuperset(of: wanted) ? Set(wanted) : contacts.union(wanted)
+        var rest = all.subtracting(labels.requested).sorted()[...]
+        book.labels.requested.formUnion(rest)
         do {
             while !rest.isEmpty {
                 let batch = rest.prefix(RequestLimits.labelsMax)

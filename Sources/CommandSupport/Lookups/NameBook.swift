@@ -90,6 +90,15 @@ package struct NameBook {
                 : " (self-declared, \(printable(shown)))")
     }
 
+    /// Including the home's own keys.
+    var contacts: Set<String> { Set(names.keys).subtracting(internals) }
+
+    /// For output that shows the whole profile.
+    package func warnings(about address: String) -> [String] {
+        labels.isImitation(address)
+            ? ["WARNING   this name resembles another name; check the address"] : []
+    }
+
     /// Unmarked and untrusted, for a column of its own.
     package func profileName(of address: String) -> String? { labels.profiles[address] }
 

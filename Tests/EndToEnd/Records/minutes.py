@@ -48,6 +48,9 @@ def name_candidates_and_disclose_a_tie(net: DAO) -> None:
         assert text in shown, shown
     assert '"Dana"' in read(net, "gov list")
     equal(read(net, "gov delegates").count("RESEMBLES"), 2)
+    net.run(f"contacts add friend {net.address('alice')} --home careful")
+    for command in ("account show", "gov delegates"):
+        assert "resembles" in net.output(f"{command} {net.address('erin')} --home careful -o table")
     for comment in ("Question", "Aside", "Answer --reply-to 1"):
         net.run(f"gov comment {number} {comment} --from bob")
     thread = read(net, f"gov comments {number}")
@@ -85,6 +88,11 @@ def export_ballots(net: DAO) -> None:
 
 def list_a_budgets_payments(net: DAO) -> None:
     net.skip(1.1)
+    (net.directory / "wages.csv").write_text("name,address,amount\nA,alice,5\nB,bob,90\nC,carol,5")
+    review = net.attempt("stream pay 1 --csv wages.csv --from dave --dry-run").stderr
+    assert f"check first: 90 ALT on line 3: bob ({net.address('bob')}), listed as B" in review, (
+        review
+    )
     net.run("stream pay 1 alice 123alt --memo Wages --from dave")
     net.run("stream close 1 --from dave")
     equal(

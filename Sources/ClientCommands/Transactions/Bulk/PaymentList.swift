@@ -85,8 +85,12 @@ extension AssetBook {
         let count = rows.count == 1 ? "1 row" : "\(rows.count) rows"
         let sums = totals.map { text($0.amount, of: $0.asset) }.joined(separator: " and ")
         let extremes = totals.flatMap { total in
-            rows.filter { $1.asset == total.asset }.map(\.funds.amount)
-                .extremes { text($0, of: total.asset) }
+            let own = rows.filter { $1.asset == total.asset }.sorted {
+                $0.funds.amount > $1.funds.amount
+            }
+            let largest = own.prefix(3).filter { $1.amount > own[own.count / 2].funds.amount }
+            return own.map(\.funds.amount).extremes { text($0, of: total.asset) }
+                + largest.map { "check first: \(text($1.amount, of: $1.asset)) on \($0)" }
         }
         options.note(["\(count), total \(sums)"] + extremes)
     }
