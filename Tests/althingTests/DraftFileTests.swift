@@ -469,14 +469,14 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                     """), depositors: depositors)
         }
         let left = [try part(2_000_000)]
-        let claim = "by: althing gov claim 3 --from bob"
-        #expect(try lines("all", left) == ["the deposit is refundable: 2 ALT to bob, \(claim)"])
+        let claim = "bob (\(bob.prefix(13))…\(bob.suffix(6))), by: althing gov claim 3 --from bob"
+        #expect(try lines("all", left) == ["the deposit is refundable: 2 ALT to \(claim)"])
         #expect(try lines("all", []) == [])
         #expect(try lines("none", left) == ["the deposit is forfeited"])
         #expect(
             try lines("fourFifths", left) == [
                 "80 % of the deposit is refundable, because the quorum was not met: "
-                    + "1.6 ALT to bob, "
+                    + "1.6 ALT to "
                     + claim
             ])
         // The ledger rounds what is lost up.

@@ -44,7 +44,7 @@ package struct NotifyCommand: AsyncParsableCommand {
     @Flag(help: "Send a test message and exit.")
     var test = false
 
-    @OptionGroup(title: "E-mail") var mail: MailOptions
+    @OptionGroup(title: "E-mail options") var mail: MailOptions
     @OptionGroup var options: ClientOptions
 
     package init() {}
