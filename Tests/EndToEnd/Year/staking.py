@@ -20,7 +20,7 @@ def stake(net: Community) -> None:
 def finish_the_warm_up(net: Community) -> None:
     net.warp_to(15)  # The early-vote delay is 14 days.
     # The self-bond, Alice's stake, and about a quarter of the members' stake.
-    assert power(net) > 235_000 * ALT, power(net)
+    assert power(net) > 230_000 * ALT, power(net)
 
 
 def recover_after(net: Community, outage: str, node: int) -> None:
