@@ -62,6 +62,16 @@ extension Revision {
                 "Enables debate, ranked proposals, budgets, grants, vesting, invitations and "
                     + "profiles.",
             ]
+        case .four:
+            [
+                "Activates stake per position, so nobody inherits the power of stake that leaves.",
+                "Gives no vote to stake that can be paid out before the vote ends.",
+                "Limits second calls to polls, small and medium spends, and upgrades. Everything "
+                    + "else needs its full quorum, including a proposal to lower a quorum.",
+                "Lets a recall offset the same proposal's spending, and refunds a deposit whose "
+                    + "requirement rose.",
+                "Keeps all contract deadlines running while a single contract is paused.",
+            ]
         }
     }
 }

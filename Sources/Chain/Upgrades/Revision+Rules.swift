@@ -66,9 +66,45 @@ extension Revision {
     /// Multisigs, guardians, session keys and representative lists pay for their state.
     public var chargesAccountRecords: Bool { self >= .three }
 
-    /// The `now` of contracts stops while any contract is paused.
+    /// The `now` of contracts stops during pauses.
     public var stopsContractClock: Bool { self >= .three }
 
     /// Budgets, grants, vesting streams, invitations and profiles exist.
     public var hasCommunityFeatures: Bool { self >= .three }
+}
+
+// The rules that protocol version 4 introduces.
+extension Revision {
+    /// Every position has its own counted stake, which no other account can take or inherit.
+    public var countsStakePerPosition: Bool { self >= .four }
+
+    /// Stake that can be paid out before a vote ends has no power in that vote.
+    public var capsVotesByLockedStake: Bool { self >= .four }
+
+    /// Only polls, small and medium spends and upgrades can get a second call.
+    public var restrictsSecondCalls: Bool { self >= .four }
+
+    /// No parameter can take a value that disables a module or a defence.
+    public var keepsModulesUsable: Bool { self >= .four }
+
+    /// The genesis can hold invitations, whose unused funds go to the treasury.
+    public var hasGenesisInvitations: Bool { self >= .four }
+
+    /// Every track except *text* and *fast* waits for the opening delay.
+    public var delaysEveryExecutingTrack: Bool { self >= .four }
+
+    /// The opening delay does not run while joining or staking is paused.
+    public var suspendsOpeningDelay: Bool { self >= .four }
+
+    /// Recalled funds that still count towards an outflow limit offset the same proposal's spends.
+    public var offsetsRecalledFunds: Bool { self >= .four }
+
+    /// A funded proposal forfeits nothing because its required deposit rose later.
+    public var refundsRaisedDeposits: Bool { self >= .four }
+
+    /// An emergency cancellation skips targets that have ended.
+    public var skipsEndedTargets: Bool { self >= .four }
+
+    /// The contract clock stops for a pause of the module, but not of a single contract.
+    public var isolatesContractPauses: Bool { self >= .four }
 }

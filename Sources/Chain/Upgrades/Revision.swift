@@ -10,9 +10,10 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     case one = 1
     case two = 2
     case three = 3
+    case four = 4
 
     /// What new chains begin with.
-    public static let newest = Revision.three
+    public static let newest = Revision.four
 
     /// What people call it. As long as the rules of a revision change, its name changes with them,
     /// so that a node refuses a chain of an older draft and does not leave it without a word.
@@ -21,6 +22,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .one: "1"
         case .two: "2"
         case .three: "3"
+        case .four: "4-draft-1"
         }
     }
 
