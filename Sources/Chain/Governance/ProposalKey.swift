@@ -25,6 +25,8 @@ public enum ProposalKey: Hashable, Sendable {
     case documentBytes
     /// `Ratio`: the value that a threshold had until a second call lowered it at this time.
     case thresholdBeforeCut(ParameterID, Timestamp)
+    /// `UInt64`: the milliseconds by which pauses extend the opening delay; absent for none.
+    case openingDelayExtension
 
     /// The height within the key of a snapshot.
     public static func snapshotHeight(_ key: [UInt8]) -> Height {
@@ -50,6 +52,7 @@ public enum ProposalKey: Hashable, Sendable {
         case .documents(let id): writer.kind(96, id)
         case .documentBytes: writer.kind(97)
         case .thresholdBeforeCut(let id, let time): writer.kind(98, UInt64(id.rawValue), time)
+        case .openingDelayExtension: writer.kind(99)
         }
     }
 }

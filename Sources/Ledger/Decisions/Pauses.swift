@@ -53,7 +53,7 @@ enum Pauses {
             table.remove(entry.module)
             state.emit(.governance(.pause(entry.proposal, .pauseEnded(entry.module))))
         }
-        write(table, in: &state)
+        write(table, at: block, in: &state)
     }
 
     /// - Parameter contract: nil for the whole module.
@@ -66,8 +66,12 @@ enum Pauses {
         state.write(.contracts(.clock), clock)
     }
 
-    fileprivate static func write(_ table: PauseTable, in state: inout State) {
+    fileprivate static func write(
+        _ table: PauseTable, at block: BlockContext, in state: inout State
+    ) {
+        let old = self.table(in: state)
         state.write(.pauses, table, removingIf: table.entries.isEmpty)
+        OpeningDelay.followPauses(replacing: old, at: block, in: &state)
     }
 }
 
@@ -92,7 +96,7 @@ extension ModulePause: DecisionRules {
         var until = context.block.now.advanced(by: duration)
         if let present = table[module] { until = max(until, present.until) }
         table.set(PauseTable.Entry(module: module, until: until, proposal: context.proposal))
-        Pauses.write(table, in: &state)
+        Pauses.write(table, at: context.block, in: &state)
         if module == .contracts {
             Pauses.stopContractClock(for: nil, until: until, at: context.block, in: &state)
         }
@@ -121,7 +125,7 @@ struct ModuleResumption: DecisionRules {
         var table = Pauses.table(in: state)
         guard table[module] != nil else { throw .pause(.notPaused(module)) }
         table.remove(module)
-        Pauses.write(table, in: &state)
+        Pauses.write(table, at: context.block, in: &state)
         if module == .contracts {
             Pauses.stopContractClock(
                 for: nil, until: context.block.now, at: context.block, in: &state)

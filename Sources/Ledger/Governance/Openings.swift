@@ -135,7 +135,7 @@ extension Governance {
     /// - A spend, or a change of what guards the treasury, until the stake that votes is itself as
     ///   old as the warm-up: before that hardly more than the stake of the genesis votes, and
     ///   a holder who has most of it would have the treasury.
-    /// - Since version 3, for the same time, anything on the constitution and people tracks.
+    /// - Since version 3, for the same time, anything on a track that `waitsForWarmUp`.
     /// - A return of slashed stake, while the snapshot is from before the slash: what was slashed
     ///   would vote on itself.
     private static func isEarly(
@@ -145,7 +145,7 @@ extension Governance {
         let decisions = content(of: id, in: state).decisions
         let isDelayedTrack =
             block.revision.delaysEarlyRuleChanges && track.waitsForWarmUp(block.revision)
-        if isYoung(at: block, warmUp: warmUp, in: state),
+        if OpeningDelay.isInForce(at: block.now, warmUp: warmUp, in: state),
             isDelayedTrack || decisions.contains(where: \.rules.concernsTreasury)
         {
             return true
@@ -158,25 +158,5 @@ extension Governance {
             snapshot = height
         }
         return false
-    }
-
-    /// Whether fewer than two warm-ups have passed since the first epoch ended. The genesis time
-    /// says nothing: a chain may begin long after its genesis was written.
-    private static func isYoung(at block: BlockContext, warmUp: UInt64, in state: State) -> Bool {
-        guard warmUp > 0 else { return false }
-        let first: EpochRecord? = state.read(.epoch(.zero))
-        guard let end = first?.endTime else { return true }
-        return block.now < end.advanced(by: warmUp).advanced(by: warmUp)
-    }
-}
-
-extension Track {
-    /// Whether votes on this track wait for a new chain's first two warm-up periods.
-    public func waitsForWarmUp(_ revision: Revision) -> Bool {
-        switch self {
-        case .text, .fast, .parameter, .protocol: false
-        case .spendSmall, .spendMedium, .spendLarge: revision >= .two
-        case .people, .constitution: revision.delaysEarlyRuleChanges
-        }
     }
 }

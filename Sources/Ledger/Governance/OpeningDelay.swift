@@ -1,0 +1,53 @@
+import Chain
+
+/// A new chain's first two warm-up periods, in which members join and stake before any vote can
+/// bind them (<doc:Governance#Opening-delays>).
+enum OpeningDelay {
+    /// Accepting an invitation needs `transfers`, and staking vesting tokens needs `streams`.
+    private static let modulesNeededToJoin: [PausableModule] = [.transfers, .staking, .streams]
+
+    static func isInForce(at now: Timestamp, warmUp: UInt64, in state: State) -> Bool {
+        warmUp > 0 && now < end(warmUp: warmUp, in: state) ?? Timestamp(.max)
+    }
+
+    /// Nil during the first epoch. The delay does not count from the genesis time, because a chain
+    /// may start long after it.
+    static func end(warmUp: UInt64, in state: State) -> Timestamp? {
+        let first: EpochRecord? = state.read(.epoch(.zero))
+        return first?.endTime?.advanced(by: 2 * warmUp).advanced(by: pausedTime(in: state))
+    }
+
+    /// The milliseconds that pauses add, including the rest of those in force.
+    static func pausedTime(in state: State) -> UInt64 {
+        state.read(.proposals(.openingDelayExtension)) ?? 0
+    }
+
+    /// Moves the end of the delay after the pauses have changed.
+    static func followPauses(
+        replacing old: PauseTable, at block: BlockContext, in state: inout State
+    ) {
+        guard block.revision.suspendsOpeningDelay,
+            isInForce(at: block.now, warmUp: Decisions.parameters(in: state).warmUp, in: state)
+        else { return }
+        func remaining(_ pauses: PauseTable) -> UInt64 {
+            let end = modulesNeededToJoin.compactMap { pauses[$0]?.until }.max()
+            return end?.lowered(by: block.now.value).value ?? 0
+        }
+        let before = pausedTime(in: state)
+        let after = before - min(before, remaining(old)) + remaining(Pauses.table(in: state))
+        guard after != before else { return }
+        state.write(.proposals(.openingDelayExtension), after, removingIf: after == 0)
+    }
+}
+
+extension Track {
+    /// Whether votes on this track wait for a new chain's opening delay.
+    public func waitsForWarmUp(_ revision: Revision) -> Bool {
+        switch self {
+        case .text, .fast: false
+        case .spendSmall, .spendMedium, .spendLarge: revision >= .two
+        case .people, .constitution: revision.delaysEarlyRuleChanges
+        case .parameter, .protocol: revision.delaysEveryExecutingTrack
+        }
+    }
+}
