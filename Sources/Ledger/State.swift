@@ -90,6 +90,11 @@ public struct State {
         remove(key: key.bytes)
     }
 
+    /// Unlike `remove`, this costs no gas if the record is absent.
+    mutating func removeIfPresent(_ key: StateKey) {
+        if contains(key) { remove(key) }
+    }
+
     /// Removes an entry that a scan found.
     public mutating func remove(key: [UInt8]) {
         change(key, to: nil)

@@ -64,6 +64,12 @@ public enum StakingKey: Hashable, Sendable {
     case downtimes(Address)
     /// `UInt64`: what elections count of a validator's weight.
     case countedStake(Address)
+    /// `ActivationIndex`; absent unless the chain counts stake per position.
+    case activationIndex(Address)
+    /// `ActivationCheckpoint` of an account's position; absent if it follows the baseline.
+    indirect case positionActivation(Address, StakePlace)
+    /// `ActivationCheckpoint` of a whole lot; absent if it follows the baseline.
+    indirect case lotActivation(LotID)
     /// `Epoch`: ends the current exit period early, because epochs are long.
     case earlyExit
     /// `Epoch`: the last one in which a validator was fetched out of jail.
@@ -120,6 +126,10 @@ public enum StakingKey: Hashable, Sendable {
         case .downtimes(let validator): writer.kind(52, validator)
         case .earlyExit: writer.kind(62)
         case .countedStake(let validator): writer.kind(59, validator)
+        case .activationIndex(let validator): writer.kind(63, validator)
+        case .positionActivation(let account, let place):
+            writer.kind(64, account, StakeHolding.place(place))
+        case .lotActivation(let id): writer.kind(65, StakeHolding.place(.lot(id)))
         case .unjailed(let validator): writer.kind(61, validator)
         case .operatorOfMoniker(let moniker): writer.kind(60, Array(moniker.utf8))
         case .lotAt(let id): writer.kind(57, id.validator, id.origin.exit, id.origin.validator)

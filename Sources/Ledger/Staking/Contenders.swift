@@ -101,9 +101,7 @@ extension Staking {
         state.remove(.staking(.downtimes(validator)))
         state.remove(.staking(.operatorOfNetworkKey(record.networkKey)))
         CountedStake.forget(validator, in: &state)
-        if state.contains(.staking(.unjailed(validator))) {
-            state.remove(.staking(.unjailed(validator)))
-        }
+        state.removeIfPresent(.staking(.unjailed(validator)))
         Monikers.free(record, in: &state)
         state.emit(.staking(.removed(validator: validator)))
     }

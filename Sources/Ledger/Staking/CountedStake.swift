@@ -77,17 +77,20 @@ enum CountedStake {
     static func keep(_ contenders: [Contender], in state: inout State) {
         for contender in contenders {
             let validator = contender.operatorAddress
-            guard counted(of: validator, in: state) != contender.power else { continue }
-            write(contender.power, of: validator, in: &state)
+            if index(of: validator, in: state) != nil {
+                activate(upTo: contender.power, of: validator, in: &state)
+            } else if counted(of: validator, in: state) != contender.power {
+                write(contender.power, of: validator, in: &state)
+            }
         }
     }
 
-    /// What counted at the last end of an epoch, on a chain that keeps it.
+    /// A validator's counted stake, on a chain that keeps it.
     static func counted(of validator: Address, in state: State) -> UInt64 {
         state.read(key(validator)) ?? 0
     }
 
-    /// Lets stake that moves between validators count as it did: it is not new.
+    /// Moves counted stake with a redelegation in versions 2 and 3, which estimate the amount.
     ///
     /// - Parameter total: what was with the source before.
     static func move(
@@ -106,7 +109,7 @@ enum CountedStake {
         write(counted(of: target, in: state) + part, of: target, in: &state)
     }
 
-    private static func write(_ counted: UInt64, of validator: Address, in state: inout State) {
+    static func write(_ counted: UInt64, of validator: Address, in state: inout State) {
         state.write(key(validator), counted, removingIf: counted == 0)
     }
 
@@ -127,7 +130,7 @@ enum CountedStake {
     }
 
     static func forget(_ validator: Address, in state: inout State) {
-        guard state.contains(key(validator)) else { return }
-        state.remove(key(validator))
+        state.removeIfPresent(key(validator))
+        state.removeIfPresent(.staking(.activationIndex(validator)))
     }
 }

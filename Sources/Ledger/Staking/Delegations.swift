@@ -102,7 +102,7 @@ extension Staking {
     ) throws(Rejection) {
         let clock = StakeClock(context)
         let place = settled(place, context, clock, in: &state)
-        let tokens = try withdraw(
+        let (tokens, _) = try withdraw(
             amount, of: context.sender, from: place, at: clock.height, in: &state)
         try checkExit(of: tokens, from: place, context, in: state)
         // Shares worth 0 may be burned.
@@ -194,14 +194,14 @@ extension Staking {
         }
         try checkOpen(target, isSelfBond: false, at: clock.now, in: state)
         let total = bonded(with: source, in: state).value
-        let tokens = try withdraw(
+        let (tokens, counted) = try withdraw(
             amount, of: account, from: place, at: clock.height, in: &state)
         let lot = LotID(
             validator: target, origin: StakeOrigin(validator: source, exit: clock.exit(in: state)))
         try checkEntry(tokens, to: .lot(lot), context, in: &state)
-        try deposit(tokens, of: account, into: lot, at: clock.height, in: &state)
+        try deposit(tokens, counted: counted, of: account, into: lot, at: clock.height, in: &state)
         try checkBacking(of: target, context, in: state)
-        if CountedStake.isKept(clock.revision, clock.kind) {
+        if CountedStake.isKept(clock.revision, clock.kind), !clock.revision.countsStakePerPosition {
             CountedStake.move(
                 tokens, of: total, from: source, to: target, clock.revision, in: &state)
         }
@@ -279,10 +279,12 @@ extension Staking {
         let shares = scaledDown(gain, pool.stake.shares, by: pool.stake.amount) ?? 0
         let tokens = pool.redeem(min(shares, position.shares), in: state)
         guard tokens > 0 else { return }
+        let activation = CountedPosition(of: account, in: .pool(validator), state)
         position.shares -= min(shares, position.shares)
         position.principal = rebased
         setPool(pool, of: validator, at: height, in: &state)
         setPosition(position, of: account, in: holding, at: height, &state)
+        activation?.update(in: &state)
         try moveBonded(tokens, from: ModuleAccounts.bondedPool, to: account, as: .claim, in: &state)
         state.emit(
             .staking(
@@ -310,18 +312,23 @@ extension Staking {
         var sum: UInt64 = 0
         for range in [StateKeyRange.poolPositions(of: account), .lotPositions(of: account)] {
             for entry in state.entries(in: range, limit: .max) {
-                guard case .place(let place) = StakeHolding(positionKey: entry.key),
-                    let position = position(of: account, in: .place(place), state),
-                    let pool = pool(of: place.validator, in: state)
-                else { continue }
-                var shares = position.shares
-                if case .lot(let id) = place {
-                    shares = lot(id, in: state)?.stake.value(of: shares, in: state) ?? 0
-                }
-                // Parts of the supply, which fits 63 bits.
-                sum += UInt64(truncatingIfNeeded: pool.stake.value(of: shares, in: state))
+                guard let holding = StakeHolding(positionKey: entry.key) else { continue }
+                sum += value(of: account, in: holding, state)
             }
         }
         return Amount(sum)
+    }
+
+    /// The value of one position. It is part of the supply, which fits 63 bits.
+    static func value(of account: Address, in holding: StakeHolding, _ state: State) -> UInt64 {
+        guard let position = position(of: account, in: holding, state) else { return 0 }
+        let tokens =
+            switch holding {
+            case .bucket(let id): bucket(id, in: state)?.value(of: position.shares, in: state)
+            case .place(let place):
+                pool(of: place.validator, in: state)?.stake
+                    .value(of: poolShares(of: account, in: place, state), in: state)
+            }
+        return UInt64(truncatingIfNeeded: tokens ?? 0)
     }
 }

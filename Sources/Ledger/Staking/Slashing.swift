@@ -109,6 +109,7 @@ extension Staking {
         guard var pool = pool(of: validator, in: state), pool.stake.shares > 0 else { return }
         let before = pool.stake
         let lost = pool.cut(fraction)
+        CountedStake.slashPool(of: validator, to: pool.tokens, in: &state)
         cut.add(lost, of: .place(.pool(validator)), before)
         // What a lot lost in the pool is its own accounts'. Lots change their N in slashes of
         // other validators, which may be in this very block, so that it is written down now.
@@ -142,9 +143,11 @@ extension Staking {
         guard var lot = lot(id, in: state), lot.stake.shares > 0 else { return }
         var pool = poolOfKnown(id.validator, in: state)
         let before = lot.stake
+        let counted = CountedStake.counted(of: id, in: state)
         let lost = pool.redeem(lot.stake.cut(fraction), in: state)
         cut.add(lost, of: .place(.lot(id)), before)
         setPool(pool, of: id.validator, at: clock.height, in: &state)
         setLot(lot, id, at: clock.height, in: &state)
+        CountedStake.slash(id, from: counted, in: &state)
     }
 }

@@ -20,11 +20,14 @@ extension Staking {
         addPoolShares(shares, worth: tokens, to: account, in: validator, pool, at: height, &state)
     }
 
-    /// Gives an account shares that the pool has already counted.
+    /// Gives an account shares that the pool already includes.
+    ///
+    /// - Parameter counted: how many of the tokens are counted stake; the others wait.
     static func addPoolShares(
-        _ shares: UInt128, worth tokens: UInt64, to account: Address, in validator: Address,
-        _ pool: ValidatorPool, at height: Height, _ state: inout State
+        _ shares: UInt128, worth tokens: UInt64, counted: UInt64 = 0, to account: Address,
+        in validator: Address, _ pool: ValidatorPool, at height: Height, _ state: inout State
     ) {
+        let activation = CountedPosition(of: account, in: .pool(validator), state)
         let holding = StakeHolding.place(.pool(validator))
         var position =
             position(of: account, in: holding, state)
@@ -37,15 +40,17 @@ extension Staking {
             position.principal = rebased
         }
         setPosition(position, of: account, in: holding, at: height, &state)
+        activation?.update(adding: counted, in: &state)
     }
 
     /// Deposits tokens into a pool as an account's part of a lot.
     ///
     /// - Throws: `staking.no_shares`; the caller's checkpoint undoes what was done.
     static func deposit(
-        _ tokens: UInt64, of account: Address, into id: LotID, at height: Height,
-        in state: inout State
+        _ tokens: UInt64, counted: UInt64 = 0, of account: Address, into id: LotID,
+        at height: Height, in state: inout State
     ) throws(Rejection) {
+        let activation = CountedPosition(of: account, in: .lot(id), state)
         var pool = poolOfKnown(id.validator, in: state)
         let poolShares = try pool.stake.buy(with: UInt128(tokens), worth: tokens)
         setPool(pool, of: id.validator, at: height, in: &state)
@@ -57,6 +62,7 @@ extension Staking {
         let shares = try lot.stake.buy(with: poolShares, worth: tokens)
         setLot(lot, id, at: height, in: &state)
         add(shares, of: lot.stake, to: account, in: .place(.lot(id)), at: height, &state)
+        activation?.update(adding: counted, in: &state)
     }
 
     /// Puts tokens into a bucket.
@@ -86,17 +92,21 @@ extension Staking {
 
     /// Takes tokens out of a place; what is left of the position stays.
     ///
-    /// - Returns: at least the tokens that were named; 0 for all of a position that is worth 0.
+    /// - Returns: at least the tokens that were named, or 0 for all of a worthless position, and
+    ///   how many of them were the position's counted stake.
     static func withdraw(
         _ amount: StakeAmount, of account: Address, from place: StakePlace, at height: Height,
         in state: inout State
-    ) throws(Rejection) -> UInt64 {
-        switch place {
-        case .pool(let validator):
-            try withdraw(amount, of: account, fromPool: validator, at: height, in: &state)
-        case .lot(let id):
-            try withdraw(amount, of: account, from: id, at: height, in: &state)
-        }
+    ) throws(Rejection) -> (tokens: UInt64, counted: UInt64) {
+        let activation = CountedPosition(of: account, in: place, state)
+        let tokens =
+            switch place {
+            case .pool(let validator):
+                try withdraw(amount, of: account, fromPool: validator, at: height, in: &state)
+            case .lot(let id):
+                try withdraw(amount, of: account, from: id, at: height, in: &state)
+            }
+        return (tokens, activation?.update(in: &state) ?? 0)
     }
 
     private static func withdraw(
@@ -228,10 +238,7 @@ extension Staking {
             guard case .bucket(let id) = StakeHolding(positionKey: entry.key),
                 StakeClock.isFree(id.exit, at: now, unbonding: unbonding, in: state)
             else { break }
-            guard let position = position(of: account, in: .bucket(id), state),
-                let record = bucket(id, in: state)
-            else { continue }
-            sum = sum.advanced(by: UInt64(clamping: record.value(of: position.shares, in: state)))
+            sum = sum.advanced(by: value(of: account, in: .bucket(id), state))
         }
         return sum
     }
@@ -263,14 +270,17 @@ extension Staking {
             return
         }
         let pool = poolOfKnown(id.validator, in: state)
+        let activation = CountedPosition(of: account, in: .lot(id), state)
         let poolShares = lot.stake.redeem(position.shares, in: state)
         position.shares = 0
         setLot(lot, id, at: height, in: &state)
         setPosition(position, of: account, in: holding, at: height, &state)
+        let counted = activation?.update(in: &state) ?? 0
         guard poolShares > 0 else { return }
         let worth = UInt64(truncatingIfNeeded: pool.stake.value(of: poolShares, in: state))
         addPoolShares(
-            poolShares, worth: worth, to: account, in: id.validator, pool, at: height, &state)
+            poolShares, worth: worth, counted: counted, to: account, in: id.validator, pool,
+            at: height, &state)
         state.emit(
             .staking(
                 .merged(account: account, validator: id.validator, amount: Amount(worth))))

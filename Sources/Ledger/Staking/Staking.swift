@@ -162,6 +162,7 @@ extension Staking {
         } else {
             state.remove(.staking(.lot(id)))
             state.remove(.staking(.lotAt(id)))
+            state.removeIfPresent(.staking(.lotActivation(id)))
         }
         writeTrace(lot, at: height, in: &state) { .staking(.lotTrace(id, $0)) }
     }
@@ -196,6 +197,13 @@ extension Staking {
         return position
     }
 
+    /// The pool shares that an account holds directly or through a lot.
+    static func poolShares(of account: Address, in place: StakePlace, _ state: State) -> UInt128 {
+        guard let position = position(of: account, in: .place(place), state) else { return 0 }
+        guard case .lot(let id) = place else { return position.shares }
+        return lot(id, in: state)?.stake.value(of: position.shares, in: state) ?? 0
+    }
+
     /// Writes a position, or removes it if it has no shares, and everything that counts them.
     static func setPosition(
         _ position: StakePosition, of account: Address, in holding: StakeHolding,
@@ -212,6 +220,7 @@ extension Staking {
         guard exists || existed else { return }
         switch holding {
         case .place(let place):
+            if !exists { state.removeIfPresent(.staking(.positionActivation(account, place))) }
             let trace = PositionTrace(generation: position.generation, shares: position.shares)
             writeTrace(trace, at: height, in: &state) {
                 .staking(.positionTrace(account, place, $0))

@@ -42,6 +42,7 @@ extension Staking {
         state.emit(
             .staking(
                 .validatorCreated(validator: account, consensusKey: draft.consensusKey.key)))
+        CountedStake.startIndex(of: account, StakeClock(context), in: &state)
         try delegate(draft.selfBond, to: account, context, in: &state)
     }
 

@@ -64,6 +64,15 @@ public enum Upgrades {
         }
         state.write(.parameters, parameters)
         if previous == .one { Staking.beginRevisionTwo(at: block, parameters, in: &state) }
+        if !previous.countsStakePerPosition {
+            let clock = StakeClock(block, parameters)
+            for record: ValidatorRecord in state.values(in: .validators, limit: .max) {
+                CountedStake.startIndex(of: record.operatorAddress, clock, in: &state)
+            }
+        }
+        if !previous.suspendsOpeningDelay {
+            OpeningDelay.followPauses(replacing: .none, at: block, in: &state)
+        }
     }
 
     // MARK: Steps of a block

@@ -1,0 +1,62 @@
+import Chain
+
+// The arithmetic of <doc:Staking#Counted-stake-of-a-position>. Activations and slashes apply the
+// same linear function to every share of a pool. The index follows one baseline share, and every
+// difference from that baseline shrinks by a common factor, so no position needs to be visited.
+extension ActivationIndex {
+    /// The counted stake of `held` pool shares.
+    func counted(of held: UInt128, since checkpoint: ActivationCheckpoint?) -> UInt64 {
+        let baseline = baseline(of: held)
+        guard let checkpoint else { return baseline }
+        let decayed = decay.applied(to: checkpoint.offset.magnitude, since: checkpoint.decay)
+        let offset = scaledDown(decayed, min(held, checkpoint.shares), by: checkpoint.shares) ?? 0
+        return UInt64(
+            clamping: Int128(baseline) + Int128(checkpoint.offset.signum()) * Int128(offset))
+    }
+
+    func checkpoint(counting stake: UInt64, of held: UInt128) -> ActivationCheckpoint {
+        ActivationCheckpoint(
+            offset: Int64(clamping: Int128(stake) - Int128(baseline(of: held))), shares: held,
+            decay: decay)
+    }
+
+    /// Activates the fraction `gained / waiting` of every position's waiting stake.
+    mutating func activate(_ gained: UInt64, of waiting: UInt64, in pool: ValidatorPool) {
+        rebase(to: pool)
+        counted += multiplyDividingDown(pool.tokens - counted, gained, by: waiting) ?? 0
+        decay.multiply(by: waiting - gained, over: waiting)
+    }
+
+    /// Lowers every position's counted stake in proportion to a slash of the pool.
+    mutating func slash(_ pool: ValidatorPool, to rest: UInt64) {
+        rebase(to: pool)
+        counted = multiplyDividingDown(counted, rest, by: pool.tokens) ?? 0
+        decay.multiply(by: rest, over: pool.tokens)
+    }
+
+    /// States the baseline for the whole pool, so that rounding it costs the pool one unit at most.
+    private mutating func rebase(to pool: ValidatorPool) {
+        (counted, shares) = (min(pool.tokens, baseline(of: pool.stake.shares)), pool.stake.shares)
+    }
+
+    private func baseline(of held: UInt128) -> UInt64 {
+        UInt64(clamping: scaledDown(held, UInt128(counted), by: shares) ?? 0)
+    }
+}
+
+extension DecayFactor {
+    /// Multiplies by a fraction of at most 1. Zero becomes 128 halvings, which erase any amount.
+    fileprivate mutating func multiply(by numerator: UInt64, over denominator: UInt64) {
+        let product =
+            scaledDown(UInt128(mantissa) << 64, UInt128(numerator), by: UInt128(denominator)) ?? 0
+        let shift = product.leadingZeroBitCount
+        mantissa = max(Self.mantissaMin, UInt64((product << shift) >> 64))
+        halvings += UInt64(shift)
+    }
+
+    /// Multiplies an amount by all fractions since an earlier value of the product.
+    fileprivate func applied(to amount: UInt64, since earlier: DecayFactor) -> UInt128 {
+        let scaled = scaledDown(UInt128(amount), UInt128(mantissa), by: UInt128(earlier.mantissa))
+        return (scaled ?? 0) >> (halvings - min(halvings, earlier.halvings))
+    }
+}
