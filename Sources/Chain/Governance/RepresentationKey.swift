@@ -17,6 +17,8 @@ public indirect enum RepresentationKey: Hashable, Sendable {
     case receivedSlots(Address, TopicGroup)
     /// `UInt64`: the power that accounts took back from a representative by voting themselves.
     case retracted(ProposalID, Address)
+    /// `DelegatedPowerCap` of a representative; only in votes that outlast unbonding.
+    case cap(ProposalID, Address)
     /// `ProposalID`: a proposal that ended at a time and still has its ballots.
     case ended(Timestamp, ProposalID)
     /// `ShareKey`: a lot that a representative was lent from, by its size. Those that count are in
@@ -34,6 +36,7 @@ public indirect enum RepresentationKey: Hashable, Sendable {
             writer.kind(19, account, group.rawValue, slot, ~height.value)
         case .receivedSlots(let account, let group): writer.kind(20, account, group.rawValue)
         case .retracted(let id, let account): writer.kind(21, id, account)
+        case .cap(let id, let account): writer.kind(24, id, account)
         case .ended(let time, let id): writer.kind(22, time, id)
         case .lentLot(let account, let group, let isCounted, let size):
             writer.kind(
@@ -75,6 +78,10 @@ public struct LotSize: Hashable, Comparable, Sendable {
 }
 
 extension StateKeyRange {
+    public static func delegatedPowerCaps(of id: ProposalID) -> StateKeyRange {
+        StateKeyRange(.governance, kind: 24, id)
+    }
+
     /// The lots that a representative was lent from: those that count, the smallest first, or those
     /// that wait for a slot, the largest first.
     public static func lentLots(

@@ -24,16 +24,17 @@ extension Governance {
 
         let key = StateKey.ballot(old.id, context.sender)
         let before: Ballot? = state.read(key)
-        let own: UInt64
+        var own: UInt64
         let received: UInt64
         if let before {
             // Everything is read at the snapshot, so that it is what it was.
             (own, received) = (before.own, before.received)
             vote.subtract(before)
         } else {
-            (own, received) = try enter(context.sender, old, &vote, in: &state)
+            (own, received) = try enter(old, &vote, context, in: &state)
             vote.ballots += 1
         }
+        own = try locked(own, until: vote.end, context, in: &state)
         guard own + received > 0 else {
             throw .governance(.noPower(voter: context.sender, snapshot: vote.snapshot))
         }
@@ -98,72 +99,6 @@ extension Governance {
         }
     }
 
-    /// The first vote of an account: weighs it, and takes its parts back from its representatives.
-    ///
-    /// - Returns: its own power and what it was lent, less what was taken back from it.
-    private static func enter(
-        _ voter: Address, _ proposal: Proposal, _ vote: inout ProposalVote, in state: inout State
-    ) throws(Rejection) -> (own: UInt64, received: UInt64) {
-        let snapshot = vote.snapshot
-        let (held, lent) = try state.searching { state, count throws(Rejection) in
-            var prices = StakePrices(at: snapshot)
-            let held = try VotingPower.held(
-                by: voter, proposal.group, &prices, in: state, counting: count)
-            let lent = try VotingPower.received(
-                by: voter, proposal.group, &prices, in: state, counting: count)
-            return (held, lent)
-        }
-        for part in held.lent {
-            try takeBack(part, of: voter, proposal, &vote, in: &state)
-        }
-        guard lent > 0 else { return (held.own, 0) }
-        let retracted = retracted(from: voter, proposal.id, in: state)
-        guard state.require(retracted <= lent, "what was taken back was lent: \(retracted)") else {
-            return (held.own, 0)
-        }
-        return (held.own, lent - retracted)
-    }
-
-    private static func takeBack(
-        _ lent: VotingPower.Lent, of voter: Address, _ proposal: Proposal,
-        _ vote: inout ProposalVote, in state: inout State
-    ) throws(Rejection) {
-        let representative = lent.representative.account
-        let snapshot = vote.snapshot
-        let counted = try state.searching { state, count throws(Rejection) in
-            try Received.counted(
-                with: representative, proposal.group, at: snapshot, in: state, counting: count)
-        }
-        let part = lent.sum(within: counted)
-        guard part > 0 else { return }
-        state.write(
-            .representation(.retracted(proposal.id, representative)),
-            retracted(from: representative, proposal.id, in: state) + part)
-
-        let key = StateKey.ballot(proposal.id, representative)
-        guard var ballot: Ballot = state.read(key) else { return }
-        guard ballot.received >= part, ballot.weights.isComplete else {
-            return state.violate("a ballot carries what is taken back: \(part)")
-        }
-        vote.subtract(ballot)
-        ballot.received -= part
-        ballot.amounts = Tally.split(ballot.power, by: ballot.weights)
-        vote.add(ballot)
-        state.write(key, ballot)
-        state.emit(
-            .governance(
-                .takenBack(
-                    proposal.id, representative: representative, by: voter, power: part,
-                    amounts: ballot.amounts)))
-    }
-
-    /// What accounts that voted took back from a representative.
-    static func retracted(
-        from representative: Address, _ id: ProposalID, in state: State
-    ) -> UInt64 {
-        state.read(.representation(.retracted(id, representative)), as: UInt64.self) ?? 0
-    }
-
     /// A change of the outcome, either way, within C of the end moves the end to C from now, never
     /// past the hard end: who waits for the last second gains nothing. A vote that ends as soon as
     /// it passes takes no more ballots then, and closes before the next block's transactions.
@@ -187,12 +122,12 @@ extension ProposalVote {
         Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
     }
 
-    fileprivate mutating func add(_ ballot: Ballot) {
+    mutating func add(_ ballot: Ballot) {
         guard let ranking = ballot.ranking else { return tally.add(ballot.amounts) }
         ranked?.matrix.add(ballot.power, along: ranking)
     }
 
-    fileprivate mutating func subtract(_ ballot: Ballot) {
+    mutating func subtract(_ ballot: Ballot) {
         guard let ranking = ballot.ranking else { return tally.subtract(ballot.amounts) }
         ranked?.matrix.subtract(ballot.power, along: ranking)
     }

@@ -24,7 +24,8 @@ extension Governance {
         guard !state.contains(key) else {
             throw .petition(.alreadySigned(id, kind))
         }
-        let power = try petitionPower(of: context.sender, on: old, vote, in: &state)
+        let own = try petitionPower(of: context.sender, on: old, vote, in: &state)
+        let power = try locked(own, until: eta, context, in: &state)
         guard power > 0 else {
             throw .governance(.noPower(voter: context.sender, snapshot: vote.snapshot))
         }

@@ -39,9 +39,31 @@ public struct WeightView: Hashable, Sendable {
     /// Whether the state may have let go of the stake at the snapshot, as it does after a vote.
     /// Then `own`, `parts` and `received` can be too low; the ballot keeps the power that counted.
     public let isForgotten: Bool
+    /// The parts of `own` and `received` that have no power because their stake has left
+    /// (<doc:Governance#Locked-stake>).
+    public var ownExcluded: UInt64 = 0
+    public var receivedExcluded: UInt64 = 0
 
-    /// What a ballot of the account would carry now.
-    public var power: UInt64 { own + received - takenBack }
+    /// What the account's ballot carries, or would carry if it voted now.
+    public var power: UInt64 { own + received - takenBack - ownExcluded - receivedExcluded }
+
+    fileprivate mutating func excludeUnlockedStake(on proposal: Proposal, in state: State) {
+        var carried = (own: own, received: received - takenBack)
+        if let ballot {
+            carried = (min(own, ballot.own), min(carried.received, ballot.received))
+        } else if proposal.phase == .voting, let vote = proposal.vote,
+            let locked = LockedStake(Rules(over: state.base))
+        {
+            carried.own = locked.cap(
+                own, of: voter, until: vote.end, in: state, counting: SearchMeter.uncounted)
+            let cap = locked.cap(
+                received: received, of: voter, on: proposal, in: state,
+                counting: SearchMeter.uncounted)
+            if let cap { carried.received = cap.power(retracted: takenBack) }
+        }
+        ownExcluded = own - carried.own
+        receivedExcluded = received - takenBack - carried.received
+    }
 }
 
 extension GovernanceQueries {
@@ -98,11 +120,13 @@ extension GovernanceQueries {
         // After a vote the state forgets the stake of its snapshot long before what owners took
         // back, and a representative had received at least that.
         let takenBack = Governance.retracted(from: account, id, in: state)
-        return WeightView(
+        var view = WeightView(
             voter: account, snapshot: snapshot, own: held.own, parts: parts,
             received: max(received, takenBack), takenBack: takenBack,
             ballot: ballot,
             isForgotten: prices.snapshot < Staking.horizon(in: state))
+        view.excludeUnlockedStake(on: proposal, in: state)
+        return view
     }
 
     /// Who has no stake lends nothing, and still has its list.

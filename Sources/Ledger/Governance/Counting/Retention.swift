@@ -61,7 +61,10 @@ enum Retention {
     /// The records of a proposal that a receipt does without.
     private static func ranges(of proposal: Proposal) -> [StateKeyRange] {
         let id = proposal.id
-        let counted = [StateKeyRange.ballots(of: id), .retracted(of: id), .petitions(of: id)]
+        let counted = [
+            StateKeyRange.ballots(of: id), .retracted(of: id), .delegatedPowerCaps(of: id),
+            .petitions(of: id),
+        ]
         return proposal.deposit.refund == .none ? counted + [.deposits(of: id)] : counted
     }
 }
