@@ -3,9 +3,6 @@ import Chain
 /// A vote with clear support that fails only on turnout stays open for one more period, and can
 /// then pass by a reduced test (<doc:Governance#Second-call>).
 enum SecondCall {
-    /// Within this time, reduced votes lower a threshold by a quarter at most.
-    static let cutWindow = 90 * Milliseconds.day
-
     /// Whether a vote that opens now may get a second call.
     static func isAllowed(
         for decisions: [Decision], _ kind: ProposalClass, at block: BlockContext,
@@ -16,6 +13,36 @@ enum SecondCall {
         guard block.revision.hasSecondCall, parameters.allowsSecondCall, kind.track != .fast else {
             return false
         }
+        guard block.revision.restrictsSecondCalls else {
+            return isAllowedInVersionThree(decisions, kind, parameters, at: block, in: state)
+        }
+        return decisions.allSatisfy { isAllowed($0, on: kind.track) }
+    }
+
+    /// Outflow limits bound what these spends can take, and an upgrade also needs the validators.
+    private static func isAllowed(_ decision: Decision, on track: Track) -> Bool {
+        switch decision {
+        case .spend, .stream, .recallStream, .community(.budget), .community(.grant),
+            .community(.vesting):
+            track == .spendSmall || track == .spendMedium
+        case .upgrade: true
+        case .setParameter, .createAsset, .mint, .returnStake, .pause, .resume, .cancelQueued,
+            .cancelUpgrade, .contract, .pauseContract, .resumeContract, .community(.describe),
+            .misplaced:
+            false
+        }
+    }
+}
+
+// Version 3 lists exclusions instead, and allows gradual quorum cuts.
+extension SecondCall {
+    /// Within this time, reduced votes lower a threshold by a quarter at most.
+    static let cutWindow = 90 * Milliseconds.day
+
+    private static func isAllowedInVersionThree(
+        _ decisions: [Decision], _ kind: ProposalClass, _ parameters: Parameters,
+        at block: BlockContext, in state: State
+    ) -> Bool {
         guard kind.track == .constitution else {
             return !decisions.contains { needsFullQuorum($0, parameters) }
         }
