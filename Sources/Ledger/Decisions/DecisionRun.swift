@@ -17,6 +17,7 @@ struct DecisionRun {
         state.beginRecording()
         defer { state.endRecording() }
         let supply = state.supply()
+        limits?.offsetRecalls(in: alternative.decisions, &state)
         try Decisions.perform(
             alternative.decisions, of: alternative.proposal, at: block, gas: &gas,
             limit: alternative.gasLimit, in: &state)

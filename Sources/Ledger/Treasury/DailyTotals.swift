@@ -4,19 +4,33 @@ import StateTree
 /// A rolling 30-day total. It is stored by the day, so that a sum reads at most 31 records; an
 /// amount counts until 30 whole days have passed.
 struct DailyTotals {
+    struct Entry {
+        let key: TreasuryKey
+        var amount: UInt128
+        /// When the amount stops counting.
+        let expiry: Timestamp
+    }
+
     static let window = 30 * Milliseconds.day
     private static let trimmedPerWrite = 4
 
     let key: (_ day: UInt64) -> TreasuryKey
 
-    /// The amounts that count now, oldest first, with the time at which each stops counting.
-    func entries(at now: Timestamp, in state: State) -> [(amount: UInt128, expiry: Timestamp)] {
+    /// When an amount that was added at `time` stops counting.
+    static func expiry(of time: Timestamp) -> Timestamp {
+        time.lowered(by: time.value % Milliseconds.day).advanced(by: Milliseconds.day + window)
+    }
+
+    /// The days that count now, oldest first.
+    func entries(at now: Timestamp, in state: State) -> [Entry] {
         let tomorrow = now.value / Milliseconds.day + 1
         let range = StateKeyRange(from: firstKey(at: now), to: .treasury(key(tomorrow)))
         return state.entries(in: range, limit: 64).map { entry in
-            let start = Timestamp(UInt64(keyField: entry.key.suffix(8)) * Milliseconds.day)
+            let day = UInt64(keyField: entry.key.suffix(8))
             let amount: Amount = State.decode(entry.value)
-            return (UInt128(amount.value), start.advanced(by: Milliseconds.day + Self.window))
+            return Entry(
+                key: key(day), amount: UInt128(amount.value),
+                expiry: Self.expiry(of: Timestamp(day * Milliseconds.day)))
         }
     }
 

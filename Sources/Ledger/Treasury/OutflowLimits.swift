@@ -41,12 +41,14 @@ struct OutflowLimits {
     /// limits. Nil if they fit now, never will, or may not wait.
     func endOfWait(for decisions: [Decision], in state: State) -> Timestamp? {
         guard block.revision.defersLimitedSpends, track != .constitution else { return nil }
+        let lowered = daysLowered(by: decisions, in: state)
         var end = block.now
         for (asset, sum) in Tracks.sums(of: Tracks.outflows(of: decisions)) {
             let balance = UInt128(Treasury.balance(of: asset, in: state).value)
             for limit in limits(of: asset, balance: balance, in: state) {
                 guard sum <= limit.amount else { return nil }
                 let earlier = limit.counting.flatMap { $0.entries(at: block.now, in: state) }
+                    .map { day in lowered.last { $0.key == day.key } ?? day }
                 var outflow = earlier.reduce(sum) { $0 + $1.amount }
                 for day in earlier.sorted(by: { $0.expiry < $1.expiry })
                 where outflow > limit.amount {
@@ -87,7 +89,7 @@ struct OutflowLimits {
         }
     }
 
-    private func totals(of asset: AssetID, on track: Track) -> DailyTotals {
+    func totals(of asset: AssetID, on track: Track) -> DailyTotals {
         if track == .constitution { return DailyTotals { .constitutionOutflow(asset, day: $0) } }
         let isSeparate = track >= .spendLarge && block.revision.separatesLargeSpends
         return DailyTotals { isSeparate ? .largeOutflow(asset, day: $0) : .outflow(asset, day: $0) }
