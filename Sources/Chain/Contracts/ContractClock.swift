@@ -1,8 +1,8 @@
 import Codec
 import Cryptography
 
-/// The `now` of contracts: chain time without the time in which any contract was paused, so that
-/// no deadline passes while its user cannot act.
+/// The `now` of contracts: chain time without the time in which the module was paused, so that no
+/// deadline passes while nobody can act. In version 3, a pause of any one contract also stops it.
 ///
 /// All contracts share one clock because they exchange times. A `margin` contract whose own clock
 /// lagged would trade at past prices of its feed.

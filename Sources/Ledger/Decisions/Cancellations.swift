@@ -14,7 +14,26 @@ struct QueueCancellation: DecisionRules {
         earlier.contains(.cancelQueued(proposal)) ? .proposal(proposal) : nil
     }
 
+    func check(_ context: DecisionContext, in state: State) throws(Rejection) {
+        if let obstacle = obstacle(context, in: state) { throw obstacle }
+    }
+
     func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
+        isSkipped(context, in: state) ? nil : obstacle(context, in: state)
+    }
+
+    func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
+        guard !isSkipped(context, in: state) else { return }
+        try Governance.cancelDecision(proposal, by: context.proposal, at: context.block, in: &state)
+    }
+
+    /// A target that has ended must not save the proposal's other targets.
+    private func isSkipped(_ context: DecisionContext, in state: State) -> Bool {
+        context.block.revision.skipsEndedTargets
+            && state.read(.proposal(proposal), as: Proposal.self)?.status.isFinal == true
+    }
+
+    private func obstacle(_ context: DecisionContext, in state: State) -> Rejection? {
         guard let target: Proposal = state.read(.proposal(proposal)) else {
             return .governance(.unknownProposal(proposal))
         }
@@ -22,10 +41,6 @@ struct QueueCancellation: DecisionRules {
             return .decision(.notQueued(proposal, target.status))
         }
         return nil
-    }
-
-    func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Governance.cancelDecision(proposal, by: context.proposal, at: context.block, in: &state)
     }
 }
 

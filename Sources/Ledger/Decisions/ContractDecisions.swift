@@ -79,7 +79,9 @@ struct ContractPause: DecisionRules {
         let until = max(now.advanced(by: duration), record.pausedUntil ?? now)
         record.pausedUntil = until
         state.write(.contracts(.contract(contract)), record)
-        Pauses.stopContractClock(for: contract, until: until, at: context.block, in: &state)
+        if !context.block.revision.isolatesContractPauses {
+            Pauses.stopContractClock(for: contract, until: until, at: context.block, in: &state)
+        }
         state.emit(.contract(.paused(contract, until: until)))
     }
 }

@@ -204,6 +204,13 @@ extension Governance {
     }
 }
 
+extension Proposal {
+    /// Whether a shortfall costs the proposer nothing, because the deposit was met before it rose.
+    func isExcusedFromDeposit(_ revision: Revision) -> Bool {
+        revision.refundsRaisedDeposits && steps.last?.reason?.code == Reason.depositRose.code
+    }
+}
+
 extension UnsignedInteger {
     /// ⌈self / divisor⌉ for a divisor of at least 1.
     func dividedUp(by divisor: Self) -> Self {

@@ -23,7 +23,9 @@ extension Governance {
     ) throws(Rejection) {
         let reason: Reason
         if case .collecting = proposal.phase {
-            try forfeitOwn(&proposal, in: &state)
+            if !proposal.isExcusedFromDeposit(block.revision) {
+                try forfeitOwn(&proposal, in: &state)
+            }
             reason = .depositMissed
         } else {
             reason = .noPlace
@@ -34,9 +36,9 @@ extension Governance {
 
     /// Ends a proposal on its proposer's wish, before the first end of the vote.
     ///
-    /// A draft loses a fifth of its deposit. Any other proposal waiting for a slot loses nothing.
-    /// Otherwise the proposer's own deposit goes to the treasury, and cancelling a vote spares the
-    /// other deposits no penalty that its tally earns.
+    /// A draft loses a fifth of its deposit. Any other proposal that waits for a slot, or whose
+    /// required deposit rose, loses nothing. Otherwise the proposer's own deposit goes to the
+    /// treasury, and cancelling a vote spares the other deposits no penalty that its tally earns.
     static func cancel(
         _ id: ProposalID, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
@@ -44,13 +46,16 @@ extension Governance {
         guard old.proposer == context.sender else { throw .governance(.notProposer(id)) }
         var proposal = old
         proposal.deposit.refund = .all
+        var leavesReceipt = false
         switch old.phase {
         case .draft:
             try forfeitFifth(&proposal, in: &state)
             proposal.deposit.refund = .fourFifths
         case .collecting:
-            try forfeitOwn(&proposal, in: &state)
+            leavesReceipt = old.isExcusedFromDeposit(context.block.revision)
+            if !leavesReceipt { try forfeitOwn(&proposal, in: &state) }
         case .waiting:
+            leavesReceipt = context.block.revision.prunesWithdrawnProposals
             // Waiting out the discussion must not make a draft's archived revisions free.
             if old.revisions != .empty { try forfeitOwnFifth(&proposal, in: &state) }
         case .voting:
@@ -69,9 +74,7 @@ extension Governance {
             in: &state)
         store(proposal, replacing: old, in: &state)
         // No deposit pays for storing the text any longer.
-        if case .waiting = old.phase, context.block.revision.prunesWithdrawnProposals {
-            Retention.leaveReceipt(of: proposal, in: &state)
-        }
+        if leavesReceipt { Retention.leaveReceipt(of: proposal, in: &state) }
     }
 
     // MARK: Vote
