@@ -286,8 +286,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
-                "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator",
-                "TestScale", log,
+                "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator", log,
             ]),
         .testTarget(
             name: "SimulatorTests",

@@ -14,12 +14,8 @@ import Metering
 /// blocks, which are fetched again; votes do not rest on it but on `VoteLog` and `SignedVoteFile`.
 /// That holds for a record of an older log file too, since all columns go into tables together.
 public final class Database: @unchecked Sendable {
-    /// The highest format that this program reads. A database has it from its first patch of the
-    /// tree on, and before that the lowest that its rows allow (`StateStore`).
-    public static let format: UInt32 = 3
-    /// While some row of the history has several changes.
-    static let sharedFormat: UInt32 = 2
-    static let firstFormat: UInt32 = 1
+    /// The highest `DataFormat` that this release reads.
+    public static let format = DataFormat.newest.rawValue
     /// What is read again and again of a state with some million rows: the parts of its filters and
     /// indexes, and the blocks of busy accounts. Twice as much saved few reads in trials.
     static let cacheBytes = 32 << 20
@@ -154,7 +150,7 @@ public final class Database: @unchecked Sendable {
         let recorded = recordedFormat
         if recorded == nil, isEmpty {
             let batch = WriteBatch(self)
-            batch.put(format: Self.firstFormat)
+            batch.put(format: .initial)
             write(batch, sync: true)
             return
         }

@@ -93,11 +93,11 @@ public final class StateStore: Sendable {
                 "version \(versions[0].version) follows \(before.version)")
             writeHistory(of: run, after: before.version, to: batch)
             oldest = prune(for: run, after: before, in: batch)
-            noteFormat(after: run, oldest: oldest, in: batch)
         } else {
             // Nothing can be asked below the first version, so it needs no history.
             precondition(versions.count == 1, "the first state comes alone")
         }
+        noteFormat(after: run, oldest: oldest, in: batch)
         for write in run.newest {
             if let value = write.value {
                 batch.put(.flat, write.key, value)
@@ -137,21 +137,28 @@ public final class StateStore: Sendable {
         batch.put(.history, HistoryRow.rows(of: run) { value(for: $0, before) })
     }
 
-    /// Release 0.1 would take a row of several changes for an absent value. The format keeps it
-    /// out until the last such row is pruned, so that an operator can go back to it then. A
-    /// patch of the tree may stay for ever.
+    /// Records the format in the batch that first requires it.
     private func noteFormat(after run: ChangeRun, oldest: UInt64, in batch: borrowing WriteBatch) {
-        guard database.recordedFormat != Database.format else { return }
+        let recorded = database.recordedFormat.flatMap(DataFormat.init) ?? .initial
+        guard recorded < .newest else { return }
+        // State sync writes its rows before the commit, so they are not in the run.
+        let rules = DataFormat.required { key in
+            run.newest.first { $0.key == key }?.value ?? database.get(.flat, key)
+        }
+        let hasPatches = run.versions.contains(where: \.nodeList.hasPatches)
+        let required = max(recorded, rules, hasPatches ? .treePatches : .initial)
         let key = MetaKey.sharedThrough.bytes
-        if run.versions.contains(where: \.nodeList.hasPatches) {
+        if required > .sharedHistory {
+            guard required > recorded else { return }
             batch.delete(.meta, key)
-            batch.put(format: Database.format)
+            batch.put(format: required)
         } else if run.versions.count > 1 {
             batch.put(.meta, key, bigEndian(run.last.version))
-            batch.put(format: Database.sharedFormat)
+            batch.put(format: .sharedHistory)
         } else if let shared = database.get(.meta, key), bigEndian(shared[...]) <= oldest {
+            // The last shared row is pruned, so release 0.1 can read the history again.
             batch.delete(.meta, key)
-            batch.put(format: Database.firstFormat)
+            batch.put(format: .initial)
         }
     }
 
@@ -191,7 +198,8 @@ public final class StateStore: Sendable {
         return oldest
     }
 
-    /// Makes the state of an earlier height the newest, a version in each write.
+    /// Makes the state of an earlier height the newest, a version in each write. The format stays,
+    /// because the later blocks remain in the database.
     ///
     /// - Precondition: nobody else uses the database meanwhile.
     public func rollBack(to height: Height) throws(StateStoreError) {

@@ -38,8 +38,8 @@ public struct WriteBatch: ~Copyable, @unchecked Sendable {
         }
     }
 
-    func put(format: UInt32) {
-        put(.meta, MetaKey.format.bytes, bigEndian(UInt64(format)))
+    func put(format: DataFormat) {
+        put(.meta, MetaKey.format.bytes, bigEndian(UInt64(format.rawValue)))
     }
 
     public func delete(_ column: Column, _ key: [UInt8]) {
