@@ -20,7 +20,7 @@ enum SecondCall {
     }
 
     /// Outflow limits bound what these spends can take, and an upgrade also needs the validators.
-    private static func isAllowed(_ decision: Decision, on track: Track) -> Bool {
+    static func isAllowed(_ decision: Decision, on track: Track) -> Bool {
         switch decision {
         case .spend, .stream, .recallStream, .community(.budget), .community(.grant),
             .community(.vesting):

@@ -323,11 +323,7 @@ public enum StakeQueries {
             claimable += found.claimable.value
             if case .bucket = holding { unbonding += found.value.value }
         }
-        let block = BlockContext(
-            height: now.height.advanced(by: 1), epoch: Epochs.current(in: state), view: .zero,
-            parentView: .zero, headerTime: now.time, parentTimestamp: now.time, proposer: 0,
-            gasLimit: rules.blockGasLimit
-        ).placed(over: reader)
+        let block = BlockContext(after: now, over: reader)
         let snapshot = Staking.snapshot(at: block, warmUp: rules.parameters.warmUp, in: state)
         let record = state.read(.staking(.account(account)), as: StakeAccount.self)
         return StakeSummary(
