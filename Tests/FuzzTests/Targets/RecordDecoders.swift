@@ -15,7 +15,12 @@ extension FuzzTarget {
         + voiceRecords + contractRecords
         // An input names its decoder by its place, so that a new one stands last.
         + [Decoder(VoteKind.self)] + documentRecords + rightsRecords + archiveRecords
-        + signerRecords
+        + signerRecords + versionFourRecords
+
+    private static let versionFourRecords = [
+        Decoder(ActivationIndex.self), Decoder(ActivationCheckpoint.self),
+        Decoder(DecayFactor.self), Decoder(DelegatedPowerCap.self),
+    ]
 
     private static let signerRecords = [
         Decoder(SignerRequest.self), Decoder(SignerReply.self), Decoder(SignerStatus.self),

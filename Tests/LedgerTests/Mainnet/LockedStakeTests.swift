@@ -1,0 +1,151 @@
+import Chain
+import Cryptography
+import StateTree
+import Testing
+
+@testable import Ledger
+@testable import LedgerFixtures
+
+/// Stake that unbonds six days before a vote opens is in its snapshot, and matures around day 16.
+@Suite struct LockedStakeTests {
+    private let alice = Mainnet.alice
+    private let bob = Mainnet.bob
+    private let carol = Mainnet.carol
+    private let amendment = Decision.setting(.general(.treasuryShare), to: Ratio(1, 2))
+
+    /// Alice unbonds, by default everything, and then proposes.
+    private func leaveAndPropose(
+        _ net: Mainnet, _ amount: StakeAmount = .all, _ decisions: [Decision]? = nil
+    ) throws -> ProposalID {
+        try net.wait(days: 2)
+        try net.send(.staking(.undelegate(from: .pool(Community.operators[0]), amount: amount)))
+        try net.wait(days: 6)
+        return try net.propose(decisions ?? [amendment])
+    }
+
+    private func delegateVotes(of account: Address, to other: Address, _ net: Mainnet) throws {
+        let list = [Representative(account: other, weight: 10_000)]
+        try net.send(
+            .representation(RepresentationAction(group: .protocol, representatives: list)),
+            from: account)
+    }
+
+    /// Votes, and checks that the power was predicted exactly.
+    private func vote(_ account: Address, on id: ProposalID, _ net: Mainnet) throws {
+        let predicted = GovernanceQueries.weight(of: account, on: id, over: net.chain.state)?.power
+        let code = try net.attempt(net.ballot(on: id), from: account)
+        #expect(code == (predicted == 0 ? "gov.no_power" : "ok"))
+        #expect(net.state.read(.ballot(id, account), as: Ballot.self)?.power ?? 0 == predicted)
+    }
+
+    /// In thousands of tokens, rounded down to tens, which hides the rewards.
+    private func yes(on id: ProposalID, _ net: Mainnet) throws -> UInt64 {
+        try #require(try net.proposal(id).vote).tally.yes / Community.token / 10_000 * 10
+    }
+
+    @Test(arguments: [Revision.three, .four], [0, 15, 18] as [UInt64])
+    func `stake that matures during a vote has no power before or after its payout`(
+        revision: Revision, day: UInt64
+    ) throws {
+        let net = try Mainnet(revision, age: 7)
+        let id = try leaveAndPropose(net)
+        try net.wait(days: day)
+        try vote(alice, on: id, net)
+        #expect((net.tokens(of: alice) > 1_000_000) == (day == 18))
+        #expect(try yes(on: id, net) == (revision == .three ? 100 : 0))
+    }
+
+    @Test func `unbonding stake that stays locked keeps its power`() throws {
+        let net = try Mainnet(age: 7)
+        let poll = try leaveAndPropose(net, .all, [])
+        try vote(alice, on: poll, net)
+        #expect(try yes(on: poll, net) == 100)
+        let id = try net.propose([amendment])
+        try net.send(
+            .staking(.undelegate(from: .pool(Community.operators[1]), amount: .all)), from: bob)
+        try net.wait(days: 20)
+        try vote(bob, on: id, net)
+        #expect(try yes(on: id, net) == 100)
+    }
+
+    @Test func `staking again restores power up to the snapshot`() throws {
+        let net = try Mainnet(age: 7)
+        let id = try leaveAndPropose(net)
+        try net.send(
+            .staking(.delegate(validator: Community.operators[2], amount: .whole(500_000))))
+        try vote(alice, on: id, net)
+        #expect(try yes(on: id, net) == 100)
+    }
+
+    @Test(arguments: [Revision.three, .four])
+    func `a representative cannot vote with stake that has left`(revision: Revision) throws {
+        let net = try Mainnet(revision, age: 7)
+        try delegateVotes(of: alice, to: bob, net)
+        let id = try leaveAndPropose(net)
+        try vote(bob, on: id, net)
+        #expect(try yes(on: id, net) == (revision == .three ? 200 : 100))
+    }
+
+    @Test(arguments: [true, false])
+    func `an override removes its whole part and nobody else's`(isFirst: Bool) throws {
+        let net = try Mainnet(age: 7)
+        for account in [alice, carol] { try delegateVotes(of: account, to: bob, net) }
+        let id = try leaveAndPropose(net, .tokens(.whole(60_000)))
+        for account in isFirst ? [alice, bob] : [bob, alice] { try vote(account, on: id, net) }
+        #expect(try yes(on: id, net) == 240)
+        try vote(carol, on: id, net)
+        #expect(try yes(on: id, net) == 240)
+        #expect(net.state.read(.ballot(id, bob), as: Ballot.self)?.received == 0)
+    }
+
+    /// Carol delegates after the snapshot, so that her stake can stand in for Alice's.
+    @Test(arguments: [true, false])
+    func `locked stake backs only one ballot`(isFirst: Bool) throws {
+        let net = try Mainnet(age: 7)
+        try delegateVotes(of: alice, to: bob, net)
+        _ = try leaveAndPropose(net, .all, [])
+        try delegateVotes(of: carol, to: bob, net)
+        let id = try net.propose([amendment])
+        for account in isFirst ? [carol, bob] : [bob, carol] { try vote(account, on: id, net) }
+        #expect(try yes(on: id, net) == 200)
+        try net.wait(days: 112)
+        #expect(net.state.firstEntry(in: .delegatedPowerCaps(of: id)) == nil)
+    }
+
+    @Test func `a ranking is capped like any ballot`() throws {
+        let net = try Mainnet(age: 7)
+        try delegateVotes(of: alice, to: bob, net)
+        _ = try leaveAndPropose(net, .tokens(.whole(60_000)), [])
+        let other = Decision.setting(.general(.treasuryShare), to: Ratio(1, 3))
+        let id = try net.submit(.of([[amendment], [other]]))
+        for account in [bob, alice] {
+            try net.rank([0, 1, 2], on: id, by: [account])
+            #expect(try yes(on: id, net) == 140)
+        }
+    }
+
+    @Test(arguments: [Revision.three, .four])
+    func `stake that was paid out cannot petition`(revision: Revision) throws {
+        let net = try Mainnet(revision, age: 7)
+        let id = try leaveAndPropose(net)
+        try net.vote(.allYes, on: id, by: Community.operators)
+        try net.wait(for: id, toLeave: .voting)
+        let code = try net.petition(.reopen, id, signers: 1)
+        #expect(code == (revision == .three ? "ok" : "gov.no_power"))
+    }
+
+    @Test func `ballots from before the upgrade can be overridden after it`() throws {
+        let net = try Mainnet(.three, age: 0)
+        let plan = UpgradePlan(name: "4", version: Revision.four.version)
+        let upgrade = try net.approve(.upgrade(plan))
+        try delegateVotes(of: alice, to: bob, net)
+        try net.wait(days: 7)
+        let id = try leaveAndPropose(net, .tokens(.whole(60_000)))
+        try vote(bob, on: id, net)
+        try net.outcome(of: upgrade)
+        try net.wait(days: 1)
+        #expect(try yes(on: id, net) == 200)
+        try vote(alice, on: id, net)
+        #expect(try yes(on: id, net) == 140)
+    }
+}
