@@ -70,6 +70,7 @@ private enum GenesisState {
         Epochs.writeGenesis(genesis, validators: validators, into: &state)
         try writeStake(genesis, into: &state)
         try Vesting.writeGenesis(genesis, into: &state)
+        try Invitations.writeGenesis(genesis, into: &state)
         if !genesis.community.isEmpty {
             Profiles.store(genesis.community, of: ModuleAccounts.treasury, in: &state)
         }

@@ -48,3 +48,16 @@ extension Transaction {
         return id
     }
 }
+
+extension Parameters {
+    /// The smallest native balance from version 2. Its 80 bytes of state and their part of the
+    /// tree are priced as 4 million gas.
+    public var minBalance: Amount {
+        let (numerator, denominator) = (priceFloor.numerator, priceFloor.denominator)
+        return Amount(
+            multiplyDividingUp(4_000_000, UInt64(numerator), by: UInt64(denominator)) ?? 0)
+    }
+
+    /// Enough to stake, to pay the fee and to keep a balance.
+    public var minInvitation: Amount { minDelegation.advanced(by: 2 * minBalance.value) }
+}

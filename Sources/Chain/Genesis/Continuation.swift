@@ -84,7 +84,7 @@ extension Genesis {
         let lists = [
             ("accounts", accounts.count), ("treasury", treasury.count),
             ("validators", validators.count), ("delegations", delegations.count),
-            ("authorities", authorities.count),
+            ("authorities", authorities.count), ("invitations", invitations.count),
         ]
         for (name, count) in lists where count > 0 {
             problems.add(name, "must be empty: these come from the continued state")

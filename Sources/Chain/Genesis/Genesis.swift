@@ -115,7 +115,7 @@ public struct GenesisDelegation: CanonicalCodable, Hashable, Sendable {
 /// A decoded or parsed genesis has the right form and nothing more: `check` says what is wrong.
 public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public static let prefixBytesMax = 16
-    /// 100,000 members, and room for operators and committees.
+    /// 100,000 members, and room for operators and committees. Invitations count as accounts.
     public static let accountsMax = 101_000
     public static let delegationsMax = 100_000
 
@@ -135,6 +135,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public var authorities: [GenesisAuthority] = []
     public var vesting: [GenesisVesting] = []
     public var community = PublicProfile()
+    /// Numbered from 1 in this order.
+    public var invitations: [GenesisInvitation] = []
     /// Nil for a chain that begins with nothing but this file.
     public var continuation: Continuation?
 
@@ -183,6 +185,10 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         guard authorities.isEmpty || reader.remaining > 0 else { return }
         vesting = try reader.readList(limit: GenesisVesting.countMax, minimumElementSize: 64)
         community = try reader.read()
+        if reader.remaining > 0 {
+            invitations = try reader.readList(limit: Genesis.accountsMax, minimumElementSize: 48)
+            guard !invitations.isEmpty else { throw .invalidValue(type: "Genesis.invitations") }
+        }
         guard hasCommunitySection else { throw .invalidValue(type: "Genesis.community") }
     }
 
@@ -201,6 +207,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         if hasCommunitySection {
             writer.writeList(vesting)
             writer.write(community)
+            if !invitations.isEmpty { writer.writeList(invitations) }
         }
         continuation?.encode(into: &writer)
     }
@@ -239,6 +246,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         amounts += validators.map(\.selfBond)
         amounts += delegations.map(\.amount)
         amounts += vesting.map(\.unstaked)
+        amounts += invitations.map(\.amount)
         guard let sum = amounts.sum, sum.value <= Limits.supplyMax else { return nil }
         return sum
     }
@@ -277,6 +285,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         result.accounts.sort { $0.address < $1.address }
         result.authorities.sort { $0.address < $1.address }
         result.vesting.sort { $0.encoded().lexicographicallyPrecedes($1.encoded()) }
+        result.invitations.sort { $0.key < $1.key }
         result.validators.sort { $0.operatorAddress < $1.operatorAddress }
         result.delegations.sort {
             $0.delegator != $1.delegator

@@ -27,6 +27,7 @@ extension Genesis {
         }
         problems += accountProblems()
         problems += authorityProblems()
+        problems += invitationProblems()
         problems += balanceProblems(of: treasury, at: "treasury")
         problems += entryProblems()
         problems += delegationProblems()
@@ -240,7 +241,7 @@ extension Genesis {
 }
 
 /// Finds the second appearance of a value.
-private struct Duplicates<Value: Hashable> {
+struct Duplicates<Value: Hashable> {
     private var firstIndex: [Value: Int] = [:]
 
     /// The index at which the value came first, or nil if it is new.

@@ -27,7 +27,7 @@ public struct GenesisVesting: CanonicalCodable, Hashable, Sendable {
 }
 
 extension Genesis {
-    var hasCommunitySection: Bool { !vesting.isEmpty || !community.isEmpty }
+    var hasCommunitySection: Bool { !vesting.isEmpty || !community.isEmpty || !invitations.isEmpty }
 
     /// Each account's self-bond and delegations together.
     public var stakeByAccount: [Address: Amount] {
@@ -39,6 +39,8 @@ extension Genesis {
 
     func communityProblems() -> [GenesisProblem] {
         guard hasCommunitySection else { return [] }
+        // With invitations alone, only the check for reserved accounts applies.
+        guard !vesting.isEmpty || !community.isEmpty else { return vestingProblems() }
         var problems: [GenesisProblem] = []
         let path = vesting.isEmpty ? "community" : "vesting"
         if !revision.hasCommunityFeatures {
@@ -57,9 +59,11 @@ extension Genesis {
         var problems: [GenesisProblem] = []
         let stake = stakeByAccount
         var advanced: Set<Address> = []
+        let invitationAccounts = invitations.indices.map { InvitationID(UInt64($0 + 1)).account }
         let reserved = Set(
             (0...InvitationID.moduleID).map { Address(module: $0) }
-                + vesting.indices.map { StreamID(UInt64($0 + 1)).account })
+                + vesting.indices.map { StreamID(UInt64($0 + 1)).account }
+                + invitationAccounts)
         for (index, account) in accounts.enumerated() where reserved.contains(account.address) {
             problems.add("accounts[\(index)].address", "is a reserved module account")
         }

@@ -11,17 +11,13 @@ import StateTree
 enum BalanceDeposits {
     static let account = ModuleAccounts.deposits
 
-    /// The price of a deposit, at the floor: about 80 bytes of key and value, and their part of the
-    /// tree, for ever.
-    private static let gas: UInt64 = 4_000_000
-
     /// In base units of the native asset.
     static func least(_ rules: Rules) -> Amount {
         rules.revision >= .two ? least(rules.parameters) : .zero
     }
 
     static func least(_ parameters: Parameters) -> Amount {
-        Fees.minimumFee(gasLimit: gas, floor: parameters.priceFloor) ?? .zero
+        parameters.minBalance
     }
 
     // MARK: A transfer

@@ -3,6 +3,20 @@ import Cryptography
 
 /// One-time accounts that pay for their own acceptance (<doc:Community#Invitations>).
 enum Invitations {
+    /// How long genesis invitations stay open after the opening delay, at least.
+    private static let gracePeriod = 7 * Milliseconds.day
+
+    static func writeGenesis(_ genesis: Genesis, into state: inout State) throws(Rejection) {
+        for (index, entry) in genesis.invitations.enumerated() {
+            let id = InvitationID(UInt64(index + 1))
+            let invitation = Invitation(
+                funder: ModuleAccounts.treasury, key: entry.key,
+                expiry: genesis.time.advanced(by: entry.lifetime))
+            try state.credit(id.account, entry.amount)
+            open(id, invitation, in: &state)
+        }
+    }
+
     static func create(
         key: PublicKey, amount: Amount, lifetime: UInt64, _ context: ActionContext,
         in state: inout State
@@ -20,11 +34,7 @@ enum Invitations {
         let invitation = Invitation(
             funder: funder, key: key, expiry: context.block.now.advanced(by: lifetime))
         try state.move(amount, from: funder, to: id.account, as: .invitation)
-        state.write(.community(.lastInvitation), id)
-        state.write(.community(.invitation(id)), invitation)
-        state.write(
-            .account(id.account), Account(sequence: 0, authority: .module(InvitationID.moduleID)))
-        for index in indexKeys(id, invitation) { state.write(index, id) }
+        open(id, invitation, in: &state)
         state.emit(.community(.invitationCreated(id, funder: funder, key: key, amount)))
     }
 
@@ -33,7 +43,10 @@ enum Invitations {
     {
         guard context.invitation == id else { throw .community(.invitationNotPayer) }
         let invitation = try record(id, in: state)
-        guard context.block.now < invitation.expiry else { throw .community(.invitationEnded(id)) }
+        let now = context.block.now
+        guard now < expiry(of: invitation, at: now, in: state) else {
+            throw .community(.invitationEnded(id))
+        }
         let amount = end(id, invitation, paying: context.sender, in: &state)
         state.emit(
             .community(
@@ -68,7 +81,12 @@ enum Invitations {
             guard let invitation = try? record(id, in: state) else {
                 return state.violate("invitation \(id) exists until its queue entry is removed")
             }
-            refund(id, invitation, in: &state)
+            let expiry = expiry(of: invitation, at: block.now, in: state)
+            if expiry > block.now {
+                postpone(id, invitation, until: expiry, in: &state)
+            } else {
+                refund(id, invitation, in: &state)
+            }
         }
     }
 
@@ -77,6 +95,38 @@ enum Invitations {
             throw .community(.invitationEnded(id))
         }
         return invitation
+    }
+
+    private static func open(_ id: InvitationID, _ invitation: Invitation, in state: inout State) {
+        state.write(.community(.lastInvitation), id)
+        state.write(.community(.invitation(id)), invitation)
+        state.write(
+            .account(id.account), Account(sequence: 0, authority: .module(InvitationID.moduleID)))
+        for index in indexKeys(id, invitation) { state.write(index, id) }
+    }
+
+    /// Genesis invitations outlast the opening delay, so that neither a late start nor a pause
+    /// lets them lapse before members can join. Only the genesis makes the treasury a funder.
+    private static func expiry(of invitation: Invitation, at now: Timestamp, in state: State)
+        -> Timestamp
+    {
+        guard invitation.funder == ModuleAccounts.treasury, invitation.expiry <= now else {
+            return invitation.expiry
+        }
+        let warmUp = Decisions.parameters(in: state).warmUp
+        let opening = OpeningDelay.end(warmUp: warmUp, in: state) ?? now.advanced(by: 2 * warmUp)
+        return opening.advanced(by: gracePeriod)
+    }
+
+    /// Rewrites the record, so that clients can prove the date and the queue is not blocked.
+    private static func postpone(
+        _ id: InvitationID, _ old: Invitation, until expiry: Timestamp, in state: inout State
+    ) {
+        state.remove(.community(.invitationExpiry(old.expiry, id)))
+        state.write(.community(.invitationExpiry(expiry, id)), id)
+        state.write(
+            .community(.invitation(id)),
+            Invitation(funder: old.funder, key: old.key, expiry: expiry))
     }
 
     private static func refund(_ id: InvitationID, _ invitation: Invitation, in state: inout State)
@@ -103,12 +153,5 @@ enum Invitations {
             .community(.invitationExpiry(invitation.expiry, id)),
             .community(.invitationOfFunder(invitation.funder, invitation.key)),
         ]
-    }
-}
-
-extension Parameters {
-    /// Enough to stake, to pay the fee and to keep a balance.
-    public var minInvitation: Amount {
-        minDelegation.advanced(by: 2 * BalanceDeposits.least(self).value)
     }
 }
