@@ -15,7 +15,7 @@ public struct Rules: Hashable, Sendable {
         revision: Revision = .one
     ) {
         self.facts = facts
-        self.parameters = parameters
+        self.parameters = parameters.under(revision)
         self.pauses = pauses
         self.revision = revision
     }

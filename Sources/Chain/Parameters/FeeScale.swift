@@ -7,6 +7,7 @@ struct FeeScale {
         exponent = Int(min(decimals, Asset.decimalsMax))
     }
 
+    var token: UInt64 { UInt64(Self.power(exponent)) }
     /// A billionth of a token per gas.
     var priceFloor: Ratio { Self.ratio(exponent - 9) }
     /// A ten-thousandth of a token, or one base unit if that is more.
@@ -19,10 +20,10 @@ struct FeeScale {
         )
     }
 
-    var byteDepositBounds: ParameterBounds {
-        .integer(
-            UInt64(Self.power(exponent - 6))...UInt64(Self.power(exponent + 3)),
-            developmentMinimum: 0)
+    func byteDepositBounds(_ revision: Revision) -> ParameterBounds {
+        let most =
+            revision.keepsModulesUsable ? 100 * byteDeposit : UInt64(Self.power(exponent + 3))
+        return .integer(UInt64(Self.power(exponent - 6))...most, developmentMinimum: 0)
     }
 
     private static func ratio(_ exponent: Int) -> Ratio { Ratio(power(exponent), power(-exponent)) }
@@ -40,6 +41,7 @@ extension Parameters {
         guard revision.boundsCosts else { return id.definition.bounds }
         let scale = FeeScale(decimals: decimals)
         if id == .general(.priceFloor) { return scale.priceFloorBounds(on: rulesKind) }
-        return id == .general(.byteDeposit) ? scale.byteDepositBounds : id.definition.bounds
+        return id == .general(.byteDeposit)
+            ? scale.byteDepositBounds(revision) : id.definition.bounds
     }
 }

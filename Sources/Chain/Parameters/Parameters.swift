@@ -17,7 +17,8 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
     /// In the order of `ParameterID.allCases`, each of the form that its row says.
     private var values: [ParameterValue]
     /// The record lists the parameters of this revision, and later ones have their defaults: so
-    /// what a chain of older rules has stored keeps its bytes.
+    /// what a chain of older rules has stored keeps its bytes. A decoded record has the oldest
+    /// revision with that list; see `under`.
     public var revision = Revision.one
 
     /// The defaults of a kind of chain.
@@ -100,6 +101,26 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
         }
     }
 
+    /// The same record under the rules in force, if they list the same parameters. The encoding
+    /// cannot tell such versions apart.
+    public func under(_ rules: Revision) -> Parameters {
+        guard rules > revision,
+            !ParameterID.allCases.contains(where: { $0.revision > revision && $0.revision <= rules }
+            )
+        else { return self }
+        var parameters = self
+        parameters.revision = rules
+        return parameters
+    }
+
+    /// Versions that list the same parameters do not differ, as in the encoding.
+    public static func == (a: Parameters, b: Parameters) -> Bool {
+        a.kind == b.kind && a.isRehearsal == b.isRehearsal && a.values == b.values
+            && a.under(b.revision).revision == b.under(a.revision).revision
+    }
+
+    public func hash(into hasher: inout Hasher) { hasher.combine(values) }
+
     /// The kind of chain whose bounds, periods and rate limits apply.
     public var rulesKind: ChainKind { isRehearsal ? .main : kind }
 
@@ -141,7 +162,7 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
         revision = max(revision, id.revision)
     }
 
-    private func integer(_ id: ParameterID) -> UInt64 {
+    func integer(_ id: ParameterID) -> UInt64 {
         guard case .integer(let value) = values[id.index] else {
             preconditionFailure("the form of \(id.name) was checked when it was set")
         }
@@ -251,7 +272,7 @@ extension Parameters {
         return problems
     }
 
-    private func boundProblem(
+    func boundProblem(
         of value: ParameterValue, within bounds: ParameterBounds
     ) -> ParameterProblem.Rule? {
         switch (bounds, value) {

@@ -20,7 +20,7 @@ enum Decisions {
         _ decisions: [Decision], _ conditions: [ProposalCondition] = [], at block: BlockContext,
         in state: State
     ) throws(Rejection) -> [Decision] {
-        let parameters = parameters(in: state)
+        let parameters = parameters(in: state).under(block.revision)
         let contexts = decisions.indices.map { index in
             DecisionContext(
                 proposal: ProposalID(0), block: block, parameters: parameters,
@@ -91,7 +91,7 @@ enum Decisions {
         _ decisions: [Decision], of id: ProposalID, at block: BlockContext, gas: inout UInt64,
         limit: UInt64 = GasSchedule.proposalLimit, in state: inout State
     ) throws(Rejection) {
-        let parameters = parameters(in: state)
+        let parameters = parameters(in: state).under(block.revision)
         var context = DecisionContext(proposal: id, block: block, parameters: parameters)
         context.gasLimit = limit
         // All proposals that one transaction executes share its receipt.

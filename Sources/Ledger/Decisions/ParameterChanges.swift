@@ -65,9 +65,6 @@ extension ParameterChange: DecisionRules {
 /// The changes of one proposal together.
 enum ParameterChanges {
     /// The parameters as a proposal leaves them; nil if it changes none.
-    ///
-    /// What it would break is refused. What was broken before, because the supply shrank, must not
-    /// keep holders from changing anything else.
     static func changed(
         by decisions: [Decision], _ current: Parameters, in state: State
     ) throws(Rejection) -> Parameters? {
@@ -80,30 +77,9 @@ enum ParameterChanges {
         guard let first else { return nil }
         let supply = state.supply()
         let decimals = state.read(.asset(.native), as: Asset.self)?.decimals ?? 6
-        let known = current.validate(supply: supply, current.revision, decimals: decimals)
-        var problems = merged.validate(supply: supply, current.revision, decimals: decimals)
-        if current.revision.boundsCosts { problems += barriers(in: merged, over: current, supply) }
-        guard let problem = problems.first(where: { !known.contains($0) }) else { return merged }
+        let problem = current.problem(changingTo: merged, supply: supply, decimals: decimals)
+        guard let problem else { return merged }
         throw .governance(.parameterInvalid(first, problem))
-    }
-
-    /// Raises that would keep new validators or delegators out: a minimum self-bond above 1 % of
-    /// the supply, or a minimum delegation above 0.01 %.
-    private static func barriers(in new: Parameters, over old: Parameters, _ supply: Amount)
-        -> [ParameterProblem]
-    {
-        let limits: [(GeneralParameter, value: Amount, limit: Amount)] = [
-            (.minSelfBond, new.minSelfBond, max(old.minSelfBond, Amount(supply.value / 100))),
-            (
-                .minDelegation, new.minDelegation,
-                max(old.minDelegation, Amount(supply.value / 10_000))
-            ),
-        ]
-        return limits.filter { $0.value > $0.limit }.map { parameter, value, limit in
-            ParameterProblem(
-                ParameterID.general(parameter).name,
-                .bounds(.integer(value.value), least: .integer(1), most: .integer(limit.value)))
-        }
     }
 
     /// The transactions of this block still follow the rules that were read before it.

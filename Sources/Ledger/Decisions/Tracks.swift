@@ -51,6 +51,11 @@ enum Tracks {
         where parameters.revision.protectsValidatorSeats {
             let seats = change.integer(of: .maxValidators) ?? .max
             if seats < parameters.maxValidators { needs.append((.constitution, false)) }
+            // Jailed validators keep their seats while the set would be below its minimum.
+            let minimum = change.integer(of: .minValidators) ?? 0
+            if parameters.revision.keepsModulesUsable, minimum > parameters.minValidators {
+                needs.append((.constitution, false))
+            }
         }
         let spendTrack = spendTrack(of: payments(of: decisions), treasury: balance)
         if let spendTrack { needs.append((spendTrack, false)) }
