@@ -84,7 +84,7 @@ extension Revision {
     /// Only polls, small and medium spends and upgrades can get a second call.
     public var restrictsSecondCalls: Bool { self >= .four }
 
-    /// No parameter can take a value that disables a module or a defence.
+    /// Tighter parameter bounds keep a vote from disabling a module or a defence.
     public var keepsModulesUsable: Bool { self >= .four }
 
     /// The genesis can hold invitations, whose unused funds go to the treasury.
@@ -104,6 +104,9 @@ extension Revision {
 
     /// An emergency cancellation skips targets that have ended.
     public var skipsEndedTargets: Bool { self >= .four }
+
+    /// A pause of the contract module that began before the contract clock existed stops it.
+    public var honoursEarlierPause: Bool { self >= .four }
 
     /// The contract clock stops for a pause of the module, but not of a single contract.
     public var isolatesContractPauses: Bool { self >= .four }

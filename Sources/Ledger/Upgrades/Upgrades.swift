@@ -70,6 +70,9 @@ public enum Upgrades {
                 CountedStake.startIndex(of: record.operatorAddress, clock, in: &state)
             }
         }
+        if revision.honoursEarlierPause, let pause = Pauses.table(in: state)[.contracts] {
+            Pauses.stopContractClock(for: nil, until: pause.until, at: block, in: &state)
+        }
         if !previous.suspendsOpeningDelay {
             OpeningDelay.followPauses(replacing: .none, at: block, in: &state)
         }
