@@ -16,6 +16,6 @@ extension AdmissionFacts {
             payerBalance: Queries.balance(
                 of: transaction.feePayer ?? transaction.sender, over: state))
         isBulky = transaction.gasLimit > rules.blockGasLimit / 2
-        isFirstBallot = Ledger.isFirstBallot(transaction, rules, over: state)
+        firstBallotPower = Ledger.firstBallotPower(of: transaction, rules, over: state)
     }
 }

@@ -282,7 +282,8 @@ public struct BlockExecutor<Base: StateReader> {
         let built: BuiltBody
         do {
             built = try Ledger.build(
-                candidates, isFirstOverdue: draft.isFirstOverdue, evidence: evidence,
+                candidates, isFirstOverdue: draft.isFirstOverdue,
+                reservedBallots: draft.reservedBallots, evidence: evidence,
                 participation: participation, context: context,
                 over: parent.reader, sets: sets, bytesMax: Limits.transactionsBytesMax,
                 signatures: signatures, election: election, onViolation: onViolation,

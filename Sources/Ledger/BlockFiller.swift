@@ -15,9 +15,9 @@ struct BlockFiller {
         var quickHash: QuickHash { sender.words.quickHash(with: UInt64(number)) }
     }
 
-    fileprivate static let reservedParts = 10
-    /// Urgent transactions that fail pay nothing, so the work on them is bounded.
-    private static let urgentAttemptsMax = 1_024
+    static let reservedParts = 10
+    /// Urgent transactions that fail pay nothing, so the work on each queue is bounded.
+    private static let urgentAttemptsMax = 512
 
     private(set) var run: BlockRun
     private(set) var included: [Verified<SignedTransaction>] = []
@@ -34,12 +34,17 @@ struct BlockFiller {
     /// A transaction without room is skipped with the rest of its lane, and holds up nobody else.
     ///
     /// - Parameter isFirstOverdue: whether the first candidate precedes even urgent ones.
+    /// - Parameter ballots: the candidates in the mempool's reserve, most voting power first.
     mutating func fill(
-        from candidates: [Verified<SignedTransaction>], isFirstOverdue: Bool, shouldStop: () -> Bool
+        from candidates: [Verified<SignedTransaction>], isFirstOverdue: Bool, ballots: [Digest],
+        shouldStop: () -> Bool
     ) {
         var candidates = candidates
         if isFirstOverdue, !candidates.isEmpty { take(candidates.removeFirst()) }
-        let failures = hasRoom(forAll: candidates) ? [:] : takeUrgent(candidates, shouldStop)
+        let failures =
+            hasRoom(forAll: candidates)
+            ? [:]
+            : takeUrgent(from: [Self.select(ballots, of: candidates), candidates], shouldStop)
         let urgent = Set(included.map(\.value.id))
         var skipped: Set<Lane> = []
         for candidate in candidates where !urgent.contains(candidate.value.id) {
@@ -54,6 +59,18 @@ struct BlockFiller {
             guard !shouldStop() else { return }
             take(candidate)
         }
+    }
+
+    private static func select(_ ids: [Digest], of candidates: [Verified<SignedTransaction>])
+        -> [Verified<SignedTransaction>]
+    {
+        guard !ids.isEmpty else { return [] }
+        let wanted = Set(ids)
+        var found: [Digest: Verified<SignedTransaction>] = [:]
+        for candidate in candidates where wanted.contains(candidate.value.id) {
+            found[candidate.value.id] = candidate
+        }
+        return ids.compactMap { found[$0] }
     }
 
     private mutating func take(_ candidate: Verified<SignedTransaction>) {
@@ -84,36 +101,39 @@ struct BlockFiller {
     }
 
     /// Only transactions that succeed use the reserved space: failures could be repeated forever.
-    /// Each account gets one attempt per block.
+    /// Each account gets one attempt per queue, and failures in one queue cost the next none.
     ///
     /// - Returns: why attempts failed, by transaction.
     private mutating func takeUrgent(
-        _ candidates: [Verified<SignedTransaction>], _ shouldStop: () -> Bool
+        from queues: [[Verified<SignedTransaction>]], _ shouldStop: () -> Bool
     ) -> [Digest: any Error] {
         let gasLimit = run.context.gasLimit
         let gasMax = min(gasLimit, run.gasUsed + gasLimit / UInt64(Self.reservedParts))
         let bytesMax = min(bytesMax, bytes + bytesMax / Self.reservedParts)
         var failures: [Digest: any Error] = [:]
-        var senders: Set<Address> = []
-        var attemptedGas: UInt64 = 0
-        for candidate in candidates {
-            let transaction = candidate.value.transaction
-            guard transaction.gasLimit <= gasMax - run.gasUsed,
-                candidate.value.encodedByteCount <= bytesMax - bytes,
-                isUrgent(transaction), senders.insert(transaction.sender).inserted
-            else { continue }
-            guard senders.count <= Self.urgentAttemptsMax, attemptedGas < run.context.gasLimit,
-                !shouldStop()
-            else { break }
-            var attempt = run
-            do {
-                try attempt.apply(candidate.value)
-                attemptedGas += attempt.gasUsed - run.gasUsed
-                if let failure = attempt.failure { throw failure }
-                run = attempt
-                include(candidate)
-            } catch {
-                failures[candidate.value.id] = error
+        for queue in queues {
+            var senders: Set<Address> = []
+            var attemptedGas: UInt64 = 0
+            for candidate in queue {
+                let transaction = candidate.value.transaction
+                guard transaction.gasLimit <= gasMax - run.gasUsed,
+                    candidate.value.encodedByteCount <= bytesMax - bytes,
+                    isUrgent(transaction), failures[candidate.value.id] == nil,
+                    senders.insert(transaction.sender).inserted
+                else { continue }
+                guard senders.count <= Self.urgentAttemptsMax, attemptedGas < gasLimit / 2,
+                    !shouldStop()
+                else { break }
+                var attempt = run
+                do {
+                    try attempt.apply(candidate.value)
+                    attemptedGas += attempt.gasUsed - run.gasUsed
+                    if let failure = attempt.failure { throw failure }
+                    run = attempt
+                    include(candidate)
+                } catch {
+                    failures[candidate.value.id] = error
+                }
             }
         }
         return failures
@@ -135,7 +155,7 @@ struct BlockFiller {
             return rights.planned != nil || rights.agreed?.isStopped == false
         }
         if case .signPetition = action { return run.state.contains(.staking(.account(sender))) }
-        return action.isFirstBallot(of: sender, in: run.state)
+        return action.proposal(firstVotedOnBy: sender, in: run.state) != nil
     }
 
     private mutating func include(_ candidate: Verified<SignedTransaction>) {
@@ -148,29 +168,5 @@ struct BlockFiller {
             return violations.append(BrokenInvariant(error))
         }
         dropped.append(BuiltBody.Dropped(id: candidate.value.id, rejection: rejection))
-    }
-}
-
-extension Ledger {
-    /// Whether a transaction is a ballot that a leader would try in the reserved block space.
-    public static func isFirstBallot(
-        _ transaction: Transaction, _ rules: Rules, over reader: some StateReader
-    ) -> Bool {
-        transaction.actions.count == 1
-            && transaction.gasLimit <= rules.blockGasLimit / UInt64(BlockFiller.reservedParts)
-            && transaction.actions[0].isFirstBallot(of: transaction.sender, in: State(over: reader))
-    }
-}
-
-extension Action {
-    /// Whether this is a staked account's first ballot in an open vote.
-    fileprivate func isFirstBallot(of sender: Address, in state: State) -> Bool {
-        var proposal: ProposalID?
-        if case .castBallot(let ballot) = self { proposal = ballot.proposal }
-        if case .community(.castRanking(let ballot)) = self { proposal = ballot.proposal }
-        guard let proposal else { return false }
-        return state.contains(.proposalOfStatus(.voting, proposal))
-            && state.contains(.staking(.account(sender)))
-            && !state.contains(.ballot(proposal, sender))
     }
 }

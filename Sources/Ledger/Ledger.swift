@@ -111,7 +111,7 @@ public enum Ledger {
     /// - Throws: if a block step breaks an invariant.
     public static func build(
         _ candidates: [Verified<SignedTransaction>], isFirstOverdue: Bool = false,
-        evidence: [ReportedEvidence] = [],
+        reservedBallots: [Digest] = [], evidence: [ReportedEvidence] = [],
         participation: [Verified<Certificate>] = [], context: BlockContext,
         over reader: some StateReader, sets: [ValidatorSet] = [], bytesMax: Int,
         signatures: SignatureCheck = .ed25519, election: Election = .standing,
@@ -128,7 +128,9 @@ public enum Ledger {
         let offences = report(evidence, signatures: signatures, to: &execution)
         try execution.begin()
         var filler = BlockFiller(execution, bytesMax: bytesMax)
-        filler.fill(from: candidates, isFirstOverdue: isFirstOverdue, shouldStop: shouldStop)
+        filler.fill(
+            from: candidates, isFirstOverdue: isFirstOverdue, ballots: reservedBallots,
+            shouldStop: shouldStop)
         for violation in filler.violations { onViolation(violation, .building) }
         return BuiltBody(
             included: filler.included, dropped: filler.dropped,

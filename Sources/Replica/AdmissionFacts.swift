@@ -11,8 +11,8 @@ public struct AdmissionFacts: Hashable, Sendable {
     public let payerBalance: Amount?
     /// Whether its gas limit exceeds half a block, so that even a half-empty block can skip it.
     public var isBulky = false
-    /// Whether it is a staked account's first ballot on a proposal.
-    public var isFirstBallot = false
+    /// The sender's voting power if it is a first ballot on a proposal, and otherwise zero.
+    public var firstBallotPower: UInt64 = 0
 
     public init(nextSequence: UInt64, source: PublicKey?, payerBalance: Amount? = nil) {
         self.nextSequence = nextSequence

@@ -41,7 +41,7 @@ extension Mempool {
         let exceedsShare: Bool
         /// Whether it is bulky, or queued after a bulky transaction.
         let isSkippable: Bool
-        /// Whether it gets a slot of the ballot reserve.
-        let isReserved: Bool
+        /// Its slot in the ballot reserve, if it gets one.
+        let slot: BallotReserve.Slot?
     }
 }

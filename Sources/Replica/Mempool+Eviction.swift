@@ -11,7 +11,14 @@ extension Mempool {
     ///
     /// - Throws: `poolFull` if no block could contain the newcomer before them.
     func victims(of newcomer: Standing) throws(MempoolError) -> [Digest] {
-        guard !newcomer.isReserved else { return [] }
+        if let slot = newcomer.slot {
+            // A displaced ballot stays as an ordinary transaction if there is space for it.
+            guard let id = slot.displaced, let bytes = entries[id]?.bytes else { return [] }
+            let fits =
+                entries.count - reserve.count < limits.transactions
+                && byteCount - reserve.byteCount + bytes <= limits.bytes
+            return fits ? [] : [id]
+        }
         let replaced = newcomer.replaced.flatMap { entries[$0] }.flatMap {
             reserve.holds($0) ? nil : $0
         }

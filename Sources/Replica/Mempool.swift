@@ -164,7 +164,10 @@ public struct Mempool: Sendable {
             spare(replaced, .replaced(by: signed.id, isFinal: false))
         }
         insert(entry, rank: standing.rank, next: standing.next)
-        if standing.isReserved { reserve.insert(entry) }
+        if let slot = standing.slot {
+            if let weaker = slot.displaced.flatMap({ entries[$0] }) { reserve.remove(weaker) }
+            reserve.insert(entry, power: slot.power)
+        }
         nextArrival += 1
         // Between two blocks as well: what is evicted leaves a stale place.
         sweepOrder()
@@ -222,8 +225,9 @@ public struct Mempool: Sendable {
             replaced: replaced,
             exceedsShare: facts.source.map { sourceBytes[$0] + bytes > limits.bytes / 4 } ?? false,
             isSkippable: facts.isBulky || followsBulky,
-            isReserved: facts.isFirstBallot && content.sequence == next
-                && reserve.hasSlot(for: signed, replacing: replaced, of: limits.reservedBallots))
+            slot: reserve.slot(
+                for: signed, power: content.sequence == next ? facts.firstBallotPower : 0,
+                replacing: replaced, of: limits.reservedBallots))
     }
 
     /// Without this, one balance could back any number of offers that are never paid.

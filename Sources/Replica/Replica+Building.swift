@@ -83,6 +83,7 @@ extension Replica {
             proposer: roster.own ?? 0, participation: participation(for: request),
             evidence: reported, candidates: candidates)
         draft.isFirstOverdue = isFirstOverdue
+        draft.reservedBallots = mempool.reservedBallots
         effects.append(.build(draft))
     }
 

@@ -18,6 +18,8 @@ public struct BlockDraft: Sendable {
     public let candidates: [Verified<SignedTransaction>]
     /// Whether half-empty blocks have skipped the first candidate, so that nothing may precede it.
     public var isFirstOverdue = false
+    /// The first ballots to try first in the reserved space, most voting power first.
+    public var reservedBallots: [Digest] = []
 
     public init(
         instance: Digest, epoch: Epoch, view: View, parentView: View, parent: BlockSummary,

@@ -1,0 +1,49 @@
+import Chain
+import Cryptography
+import StateTree
+
+// First ballots compete for reserved space by voting power, because a ballot that fails or expires
+// pays no fee (<doc:StateAndEncoding#Block-building>). This is policy, not consensus.
+extension Ledger {
+    private struct SearchLimit: Error {}
+
+    /// Bounds the unpaid work on a representative, who is otherwise ranked by own stake alone.
+    private static let delegationSearchesMax = 256
+
+    /// The voting power behind a transaction that a leader would try in the reserved block space,
+    /// before overrides. Zero for any other transaction.
+    public static func firstBallotPower(
+        of transaction: Transaction, _ rules: Rules, over reader: some StateReader
+    ) -> UInt64 {
+        guard transaction.actions.count == 1,
+            transaction.gasLimit <= rules.blockGasLimit / UInt64(BlockFiller.reservedParts)
+        else { return 0 }
+        let (voter, state) = (transaction.sender, State(over: reader))
+        guard let id = transaction.actions[0].proposal(firstVotedOnBy: voter, in: state),
+            let proposal = try? Governance.proposal(id, in: state), let vote = proposal.vote
+        else { return 0 }
+        var prices = StakePrices(at: vote.snapshot)
+        let own = VotingPower.held(by: voter, proposal.group, &prices, in: state) { _ in }.own
+        let locked = LockedStake(rules)?.cap(own, of: voter, until: vote.end, in: state) { _ in }
+        var searches = 0
+        let received = try? VotingPower.received(by: voter, proposal.group, &prices, in: state) {
+            count throws(SearchLimit) in
+            searches += count
+            guard searches <= delegationSearchesMax else { throw SearchLimit() }
+        }
+        return (locked ?? own) + (received ?? 0)
+    }
+}
+
+extension Action {
+    /// The open proposal on which this is a staked account's first ballot, if any.
+    func proposal(firstVotedOnBy sender: Address, in state: State) -> ProposalID? {
+        var proposal: ProposalID?
+        if case .castBallot(let ballot) = self { proposal = ballot.proposal }
+        if case .community(.castRanking(let ballot)) = self { proposal = ballot.proposal }
+        guard let proposal, state.contains(.proposalOfStatus(.voting, proposal)),
+            state.contains(.staking(.account(sender))), !state.contains(.ballot(proposal, sender))
+        else { return nil }
+        return proposal
+    }
+}
