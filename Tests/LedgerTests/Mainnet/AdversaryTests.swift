@@ -8,10 +8,10 @@ import Testing
 @testable import Ledger
 @testable import LedgerFixtures
 
-/// A seeded adversary owns the six member accounts of the young chain and draws from all actions.
-/// It votes for every proposal, while the honest validators never vote.
+/// Seeded searches for attacks that are cheaper than `AttackCosts.md` says.
 @Suite struct AdversaryTests {
     private static let seeds = 1...scaled(1, full: 40) as ClosedRange<UInt64>
+    private static let days: UInt64 = 240
 
     /// The budgets are below the price of any vote, and below that of a constitution vote.
     @Test(arguments: [28_000, 85_000] as [UInt64], seeds)
@@ -25,8 +25,29 @@ import Testing
         }
         #expect(adversary.succeeded.count >= 20)
     }
+
+    @Test(arguments: seeds)
+    func `a reactive adversary rediscovers the weaknesses of version 3`(seed: UInt64) throws {
+        let adversary = try ReactiveAdversary(.three, seed: seed)
+        try adversary.run(days: Self.days)
+        let own = adversary.findings.filter(\.isByAdversary)
+        #expect(own.contains { $0.violation.property == .ownership && $0.followsHonestExit })
+        #expect(own.contains { $0.violation.property == .ownBallot })
+        #expect(own.contains { $0.violation.property == .delegatedBallot })
+        #expect(adversary.findings.contains { $0.violation.property == .allowance })
+    }
+
+    @Test(arguments: seeds)
+    func `a reactive adversary finds nothing under the newest version`(seed: UInt64) throws {
+        let adversary = try ReactiveAdversary(.newest, seed: seed)
+        try adversary.run(days: Self.days)
+        #expect(adversary.findings.first == nil)
+        #expect(adversary.succeeded == Set(ReactiveAdversary.Move.allCases))
+    }
 }
 
+/// A seeded adversary owns the six member accounts of the young chain and draws from all actions.
+/// It votes for every proposal, while the honest validators never vote.
 private final class Adversary {
     private let net: Mainnet
     private let dice: Dice

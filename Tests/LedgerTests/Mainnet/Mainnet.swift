@@ -32,8 +32,8 @@ final class Mainnet {
 
     /// The manual's young chain: only the validators' 600,000 of 10,000,000 tokens are staked, and
     /// Alice has most of the rest.
-    static func young(age: UInt64 = 0) throws -> Mainnet {
-        try Mainnet(age: age) { genesis in
+    static func young(_ revision: Revision = .newest, age: UInt64 = 0) throws -> Mainnet {
+        try Mainnet(revision, age: age) { genesis in
             genesis.delegations = []
             genesis.fund { .whole($0 == alice ? 7_300_000 : 100_000) }
         }
