@@ -14,16 +14,28 @@ import Testing
     /// In percent of the price. The margin covers the rewards that accrue during an attack.
     private static let budgets: [UInt64] = [97, 103]
 
-    private static let votes: [(attack: String, decision: Decision)] = [
+    static let upgrade = Decision.upgrade(
+        UpgradePlan(name: "next", version: ProtocolVersion.hash(of: "next")))
+
+    private static let votePerTrack: [(attack: String, decision: Decision)] = [
         ("Pass a small spend", .payBob(900)), ("Pass a medium spend", .payBob(9_000)),
-        ("Pass a medium spend", .setting(.minDelegation, to: 2)),
-        ("Pass a medium spend", .setting(.maxValidators, to: 30)),
+        ("Pass a param or people", .setting(.byteDeposit, to: 10_000)),
+        ("Pass a param or people", .setting(.maxValidators, to: 30)),
         ("Pass a large spend", .payBob(90_000)),
-        ("Pass a protocol change", .setting(.blockGasLimit, to: 50_000_000)),
-        ("Lower another track's quorum", .setting(.track(.text, .quorum), to: Ratio(12, 100))),
-        ("Pass any other constitution", .payBob(200_000)),
-        ("Pass it against everybody", .payBob(200_000)),
+        ("Change a protocol parameter", .setting(.blockGasLimit, to: 50_000_000)),
+        ("Lower a quorum", .setting(.track(.text, .quorum), to: Ratio(12, 100))),
     ]
+
+    private static let votes: [(attack: String, decision: Decision)] =
+        votePerTrack + [
+            ("Schedule an upgrade", upgrade),
+            (
+                "Mint",
+                .mint(AssetMint(asset: AssetID(1), amount: .whole(1), recipient: Mainnet.bob))
+            ),
+            ("Pass any other constitution", .payBob(200_000)),
+            ("Pass it against everybody", .payBob(200_000)),
+        ]
 
     @Test(
         arguments: [("Halt the chain", Ratio(1, 3)), ("Control consensus", Ratio(2, 3))], budgets)
@@ -55,12 +67,22 @@ import Testing
         let net = try Mainnet.young()
         try net.bond(figures[0] * budget / 100)
         try net.wait(days: 15)
+        if case .mint = row.decision { try createTreasuryAsset(on: net) }
         let id = try net.propose([row.decision])
         try net.vote(.allYes, on: id, by: [Mainnet.alice])
         if row.attack.hasSuffix("everybody") {
             try net.vote(BallotWeights(no: 10_000), on: id, by: Community.operators)
         }
         #expect(try net.outcome(of: id) == (budget > 100 ? .executed : .rejected))
+    }
+
+    private func createTreasuryAsset(on net: Mainnet) throws {
+        let creation = AssetCreation(
+            name: "Silver", asset: Asset(symbol: "silver", decimals: 6), mintAuthority: .governance,
+            allotments: [AssetAllotment(recipient: Mainnet.alice, amount: .whole(1_000))])
+        try net.outcome(of: net.approve(.createAsset(creation)))
+        try net.send(
+            .transfer(to: ModuleAccounts.treasury, asset: AssetID(1), amount: .whole(1_000)))
     }
 
     @Test(arguments: budgets)
@@ -79,7 +101,7 @@ import Testing
         let net = try Mainnet.young(age: 15)
         let funds = Amount.whole(backers.tokens)
         var (price, opened) = (UInt64(0), 0)
-        for decisions in [[]] + Self.votes.prefix(7).map({ [$0.decision] }) {
+        for decisions in [[]] + Self.votePerTrack.map({ [$0.decision] }) {
             let kind = try GovernanceQueries.classify(decisions, over: net.chain.state)
             guard kind.requiredDeposit <= funds else { continue }
             let plan = net.chain.parameters.blockade(of: kind.track, against: funds.value, .newest)
