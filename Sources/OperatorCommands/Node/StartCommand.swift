@@ -164,7 +164,8 @@ enum StartCommandError {
         case .corrupt(let path, _): advice(toMove: path)
         case .corruptLog(let path, _, _):
             advice(toMove: URL(fileURLWithPath: path).deletingLastPathComponent().path)
-        case .locked, .newerFormat, .missing, .io: nil
+        case .newerFormat: "install the release that last ran this node, or a later one"
+        case .locked, .missing, .io: nil
         }
     }
 
