@@ -1,3 +1,4 @@
+import Chain
 import Foundation
 import GenesisTool
 import Node
@@ -6,6 +7,13 @@ import Testing
 @testable import OperatorCommands
 
 @Suite struct DoctorTests {
+    @Test(arguments: Revision.allCases)
+    func `every older protocol gets upgrade advice that names no draft`(revision: Revision) {
+        let advice = ChainCheck.upgradeAdvice(for: revision)
+        #expect((advice == nil) == (revision == .newest))
+        #expect(advice?.contains("draft") != true)
+    }
+
     @Test(arguments: [true, false])
     func `a peer port that is taken for UDP is a fault of a node that needs it`(
         needsIt: Bool

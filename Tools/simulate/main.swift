@@ -24,7 +24,7 @@ struct Simulate: ParsableCommand {
     @Option(help: "How many validators; drawn by each seed unless given.")
     var validators: Int?
 
-    @Option(help: "The revision of the chain's rules, 1 to 3; drawn by each seed unless given.")
+    @Option(help: "The protocol version, 1 to \(Revision.newest.rawValue) (default: by seed).")
     var revision: UInt8?
 
     @Option(help: "For how many milliseconds of virtual time the faults last.")

@@ -90,12 +90,26 @@ struct ChainCheck {
     /// An old protocol is no fault of this node, because only a vote can upgrade the chain.
     private func checkProtocol(_ client: Client, _ checkup: inout Checkup) async {
         guard let upgrade = try? await client.get(Routes.upgrade),
-            let revision = Revision(version: upgrade.version), revision < .three
+            let advice = Revision(version: upgrade.version).flatMap(Self.upgradeAdvice)
         else { return }
-        checkup.unknown(
-            "protocol",
-            "under version \(revision.name), new stake can take over voting power and one round "
-                + "of votes can drain the treasury, until an upgrade proposal activates version 3")
+        checkup.unknown("protocol", advice)
+    }
+
+    static func upgradeAdvice(for revision: Revision) -> String? {
+        let risk: String
+        switch revision {
+        case .one, .two:
+            risk =
+                "new stake can take over voting power and one round of votes can drain the treasury"
+        case .three:
+            risk = "new stake can bypass the activation limit and withdrawn stake can decide a vote"
+        case .four: return nil
+        }
+        let released = Revision.allCases.last { $0 > revision && !$0.isDraft }
+        let remedy =
+            released.map { ", until an upgrade proposal activates version \($0.name)" }
+            ?? "; propose an upgrade once version \(Revision.newest.rawValue) is released"
+        return "under version \(revision.name), \(risk)\(remedy)"
     }
 
     private func checkHealth(_ client: Client, hasPeers: Bool, _ checkup: inout Checkup) async {
