@@ -1,4 +1,4 @@
-"""The halt height, upgrade announcements and previews, and a rolling upgrade from release 0.2."""
+"""The halt height, upgrade announcements and previews, waiting stake, and rolling upgrades."""
 
 import json
 import re
@@ -12,6 +12,7 @@ from trials import trial
 
 EPOCH = 16
 HOUR = 3600
+ALT = 1_000_000
 # A view that times out at the halt height would stop the chain one block earlier.
 PATIENT = {"consensus.leaderTimeoutExtra": "10s", "consensus.advanceTimeoutExtra": "10s"}
 # Only warps end these periods.
@@ -243,24 +244,98 @@ def unsupported_version(cluster):
     equal(node.get("upgrade")["scheduled"], None)
 
 
+def upgrade_with_waiting_stake(cluster, protocol):
+    """Stake waits and a vote stays open across the activation, under mainnet rules."""
+    parameters = VOTES | {"gov.textPeriod": "8h", "gov.textConfirm": "0s"}
+    parameters |= {"consensus.blockInterval": "50ms", "consensus.idleInterval": "50ms"}
+    first, *_ = cluster.found(
+        kind="rehearsal",
+        protocol=protocol,
+        parameters=parameters | PATIENT,
+        settings={"disk.keep": "archive"},
+    )
+    cluster.start()
+
+    def counted(name):
+        return int(first.validator(name)["counted"]) / ALT
+
+    upgrade, poll = propose(cluster, "upgrade --from-epoch 1"), propose(cluster, "text Continue?")
+    wait_status(first, poll, "voting")
+    cluster.send(f"gov vote {poll} no", "v1")
+    approve(cluster, upgrade)
+    cluster.send("stake delegate v1 100000alt", "alice")
+    old = first.get("upgrade")["version"]
+    cluster.warp(HOUR)
+    first.wait("the activation", lambda: first.get("upgrade")["version"] != old)
+    first.wait_blocks(2)
+
+    # The allowance is 1,667 ALT an hour, and the warps so far add up to three hours at most.
+    before = counted("v1")
+    assert 100_000 < before < 106_000, before
+    # Both positions of v1 have the same size, so each got half of the counted stake.
+    cluster.send("stake redelegate v1 v2 all", "alice")
+    assert abs(counted("v1") - before / 2) < 500, (before, counted("v1"))
+    total = counted("v1") + counted("v2")
+    assert abs(total - before - 100_000) < 500, (before, total)
+
+    for name in ("v1", "v2"):
+        cluster.send(f"gov vote {poll} yes", name)
+    for _ in range(2):
+        cluster.warp(4 * HOUR)
+        first.wait_blocks(2 * EPOCH)
+    wait_status(first, poll, "executed")
+    gain = counted("v1") + counted("v2") - total
+    assert 13_000 < gain < 14_500, gain
+
+    cluster.follower("replay").start().wait_height(first.height())
+    assert_unharmed(cluster)
+
+
+@trial(gate=True)
+def waiting_stake_from_version_3(cluster):
+    upgrade_with_waiting_stake(cluster, 3)
+
+
 @trial
-def rolling(cluster):
-    """Replaces release 0.2 node by node, and activates the newest protocol."""
+def waiting_stake_from_version_2(cluster):
+    upgrade_with_waiting_stake(cluster, 2)
+
+
+def assert_refused(node, released):
+    """The release refuses the node's database, also after a rollback to the old protocol."""
+    active = node.get("upgrade")["number"]
+    height = node.height()
+    while node.get(f"upgrade?at={height}")["number"] == active:
+        height -= EPOCH
+    equal(node.stop(), 0)
+    last = int(json.loads(node.output("db stats"))["height"])
+    for command in ("db check", f"db rollback --blocks {last - height}"):
+        node.output(command)
+        for refused in ("node start", "db check", "db rollback"):
+            result = node.attempt(refused, binary=released)
+            equal(result.returncode, 74)
+            assert "format 4" in result.stdout + result.stderr, result
+    node.start().wait_height(last + 1)
+
+
+def roll(cluster, release, protocol):
+    """Replaces the release node by node, and activates the newest protocol."""
     build = REPOSITORY / "Tests/EndToEnd/Released/build"
-    released = subprocess.check_output([build], text=True).strip()
+    released = subprocess.check_output([build, release], text=True).strip()
     # Release 0.2 can shorten a vote only on a development chain. An epoch outlasts a restart.
     epoch = 100
     parameters = VOTES | {"consensus.epochLength": epoch, "staking.unbonding": "21d"}
-    nodes = cluster.found(kind="dev", protocol=2, parameters=parameters)
+    nodes = cluster.found(kind="dev", protocol=protocol, parameters=parameters)
     first, last, forgotten = nodes[0], nodes[-1], cluster.follower("forgotten")
     for node in cluster.nodes:
         node.binary = released
         for name in ("althing.toml", "genesis.json"):
             (node.home / name).unlink()
         node.init()
+    forgotten.configure({"disk.keep": "archive"})  # A rollback needs the blocks.
     cluster.start()
     old = first.get("upgrade")["version"]
-    equal(fetch(f"{first.api}/healthz")[0], 404)
+    equal(first.status()["version"], f"{release}.0")
 
     def replace(node, exit_code=0):
         equal(node.stop(), exit_code)
@@ -284,7 +359,7 @@ def rolling(cluster):
     approve(cluster, proposal)
     cluster.warp(HOUR)
     wait_announced(first, proposal, "scheduled")
-    # Until the activation, an operator can return to 0.2.
+    # Until the activation, an operator can return to the release.
     replace(nodes[2])
     nodes[2].wait_voting()
     equal(nodes[2].stop(), 0)
@@ -304,4 +379,15 @@ def rolling(cluster):
     replace(forgotten, exit_code=6)  # node.outdated
     cluster.send("send v1 1alt", "alice", forgotten)
     forgotten.wait_blocks(epoch)
+    assert_refused(forgotten, released)
     assert_unharmed(cluster)
+
+
+@trial
+def rolling(cluster):
+    roll(cluster, "0.3", protocol=3)
+
+
+@trial
+def rolling_from_0_2(cluster):
+    roll(cluster, "0.2", protocol=2)

@@ -34,7 +34,7 @@ def propose_on_the_other_tracks(net: Community) -> None:
         net.approve(track, proposal)
         equal(net.proposal(track)["track"], track)
     net.approve("stream", f"stream bob 3000alt --over {net.days - 50}d")
-    net.approve("second call", "param consensus.retryInterval=6s", "alice")
+    net.approve("second call", "spend judy 5000alt", "alice")
 
 
 def vote_in_the_browser(net: Community) -> None:
@@ -53,7 +53,7 @@ def vote_on_a_pruned_snapshot(net: Community) -> None:
 
 
 def verify_execution(net: Community) -> None:
-    net.warp_to(59)  # A second call on the protocol track takes 42 days.
+    net.warp_to(59)
     tally = net.run(f"gov show {net.proposals['second call']} --verify")["tally"]
     assert tally["secondCall"]["decisive"], tally
     for name, number in net.proposals.items():

@@ -18,7 +18,7 @@ def stake(net: Community) -> None:
 
 
 def finish_the_warm_up(net: Community) -> None:
-    net.warp_to(15)  # The early-vote delay is 14 days.
+    net.warp_to(15.25)  # The opening delay is 14 days, and the pause added one.
     # The self-bond, Alice's stake, and about a quarter of the members' stake.
     assert power(net) > 230_000 * ALT, power(net)
 

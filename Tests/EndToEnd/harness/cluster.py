@@ -53,7 +53,7 @@ class Cluster(Sandbox):
         age_days: int = 0,
         parameters: Json | None = None,
         settings: Json | None = None,
-        protocol: int | None = None,
+        protocol: int | str | None = None,
     ) -> list[Node]:
         """Creates the genesis and returns the validators v1, v2, ... without starting them.
 
