@@ -48,7 +48,9 @@ extension GeneralParameter {
         case .minDelegation:
             "The minimum delegation per validator; from protocol "
                 + "version 3, a vote can raise it to 0.01 % of the supply at most."
-        case .minValidators: "With fewer candidates than this, the validator set stays unchanged."
+        case .minValidators:
+            "With fewer candidates than this, jailed validators keep their seats; from protocol "
+                + "version 4, raising it takes the constitution track."
         case .maxValidators:
             "The maximum size of the validator set; from protocol version 3, "
                 + "lowering it takes the constitution track."

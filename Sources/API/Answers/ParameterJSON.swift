@@ -24,7 +24,16 @@ public struct ParameterJSON: Codable, Sendable {
     }
 
     public init(_ id: ParameterID, of parameters: Parameters, _ chain: ChainDescription) {
-        let bounds = parameters.bounds(of: id, parameters.revision, decimals: chain.decimals)
+        self.init(id, of: parameters, supply: nil, chain)
+    }
+
+    /// With the native supply, `min` and `max` include the limits on votes.
+    public init(
+        _ id: ParameterID, of parameters: Parameters, supply: Amount?, _ chain: ChainDescription
+    ) {
+        let bounds =
+            supply.map { parameters.voteBounds(of: id, supply: $0, decimals: chain.decimals) }
+            ?? parameters.bounds(of: id, parameters.revision, decimals: chain.decimals)
         self.init(
             id, parameters[id], chain,
             bounds.values(isDevelopment: parameters.rulesKind == .development))
@@ -84,6 +93,14 @@ public enum ParameterValueJSON: Codable, Hashable, Sendable {
         }
     }
 
+    package var value: ParameterValue {
+        switch self {
+        case .number(let number): .integer(number.value)
+        case .digits(let number): .integer(number.value)
+        case .ratio(let ratio): .ratio(numerator: ratio.numerator, denominator: ratio.denominator)
+        }
+    }
+
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         if let number = try? container.decode(Digits<UInt64>.self) {
@@ -138,6 +155,10 @@ public struct ChainJSON: Codable, Sendable {
     public let parameters: [ParameterJSON]
 
     public init(_ chain: ChainDescription, _ parameters: Parameters) {
+        self.init(chain, parameters, supply: nil)
+    }
+
+    public init(_ chain: ChainDescription, _ parameters: Parameters, supply: Amount?) {
         chainID = chain.chainID.text
         genesisHash = chain.genesisHash
         kind = chain.kind
@@ -146,7 +167,7 @@ public struct ChainJSON: Codable, Sendable {
         asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
         (genesisTime, genesisTimeMs) = chain.genesisTime.told
         self.parameters = parameters.all.map {
-            ParameterJSON($0.id, of: parameters, chain)
+            ParameterJSON($0.id, of: parameters, supply: supply, chain)
         }
     }
 }

@@ -213,7 +213,7 @@ public struct StakingJSON: Codable, Sendable {
             expected: ExpectedTimeJSON(view.epochEnd, dates))
         exit = Exit(epoch: view.release.exit, free: ReleaseJSON(view.release, dates))
         parameters = view.parameters.all.filter { StakingJSON.concerns($0.id) }.map {
-            ParameterJSON($0.id, of: view.parameters, chain)
+            ParameterJSON($0.id, of: view.parameters, supply: view.supply, chain)
         }
     }
 

@@ -79,15 +79,21 @@ extension Handlers {
             KindsJSON(Queries.parameters(over: await node.state()))
         }
         table.answer(Routes.parameters) { request, _ in
-            let parameters = Queries.parameters(over: await node.state())
+            let state = await node.state()
+            let (parameters, supply) = (
+                Queries.parameters(over: state), Queries.supply(over: state)
+            )
             return try page(
                 of: parameters.all.map {
-                    ParameterJSON($0.id, of: parameters, node.chain)
+                    ParameterJSON($0.id, of: parameters, supply: supply, node.chain)
                 },
                 request.query)
         }
         table.answer(Routes.parameter) { _, context in
-            let parameters = Queries.parameters(over: await node.state())
+            let state = await node.state()
+            let (parameters, supply) = (
+                Queries.parameters(over: state), Queries.supply(over: state)
+            )
             guard let id = ParameterID(name: context.parameter("name")),
                 id.revision <= parameters.revision
             else {
@@ -95,7 +101,7 @@ extension Handlers {
                     .parameterNotFound, "Unknown parameter.",
                     hint: "The names are at /v1/gov/params.")
             }
-            return ParameterJSON(id, of: parameters, node.chain)
+            return ParameterJSON(id, of: parameters, supply: supply, node.chain)
         }
     }
 

@@ -48,7 +48,9 @@ extension Handlers {
                 uptimeSeconds: UInt64(start.duration(to: .now).components.seconds))
         }
         table.answer(Routes.chain) { _, _ in
-            ChainJSON(node.chain, Queries.parameters(over: await node.state()))
+            let state = await node.state()
+            return ChainJSON(
+                node.chain, Queries.parameters(over: state), supply: Queries.supply(over: state))
         }
         table.answer(Routes.mempool) { _, _ in MempoolJSON(await node.status()) }
         table.answer(Routes.peers) { request, context in

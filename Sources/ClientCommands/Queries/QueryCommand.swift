@@ -69,8 +69,8 @@ package struct QueryCommand: ParsableCommand {
                 options.output.show(parameter, id: printable(parameter.text)) {
                     // A parameter of a newer node has no id here.
                     let id = ParameterID(name: name)
-                    let least = id.map { chain.text(chain.bounds(of: $0).least, of: $0) }
-                    let most = id.map { chain.text(chain.bounds(of: $0).most, of: $0) }
+                    let least = id.map { chain.text(parameter.min.value, of: $0) }
+                    let most = id.map { chain.text(parameter.max.value, of: $0) }
                     let other = id.flatMap { chain.otherValue(of: $0) }
                     return [
                         "name   \(printable(parameter.name))",
@@ -159,12 +159,17 @@ extension ChainInfo {
     /// A value that a decision could give a parameter and that is not its present one, as people
     /// write it.
     func otherValue(of id: ParameterID) -> String? {
-        let (least, most) = bounds(of: id)
+        // An example needs no exact limits, so the supply is not fetched.
+        let supply = Amount(.max)
+        let (least, most) = parameters.voteBounds(of: id, supply: supply, decimals: decimals)
+            .values(isDevelopment: parameters.rulesKind == .development)
         let now = parameters[id]
         let candidates: [ParameterValue]
         switch now {
         case .integer(let number):
-            candidates = [.integer(number.advanced(clampingBy: number)), least, most]
+            candidates = [
+                .integer(number.advanced(clampingBy: number)), least, most, .integer(number / 2),
+            ]
         case .ratio(let numerator, let denominator):
             let more = ParameterValue.ratio(
                 numerator: numerator < .max ? numerator + 1 : numerator, denominator: denominator)
@@ -173,7 +178,8 @@ extension ChainInfo {
         let other = candidates.first { value in
             var changed = parameters
             return !value.isSame(as: now) && (try? changed.set(id, to: value)) != nil
-                && changed.validate(supply: nil, revision, decimals: decimals).isEmpty
+                && parameters.problem(changingTo: changed, supply: supply, decimals: decimals)
+                    == nil
         }
         return other.map { text($0, of: id).replacing(" ", with: "").lowercased() }
     }
