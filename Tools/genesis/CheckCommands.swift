@@ -22,6 +22,7 @@ extension GenesisCommand {
 
         func run() throws {
             let genesis = try GenesisFile.readChecked(options.genesis)
+            defer { warnOfOutdatedLinks(genesis) }
             guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }
             Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
@@ -50,6 +51,10 @@ extension GenesisCommand {
             }
             let electorate = Electorate(genesis)
             Console.write("voters      \(electorate.summary)")
+            if !genesis.invitations.isEmpty {
+                Console.write("invitations \(electorate.invitationSummary)")
+            }
+            Console.write("unstaked    \(electorate.unstakedSummary)")
             if genesis.revision >= .two {
                 let room = genesis.print(genesis.stakeCapacity)
                 Console.write("capacity    the validators have room for \(room) more stake")
@@ -63,16 +68,31 @@ extension GenesisCommand {
             }
         }
 
+        /// Only the coordinator has the links file, so its absence is no fault.
+        private func warnOfOutdatedLinks(_ genesis: Genesis) {
+            let path = GenesisLinks.defaultPath(beside: options.genesis)
+            guard !genesis.invitations.isEmpty, !options.quiet,
+                (try? GenesisLinks(path: path, of: genesis))?.isOutdated(for: genesis) == true
+            else { return }
+            Console.note(
+                "warning: the links in \(path) have an earlier genesis hash; update them with "
+                    + Shell.command(["genesis", "links", "--page", "URL"] + options.flag))
+        }
+
         /// The earliest dates, if the chain starts on time.
         static func firstVotes(of genesis: Genesis) -> [String] {
             let late = Track.allCases.filter { $0.waitsForWarmUp(genesis.revision) }
             guard genesis.parameters.warmUp > 0, !late.isEmpty else { return [] }
             let early = Track.allCases.filter { !late.contains($0) }
             let date = genesis.time.advanced(by: 2 * genesis.parameters.warmUp)
+            let pauses =
+                genesis.revision.suspendsOpeningDelay
+                ? ", or if transfers, staking or streams are paused" : ""
             func names(_ tracks: [Track]) -> String { tracks.map(\.name).joined(separator: ", ") }
             return [
                 "first votes \(names(early)): from the start",
                 "            \(names(late)): one epoch after \(TimeText.print(date))",
+                "            later if the chain starts late\(pauses)",
             ]
         }
 

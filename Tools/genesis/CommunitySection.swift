@@ -3,7 +3,7 @@ import Cryptography
 import Terminal
 import Texts
 
-// The `vesting` and `community` fields of a genesis file.
+// The `vesting`, `invitations` and `community` fields of a genesis file.
 extension StrictReader {
     mutating func vesting(_ json: JSON?, prefix: String?) -> [GenesisVesting] {
         items(of: json, at: "vesting", limit: GenesisVesting.countMax).compactMap { item in
@@ -22,6 +22,20 @@ extension StrictReader {
             return GenesisVesting(
                 VestingPlan(recipient: recipient, amount: total, cliff: spans[1] ?? 0, over: over),
                 staked: amounts[1] ?? .zero)
+        }
+    }
+
+    mutating func invitations(_ json: JSON?) -> [GenesisInvitation] {
+        items(of: json, at: "invitations", limit: Genesis.accountsMax).compactMap { item in
+            let fields = fields(
+                of: item.value, at: item.path, required: ["key", "amount", "lifetime"])
+            let key = key(fields["key"], at: item.path + ".key")
+            let amount = amount(fields["amount"], at: item.path + ".amount")
+            let lifetime = string(
+                fields["lifetime"], at: item.path + ".lifetime", expected: "a duration like 90d"
+            ) { try? DurationText.parse($0) }
+            guard let key, let amount, let lifetime else { return nil }
+            return GenesisInvitation(key: key, amount: amount, lifetime: lifetime)
         }
     }
 
@@ -45,6 +59,15 @@ extension GenesisVesting {
             "amount": .string("\(plan.amount.value)"), "staked": .string("\(staked.value)"),
             "cliff": .string(DurationText.print(plan.cliff)),
             "over": .string(DurationText.print(plan.over)),
+        ])
+    }
+}
+
+extension GenesisInvitation {
+    var json: JSON {
+        .object([
+            "key": .string(key.hex), "amount": .string("\(amount.value)"),
+            "lifetime": .string(DurationText.print(lifetime)),
         ])
     }
 }

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Terminal
+import Texts
 
 /// Who can vote on the first day of a valid genesis, and how many of them each track needs.
 struct Electorate {
@@ -19,6 +20,31 @@ struct Electorate {
 
     private var holders: Set<Address> {
         Set(genesis.accounts.map(\.address) + genesis.vesting.map(\.plan.recipient) + stake.keys)
+    }
+
+    private var invited: Amount { genesis.invitations.map(\.amount).clampedSum }
+
+    /// Everything that could vote once it is staked, which excludes the treasury.
+    private var unstaked: Amount {
+        let liquid = genesis.accounts.flatMap(\.balances).map(\.amount)
+        return (liquid + genesis.vesting.map(\.unstaked) + [invited]).clampedSum
+    }
+
+    var invitationSummary: String {
+        "\(genesis.invitations.count) open, with \(genesis.print(invited)); "
+            + Self.invitedMembersWait(genesis)
+    }
+
+    static func invitedMembersWait(_ genesis: Genesis) -> String {
+        let warmUp = genesis.parameters.warmUp
+        return "invited members cannot vote until "
+            + (warmUp > 0 ? "\(DurationText.print(warmUp)) after " : "") + "they join and stake"
+    }
+
+    var unstakedSummary: String {
+        let share = PercentText.print(unstaked.value, of: genesis.supply?.value ?? 0)
+        return "\(genesis.print(unstaked)) outside the treasury cannot vote yet: "
+            + "\(share) of the supply"
     }
 
     var summary: String {
@@ -49,12 +75,15 @@ struct Electorate {
         return .object([
             "voters": .number(stake.count), "holders": .number(holders.count),
             "stakeCapacity": .string("\(genesis.stakeCapacity.value)"), "tracks": .array(tracks),
+            "invitations": .number(genesis.invitations.count),
+            "invitedAmount": .string("\(invited.value)"),
+            "unstakedAmount": .string("\(unstaked.value)"),
         ])
     }
 
     var warnings: [String] {
         var lines: [String] = []
-        let isLasting = genesis.kind != .development || genesis.parameters.isRehearsal
+        let isLasting = genesis.hasMainnetRules
         let funded = genesis.accounts.filter { !$0.balances.isEmpty }.map(\.address)
         let stranded = (isLasting ? holders : Set(genesis.vesting.map(\.plan.recipient)))
             .subtracting(funded)
@@ -64,8 +93,6 @@ struct Electorate {
                     + (stranded.count > 1 ? " and \(stranded.count - 1) more" : "")
                     + ". Stake and vesting tokens cannot pay fees; leave each a small balance")
         }
-        let liquid = genesis.accounts.flatMap(\.balances).map(\.amount)
-        let unstaked = (liquid + genesis.vesting.map(\.unstaked)).clampedSum
         if isLasting, genesis.revision >= .two, unstaked > genesis.stakeCapacity {
             lines.append(
                 "members hold \(genesis.print(unstaked)) unstaked, but validators have room for "

@@ -1,6 +1,6 @@
 import Chain
-import Ledger
 import Terminal
+import Texts
 
 /// What a sound genesis means for the people who found it: how many validators may fail, and what
 /// it costs to stop the chain.
@@ -38,6 +38,7 @@ struct GenesisAdvice {
         let parts = [
             (accounts, "in accounts"), (treasury, "in the treasury"),
             (sum(genesis.vesting.map(\.unstaked)), "in vesting streams and not staked"),
+            (sum(genesis.invitations.map(\.amount)), "in invitations"),
             (Amount(staked), "staked, in addition to account balances"),
         ]
         return parts.filter { $0.0 > .zero }.map { "\(genesis.print($0.0)) \($0.1)" }
@@ -60,13 +61,18 @@ struct GenesisAdvice {
         guard genesis.revision.hasSecondCall, genesis.parameters.allowsSecondCall else {
             return full
         }
+        if genesis.revision.restrictsSecondCalls {
+            return full + "; a second call needs a third of the quorum, but decides only polls, "
+                + "small and medium spends and upgrades"
+        }
         return full + "; \(quorum(.spendSmall, dividedBy: 3)) and "
             + "\(quorum(.constitution, dividedBy: 3)) at a second call"
     }
 
     /// One line each.
     var warnings: [String] {
-        accountWarnings + endpointWarnings + powerWarnings + feeWarnings
+        accountWarnings + endpointWarnings + powerWarnings + feeWarnings + periodWarnings
+            + safeguardWarnings
             + Electorate(genesis).warnings
     }
 
@@ -83,6 +89,35 @@ struct GenesisAdvice {
             "gov.depositBase=" + genesis.print(Amount(base)).lowercased().replacing(" ", with: "")
         return "for a supply of \(genesis.print(supply)), use a smaller deposit: "
             + Shell.command(["genesis", "set", change, "--genesis", path])
+    }
+
+    private var periodWarnings: [String] {
+        let parameters = genesis.parameters
+        let tracks = Track.allCases.filter { parameters.row($0).period > parameters.unbonding }
+        guard genesis.hasMainnetRules, !tracks.isEmpty else { return [] }
+        return [
+            "the voting period exceeds staking.unbonding "
+                + "(\(DurationText.print(parameters.unbonding))) on these tracks: "
+                + tracks.map(\.name).joined(separator: ", ")
+                + ". Voters can withdraw their stake before such a vote ends; shorten the voting "
+                + "period or lengthen unbonding"
+        ]
+    }
+
+    /// Values that a genesis can set, although no vote can.
+    private var safeguardWarnings: [String] {
+        guard genesis.hasMainnetRules, genesis.revision.keepsModulesUsable else { return [] }
+        var lines: [String] = []
+        if genesis.parameters.warmUp < 12 * Milliseconds.hour {
+            lines.append(
+                "staking.warmUp is below 12h: new stake votes almost at once, and the opening "
+                    + "delay is too short for members to join")
+        }
+        let minYes = genesis.parameters.row(.fast).minYes
+        if 2 * UInt64(minYes.numerator) < UInt64(minYes.denominator) {
+            lines.append("gov.fastMinYes is below 1/2: a minority can take emergency actions")
+        }
+        return lines
     }
 
     private var feeWarnings: [String] {
@@ -155,10 +190,8 @@ struct GenesisAdvice {
 }
 
 extension Genesis {
-    /// What a balance of the native asset begins with at least once the chain runs: the price of
-    /// its room in the state, for which the ledger asks as if it were so much gas.
-    var leastBalance: Amount {
-        guard revision >= .two else { return .zero }
-        return Fees.minimumFee(gasLimit: 4_000_000, floor: parameters.priceFloor) ?? .zero
-    }
+    var hasMainnetRules: Bool { kind != .development || parameters.isRehearsal }
+
+    /// The minimum balance once the chain runs.
+    var leastBalance: Amount { revision >= .two ? parameters.minBalance : .zero }
 }

@@ -13,7 +13,7 @@ public struct GenesisCommand: ParsableCommand {
             NewGenesis.self, AddAccount.self, AddAccounts.self, AddVesting.self, RemoveAccount.self,
             Entry.self, AddValidator.self,
             RemoveValidator.self, SetValue.self, PublishKeys.self,
-            Check.self, Hash.self, Diff.self, Collect.self,
+            Check.self, Hash.self, Diff.self, Collect.self, Links.self,
         ])
 
     public init() {}

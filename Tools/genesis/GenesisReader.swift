@@ -51,7 +51,10 @@ extension StrictReader {
             required: [
                 "chainID", "kind", "time", "timeMs", "prefix", "nativeAsset", "parameters",
                 "accounts", "treasury", "validators", "delegations",
-            ], optional: ["protocolVersion", "rules", "continues", "vesting", "community"])
+            ],
+            optional: [
+                "protocolVersion", "rules", "continues", "vesting", "community", "invitations",
+            ])
         let chainID = string(
             fields["chainID"], at: "chainID",
             expected: "3 to 32 characters from a-z, 0-9 and -", parse: ChainID.init)
@@ -67,7 +70,7 @@ extension StrictReader {
             return isValid && (1...Genesis.prefixBytesMax).contains(text.utf8.count) ? text : nil
         }
         let asset = asset(fields["nativeAsset"])
-        var parameters = parameters(fields["parameters"], kind: kind, asset: asset)
+        var parameters = parameters(fields["parameters"], kind: kind, asset: asset, revision)
         if isRehearsal(fields["rules"], kind: kind) { parameters = parameters?.rehearsal }
         let accounts = items(of: fields["accounts"], at: "accounts", limit: Genesis.accountsMax)
             .map { account($0.value, at: $0.path, prefix: prefix) }
@@ -81,6 +84,7 @@ extension StrictReader {
         let continuation = fields["continues"].flatMap { self.continuation($0, prefix: prefix) }
         let vesting = vesting(fields["vesting"], prefix: prefix)
         let community = community(fields["community"])
+        let invitations = invitations(fields["invitations"])
         guard problems.isEmpty, let chainID, let revision, let time, let prefix, let asset,
             let parameters
         else { return nil }
@@ -90,6 +94,7 @@ extension StrictReader {
             validators: validators.compactMap(\.self), delegations: delegations.compactMap(\.self))
         genesis.continuation = continuation
         (genesis.vesting, genesis.community) = (vesting, community)
+        genesis.invitations = invitations
         genesis.authorities = accounts.compactMap(\.?.authority)
         return genesis
     }
@@ -172,8 +177,9 @@ extension StrictReader {
         } != nil
     }
 
-    private mutating func parameters(_ json: JSON?, kind: ChainKind?, asset: Asset?) -> Parameters?
-    {
+    private mutating func parameters(
+        _ json: JSON?, kind: ChainKind?, asset: Asset?, _ revision: Revision?
+    ) -> Parameters? {
         let values = fields(
             of: json, at: "parameters",
             required: ParameterID.allCases.filter { $0.revision == .one }.map(\.name),
@@ -181,6 +187,13 @@ extension StrictReader {
         let decimals = asset?.decimals ?? 6
         let symbol = asset?.symbol ?? "alt"
         var parameters = Parameters(kind: kind ?? .development, decimals: decimals)
+        // Before version 4, an omitted deposit is unscaled, and the genesis hash depends on that.
+        if let revision, revision.keepsModulesUsable {
+            let scaled = Parameters(kind: parameters.kind, decimals: decimals, for: revision)
+            if scaled.byteDeposit != parameters.byteDeposit {
+                try? parameters.set(.general(.byteDeposit), to: .integer(scaled.byteDeposit.value))
+            }
+        }
         for id in ParameterID.allCases {
             guard let json = values[id.name] else { continue }
             let path = "parameters.\(id.name)"
@@ -298,7 +311,7 @@ extension StrictReader {
         return GenesisDelegation(delegator: delegator, validator: validator, amount: amount)
     }
 
-    private mutating func key(_ json: JSON?, at path: String) -> PublicKey? {
+    mutating func key(_ json: JSON?, at path: String) -> PublicKey? {
         string(
             json, at: path, expected: "a public key of 64 lower-case hexadecimal digits",
             parse: PublicKey.init(hex:))

@@ -25,6 +25,7 @@ extension Genesis {
             "delegations": .array(delegations.map { $0.json(prefix: prefix) }),
             "vesting": vesting.isEmpty ? nil : .array(vesting.map { $0.json(prefix: prefix) }),
             "community": community.isEmpty ? nil : community.json,
+            "invitations": invitations.isEmpty ? nil : .array(invitations.map(\.json)),
             "continues": continuation?.json(prefix: prefix),
         ])
     }

@@ -2,7 +2,6 @@ import ArgumentParser
 import Chain
 import Cryptography
 import KeyTool
-import Ledger
 import Terminal
 import Texts
 
@@ -16,6 +15,9 @@ extension GenesisCommand {
                 vesting (a period), cliff and vesting amount. The amount includes stake and \
                 vesting tokens. To stake, add the validators first.
 
+                Rows without an address become invitations, and their secret links go to a \
+                separate file. Complete the links with `genesis links` once the genesis is final.
+
                 Example:
                   althing genesis add-accounts members.csv
                 """)
@@ -26,18 +28,23 @@ extension GenesisCommand {
         @Option(help: "Stake this share of each amount, like 90%, spread over the validators.")
         var stake: String?
 
-        @Option(
-            help: "Give the amounts of rows without an address to this account, to invite them.")
+        @Option(help: "The file for the invitation links (default: GENESIS-invitations.csv).")
+        var links: String?
+
+        @Option(help: "When unused invitations go to the treasury, at most 180d (default: 90d).")
+        var expires: String?
+
+        @Option(help: "Give the amounts of rows without an address to this account instead.")
         var inviter: String?
 
         @Flag(help: "Leave out rows without an address.")
         var skipMissing = false
 
-        @Flag(help: "Replace the balance, stake and vesting of accounts already in the draft.")
+        @Flag(help: "Replace the allocations of members who are already in the draft.")
         var replace = false
 
         @Flag(
-            help: "With --replace, remove the accounts that are not in the list, except operators.")
+            help: "With --replace, remove unlisted accounts and invitations, except operators.")
         var removeUnlisted = false
 
         @OptionGroup var listOptions: ListOptions
@@ -47,6 +54,9 @@ extension GenesisCommand {
         func validate() throws {
             guard replace || !removeUnlisted else {
                 throw ValidationError("--remove-unlisted needs --replace")
+            }
+            guard expires == nil || inviter == nil && !skipMissing else {
+                throw ValidationError("--expires cannot be used with --inviter or --skip-missing")
             }
         }
 
@@ -59,12 +69,16 @@ extension GenesisCommand {
                 list.skip(because: "no address") { [list] in list.cell(.address, of: $0).isEmpty }
             }
             let members = try members(in: list, genesis)
-            let reserve = try reserve(for: list, genesis)
+            let guests = try guests(in: list, genesis)
+            let reserve = guests.map(\.amount).clampedSum
+            var links = try linksFile(for: guests, genesis)
+            var notes =
+                try links.map { try removeInvitations(of: guests, list, $0, in: &genesis) } ?? []
             let listed = Set(members.map(\.address))
             let replaced = genesis.accounts.count { listed.contains($0.address) }
             if replace { genesis.remove(listed) }
             genesis.accounts.removeAll { listed.contains($0.address) }
-            let unlisted = replace ? handleUnlisted(in: &genesis) : []
+            if replace { notes += handleUnlisted(in: &genesis) }
             try genesis.add(members, from: list)
             var lines = Self.summary(of: members, genesis)
             if replaced > 0 { lines.append("replaced  the earlier balance of \(replaced) of them") }
@@ -78,10 +92,20 @@ extension GenesisCommand {
                 }
                 genesis.credit([address], reserve)
                 lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
+            } else if !guests.isEmpty {
+                links?.invite(guests, lifetime: try lifetime(), in: &genesis)
+                lines += invitationSummary(of: guests, genesis)
+            }
+            if !guests.isEmpty {
+                notes.append("warning: " + Electorate.invitedMembersWait(genesis))
             }
             try genesis.checkSizes()
-            (list.summary.dropFirst(options.quiet ? 1 : 0) + unlisted).forEach(Console.note)
-            try options.write(genesis.sorted, lines.joined(separator: "\n"))
+            genesis = genesis.sorted
+            // The secrets are durable before the draft refers to them; a repeat reuses them.
+            try links?.save(for: genesis)
+            notes += links?.warnings(for: genesis) ?? []
+            (list.summary.dropFirst(options.quiet ? 1 : 0) + notes).forEach(Console.note)
+            try options.write(genesis, lines.joined(separator: "\n"))
         }
 
         /// The draft does not record which import added an account, so the user must decide.
@@ -141,27 +165,6 @@ extension GenesisCommand {
             return try list.map(entries, row: \.row) {
                 try MemberAllocation($0, in: list, share: share, genesis)
             }
-        }
-
-        /// The total of the rows without an address.
-        private func reserve(for list: AccountList, _ genesis: Genesis) throws -> Amount {
-            try list.guests { row in
-                guard inviter != nil else {
-                    throw ListProblem("no address; pass --inviter ACCOUNT or --skip-missing")
-                }
-                let terms = [ListColumn.vesting, .cliff, .vestingAmount].map {
-                    list.cell($0, of: row)
-                }
-                guard terms.allSatisfy(["", "0"].contains) else {
-                    throw ListProblem("vesting needs an address, because invitations do not vest")
-                }
-                let amount = try list.amount(.amount, of: row, in: genesis.nativeAsset)
-                let minimum = genesis.parameters.minInvitation
-                guard amount >= minimum else {
-                    throw ListProblem("an invitation needs at least \(genesis.print(minimum))")
-                }
-                return amount
-            }.clampedSum
         }
 
         private static func summary(of members: [MemberAllocation], _ genesis: Genesis) -> [String]
@@ -278,6 +281,7 @@ extension Genesis {
     func checkSizes() throws {
         let limits = [
             ("accounts", accounts.count, Self.accountsMax),
+            ("accounts and invitations", accounts.count + invitations.count, Self.accountsMax),
             ("delegations", delegations.count, Self.delegationsMax),
             ("vesting streams", vesting.count, GenesisVesting.countMax),
         ]

@@ -77,7 +77,9 @@ struct ProblemText {
         }
         return
             text
-            .replacing(/\bis ([0-9]+), below (staking\.[a-zA-Z]+) \(([0-9]+)\)/) {
+            .replacing(
+                /\bis ([0-9]+), below (staking\.[a-zA-Z]+|the minimum invitation) \(([0-9]+)\)/
+            ) {
                 "is \(amount($0.1)), below \($0.2) (\(amount($0.3)))"
             }
             .replacing(/depositBase is ([0-9]+), above/) {

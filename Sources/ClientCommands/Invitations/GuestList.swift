@@ -2,17 +2,8 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
-import Ledger
+import GenesisTool
 import Terminal
-
-/// Someone to invite.
-struct Guest {
-    /// As in `ListTable.person(in:)`.
-    var person = ""
-    var label = ""
-    var cells: [(title: String, text: String)] = []
-    let amount: Amount
-}
 
 /// The people whom `invite create` funds.
 struct GuestList {
@@ -22,7 +13,7 @@ struct GuestList {
     private var members: Set<String> = []
 
     init(count: Int, amount: Amount) {
-        guests = (1...count).map { Guest(label: "link \($0)", amount: amount) }
+        guests = (1...count).map { Guest(number: $0, amount: amount) }
     }
 
     /// - Parameter standard: the amount for rows without one.
@@ -33,7 +24,7 @@ struct GuestList {
             throw ValidationError("invitations cannot use --sum-duplicates; merge the rows")
         }
         var list = try AccountList(file: file, options)
-        let (chain, table, columns) = (builder.chain, list.table, list.otherColumns)
+        let (chain, table) = (builder.chain, list.table)
         let asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
         let addressed = list.rows.filter { !list.cell(.address, of: $0).isEmpty }
         members = Set(
@@ -54,13 +45,11 @@ struct GuestList {
             let amount =
                 try (list.cell(.amount, of: row).isEmpty ? standard : nil)
                 ?? list.amount(.amount, of: row, in: asset)
-            let (minimum, label) = (chain.parameters.minInvitation, table.label(of: row))
+            let minimum = chain.parameters.minInvitation
             guard amount >= minimum else {
                 throw ListProblem("an invitation needs at least \(chain.text(minimum))")
             }
-            return Guest(
-                person: table.person(in: row), label: "line \(row.line): \(printable(label))",
-                cells: columns.map { ($0.title, row[$0.index]) }, amount: amount)
+            return Guest(row, of: list, amount: amount)
         }
         guard !guests.isEmpty else {
             throw CommandError(
@@ -74,16 +63,13 @@ struct GuestList {
 
     /// Each guest's position in the links file; nil for a guest who has no link yet.
     func positions(in file: LinksFile, refunded: Set<PublicKey>) throws -> [Int?] {
-        // Guests without a name are interchangeable, so they match in order.
-        var unmatched = Dictionary(grouping: file.entries.indices) { file.entries[$0].person }
-            .mapValues { $0[...] }
-        let positions = guests.map { unmatched[$0.person]?.popFirst() }
-        let absent = unmatched.filter { $0.key.isEmpty || !members.contains($0.key) }.values
-            .joined().sorted().filter { !refunded.contains(file.entries[$0].key) }.map {
-                printable(file.entries[$0].label)
-            }
+        let positions = file.positions(of: guests)
+        let matched = Set(positions.compactMap(\.self))
+        let absent = file.entries.indices.filter { !matched.contains($0) }.map { file.entries[$0] }
+            .filter { $0.person.isEmpty || !members.contains($0.person) }
+            .filter { !refunded.contains($0.key) }
         guard !absent.isEmpty else { return positions }
-        let names = absent.prefix(20).joined(separator: ", ") + (absent.count > 20 ? ", …" : "")
+        let names = LinksFile.names(of: absent)
         // A corrected name or e-mail address looks like one person leaving and another joining.
         if let new = positions.firstIndex(of: nil) {
             throw CommandError(

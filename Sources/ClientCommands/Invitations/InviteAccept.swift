@@ -58,7 +58,7 @@ extension InviteCommand {
             guard chain.genesisHash == link.genesisHash else {
                 throw CommandError(
                     "tx.wrong_chain", "the invitation is for a different chain",
-                    hint: "pass --node \(printable(link.page))", exit: .refused)
+                    hint: Self.wrongChainHint(for: link, chain), exit: .refused)
             }
             let invitation = try await builder.client.get(Routes.invitation, link.funder, link.key)
                 .value
@@ -100,11 +100,19 @@ extension InviteCommand {
             }
             builder.openKeys[.ed25519(link.key)] = OpenKeys.Key(SigningKey(seed: link.secret))
             builder.planner.invitation = invitation
+            let isFromGenesis = invitation.funder.text == chain.text(ModuleID.treasury.address)
             try await desk.send(
                 actions,
                 summary:
                     "accept invitation \(invitation.id): \(chain.text(invitation.amount)) from "
-                    + names.long(invitation.funder.text), effects: effects)
+                    + (isFromGenesis ? "the community" : names.long(invitation.funder.text)),
+                effects: effects)
+        }
+
+        private static func wrongChainHint(for link: InvitationLink, _ chain: ChainInfo) -> String {
+            let node = "pass --node \(link.page == "/" ? "URL" : printable(link.page))"
+            guard link.funder == chain.text(ModuleID.treasury.address) else { return node }
+            return node + ", or ask the sender to update the link with `althing genesis links`"
         }
 
         /// Keeps a poll's deposit, 100 comments and the fees for several hundred votes liquid. Only

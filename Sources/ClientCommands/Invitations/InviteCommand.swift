@@ -3,6 +3,7 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
+import GenesisTool
 import Terminal
 
 /// `althing invite`: links that give a new member an account with stake.
@@ -30,10 +31,10 @@ package struct InviteCommand: ParsableCommand {
             commandName: "list", abstract: "List your invitations, and who accepted them.",
             discussion: "Example:\n  althing invite list --from alice")
 
-        @Option(help: "The account that funded them (default: from the profile).")
+        @Option(help: "Their funder; treasury for genesis invitations (default: from the profile).")
         var from: String?
 
-        @Option(help: "A file from `invite create`, to show whom each invitation was for.")
+        @Option(help: "The links file, to show whom each invitation was for.")
         var links: String?
 
         @OptionGroup var options: ClientOptions

@@ -4,6 +4,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import Foundation
+import GenesisTool
 import KeyTool
 import Ledger
 import Terminal
@@ -130,14 +131,9 @@ extension InviteCommand {
             guard FileManager.default.fileExists(atPath: to) else {
                 return LinksFile(path: to, titles: list.guests.first?.cells.map(\.title) ?? [])
             }
-            let file = try LinksFile(reading: to)
-            let links = file.entries.map(\.link)
-            guard !links.isEmpty, Set(links.map(\.secret)).count == links.count else {
-                throw LinksFile.unusable(to, "it has no links, or one link twice")
+            return try LinksFile(reading: to, option: "--to") {
+                $0.funder == funder && $0.genesisHash == chain.genesisHash
             }
-            guard links.allSatisfy({ $0.funder == funder && $0.genesisHash == chain.genesisHash })
-            else { throw LinksFile.unusable(to, "it has links of another account or chain") }
-            return file
         }
 
         /// - Parameter earlier: a link from this run, whose page and checkpoint are reused.
@@ -151,14 +147,7 @@ extension InviteCommand {
                 return link
             }
             let page = page ?? builder.client.base
-            guard let url = URL(string: page), ["http", "https"].contains(url.scheme),
-                url.host != nil, url.user == nil, !page.contains(where: { "#<>\" ".contains($0) })
-            else { throw ValidationError("--page must be a URL such as https://node.example.org") }
-            if url.scheme != "https" {
-                Console.note(
-                    "warning: links to \(page) will not work on other devices; pass an https --page"
-                )
-            }
+            try InvitationLink.check(page: page)
             let checkpoint = try await builder.client.trusting.get(Routes.status).checkpoint
             return InvitationLink(
                 page: page, genesisHash: builder.chain.genesisHash, funder: funder,

@@ -2,6 +2,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import Foundation
+import GenesisTool
 import KeyTool
 import Terminal
 

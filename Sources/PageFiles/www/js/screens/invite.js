@@ -241,7 +241,7 @@ function welcome(page) {
     ),
     profileStatement(community),
     terms([
-      ['Invited by', who(invite.from)],
+      ['Invited by', invite.from === chain.treasury ? 'The community' : who(invite.from)],
       ['Valid until', time(invitation.expiresMs)],
       ['Cost', 'None: the invitation pays for joining.'],
     ]),

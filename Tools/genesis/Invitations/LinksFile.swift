@@ -4,49 +4,64 @@ import Foundation
 import KeyTool
 import Terminal
 
-/// The CSV file of `invite create`, which records whose link is whose.
+/// The CSV file of `invite create` and `genesis add-accounts`, which records whose link is whose.
 ///
 /// A spreadsheet or a mail-merge tool may have reordered it, added columns or changed its dialect.
-struct LinksFile {
-    struct Entry {
+package struct LinksFile {
+    package struct Entry {
         /// As in `ListTable.person(in:)`.
-        let person: String
-        let label: String
+        package let person: String
+        package let label: String
         var link: InvitationLink
+        /// The link's key, which is slow to derive.
+        package fileprivate(set) var key: PublicKey
         var cells: [String]
-
-        var key: PublicKey { link.key }
     }
 
-    let path: String
-    private(set) var entries: [Entry] = []
+    package let path: String
+    package private(set) var entries: [Entry] = []
     private var titles: [String]
 
     /// A file that does not exist yet.
-    init(path: String, titles: [String]) {
+    package init(path: String, titles: [String]) {
         self.path = path
         self.titles = titles + ["amount", "link"]
     }
 
-    init(reading path: String) throws {
+    /// - Parameters:
+    ///   - option: the flag that selects another file.
+    ///   - isOwn: whether a link has the expected funder and chain.
+    package init(reading path: String, option: String, isOwn: (InvitationLink) -> Bool) throws {
+        func unusable(_ cause: String) -> CommandError {
+            CommandError(
+                "file.exists", "cannot use \(path): \(cause)",
+                hint: "if it holds this list's links, restore it; only for other people, choose "
+                    + "another file with \(option)", exit: .refused)
+        }
         self.path = path
         guard let table = try? Self.table(ListFile.text(at: path)) else {
-            throw Self.unusable(path, "it is not a file from `invite create`")
+            throw unusable("it is not a file of invitation links")
         }
         titles = table.titles
         entries = try table.body.map { row in
             guard let entry = Self.entry(row, of: table) else {
-                throw Self.unusable(path, "line \(row.line) has no complete invitation link")
+                throw unusable("line \(row.line) has no complete invitation link")
             }
             return entry
+        }
+        guard !entries.isEmpty, Set(entries.map(\.key)).count == entries.count else {
+            throw unusable("it has no links, or one link twice")
+        }
+        guard entries.map(\.link).allSatisfy(isOwn) else {
+            throw unusable("it has links of another account or chain")
         }
     }
 
     /// Whom each link is for. Rows without a link are skipped, because nothing is funded from this.
-    static func labels(in path: String) throws -> [PublicKey: String] {
+    package static func labels(in path: String) throws -> [PublicKey: String] {
         let text = try ListFile.text(at: path)
         guard let table = try? table(text) else { return [:] }
-        let pairs = table.body.compactMap { entry($0, of: table) }.map { ($0.link.key, $0.label) }
+        let pairs = table.body.compactMap { entry($0, of: table) }.map { ($0.key, $0.label) }
         return Dictionary(pairs) { $1 }
     }
 
@@ -60,19 +75,27 @@ struct LinksFile {
         return row.cells.lazy.compactMap { InvitationLink($0) }.first.map {
             Entry(
                 person: table.person(in: row), label: label.isEmpty ? "line \(row.line)" : label,
-                link: $0, cells: row.cells)
+                link: $0, key: $0.key, cells: row.cells)
         }
     }
 
-    static func unusable(_ path: String, _ cause: String) -> CommandError {
-        CommandError(
-            "file.exists", "cannot use \(path): \(cause)",
-            hint: "if it holds this list's links, restore it; only for other people, choose "
-                + "another file with --to", exit: .refused)
+    /// Each guest's row; nil for a guest who has no link yet.
+    package func positions(of guests: [Guest]) -> [Int?] {
+        // Guests without a name are interchangeable, so they match in order.
+        var unmatched = Dictionary(grouping: entries.indices) { entries[$0].person }
+            .mapValues { $0[...] }
+        return guests.map { unmatched[$0.person]?.popFirst() }
     }
 
-    mutating func add(_ guest: Guest, _ link: InvitationLink) {
-        entries.append(Entry(person: guest.person, label: guest.label, link: link, cells: []))
+    /// The first 20 labels, for a message.
+    package static func names(of entries: [Entry]) -> String {
+        entries.prefix(20).map { printable($0.label) }.joined(separator: ", ")
+            + (entries.count > 20 ? ", …" : "")
+    }
+
+    package mutating func add(_ guest: Guest, _ link: InvitationLink) {
+        entries.append(
+            Entry(person: guest.person, label: guest.label, link: link, key: link.key, cells: []))
         var written: Set<Int> = []
         for (title, cell) in guest.cells + [("link", link.text)] {
             // Titles can repeat, and the list may have gained a column.
@@ -83,14 +106,15 @@ struct LinksFile {
         }
     }
 
-    mutating func replaceLink(of index: Int, with link: InvitationLink) {
+    package mutating func replaceLink(of index: Int, with link: InvitationLink) {
+        if link.secret != entries[index].link.secret { entries[index].key = link.key }
         entries[index].link = link
         entries[index].cells = entries[index].cells.map {
             InvitationLink($0) == nil ? $0 : link.text
         }
     }
 
-    mutating func setAmount(_ text: String, of index: Int) {
+    package mutating func setAmount(_ text: String, of index: Int) {
         guard let column = titles.lastIndex(of: "amount") else { return }
         set(text, column: column, of: index)
     }
@@ -100,7 +124,7 @@ struct LinksFile {
         entries[index].cells[column] = cell
     }
 
-    func save() throws {
+    package func save() throws {
         let rows = entries.map { $0.cells + titles.dropFirst($0.cells.count).map { _ in "" } }
         // The byte order mark makes Excel read names as UTF-8.
         let text = "\u{FEFF}" + ([titles] + rows).map { DelimitedText.line($0) + "\n" }.joined()

@@ -1,0 +1,91 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+extension GenesisCommand.AddAccounts {
+    /// The rows without an address.
+    func guests(in list: AccountList, _ genesis: Genesis) throws -> [Guest] {
+        try list.guests { row in
+            guard inviter != nil || genesis.revision.hasGenesisInvitations else {
+                throw ListProblem("no address; pass --inviter ACCOUNT or --skip-missing")
+            }
+            let terms = [ListColumn.vesting, .cliff, .vestingAmount].map {
+                list.cell($0, of: row)
+            }
+            guard terms.allSatisfy(["", "0"].contains) else {
+                throw ListProblem("vesting needs an address, because invitations do not vest")
+            }
+            let amount = try list.amount(.amount, of: row, in: genesis.nativeAsset)
+            let minimum = genesis.parameters.minInvitation
+            guard amount >= minimum else {
+                throw ListProblem("an invitation needs at least \(genesis.print(minimum))")
+            }
+            return Guest(row, of: list, amount: amount)
+        }
+    }
+
+    func lifetime() throws -> UInt64 {
+        let lifetime = try PeriodText.parse(expires ?? "90d", "--expires")
+        guard (1...Invitation.lifetimeMax).contains(lifetime) else {
+            throw ValidationError("--expires must be above 0 and at most 180d")
+        }
+        return lifetime
+    }
+
+    /// Nil if the draft neither has nor gets invitations.
+    func linksFile(for guests: [Guest], _ genesis: Genesis) throws -> GenesisLinks? {
+        guard !genesis.invitations.isEmpty || inviter == nil && !guests.isEmpty else { return nil }
+        let file = try GenesisLinks(
+            path: links ?? GenesisLinks.defaultPath(beside: options.genesis),
+            titles: guests.first?.cells.map(\.title) ?? [], of: genesis)
+        // Only the file says who is already invited, so without it someone could be funded twice.
+        let missing = file.missingCount(in: genesis)
+        guard missing == 0 || removeUnlisted else {
+            throw CommandError(
+                "genesis.links_missing",
+                "\(file.path) has no link for \(missing) of the draft's invitations",
+                hint: "restore the file, or pass it to --links. To replace lost links, import the "
+                    + "whole list with --replace --remove-unlisted", exit: .notFound)
+        }
+        return file
+    }
+
+    /// Removes the invitations that this import replaces.
+    ///
+    /// - Returns: with `--replace`, a line for every other invitation, removed or kept.
+    func removeInvitations(
+        of guests: [Guest], _ list: AccountList, _ file: GenesisLinks, in genesis: inout Genesis
+    ) throws -> [String] {
+        let invited = file.invited(guests, of: list, in: genesis)
+        guard replace || invited.isEmpty else {
+            throw CommandError(
+                "list.invalid", "already invited in the draft: \(LinksFile.names(of: invited))",
+                hint: "pass --replace; nothing was changed", exit: .usage)
+        }
+        let keys = Set(invited.map(\.key))
+        genesis.invitations.removeAll { keys.contains($0.key) }
+        guard replace, !genesis.invitations.isEmpty else { return [] }
+        let others = file.descriptions(in: genesis)
+        guard removeUnlisted else {
+            return others.map { "kept " + $0 } + [
+                "warning: the kept invitations are not in the list; to remove them, repeat this "
+                    + "command with --remove-unlisted"
+            ]
+        }
+        genesis.invitations = []
+        return others.map { "removed " + $0 }
+    }
+
+    func invitationSummary(of guests: [Guest], _ genesis: Genesis) -> [String] {
+        let amounts = guests.map(\.amount)
+        let total =
+            "invited   \(genesis.print(amounts.clampedSum)) for \(guests.count) "
+            + (guests.count == 1 ? "row" : "rows") + " without an address"
+        let flags = options.flag + (links.map { ["--links", $0] } ?? [])
+        let next = Shell.command(["genesis", "links", "--page", "URL"] + flags)
+        return [total] + amounts.extremes(genesis.print)
+            + ["once the genesis is final, complete the links: \(next)"]
+    }
+}

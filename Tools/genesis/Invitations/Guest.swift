@@ -1,0 +1,23 @@
+import Chain
+import Terminal
+
+/// Someone to invite.
+package struct Guest {
+    /// As in `ListTable.person(in:)`.
+    package let person: String
+    package let label: String
+    package let cells: [(title: String, text: String)]
+    package let amount: Amount
+
+    package init(number: Int, amount: Amount) {
+        (person, label, cells) = ("", "link \(number)", [])
+        self.amount = amount
+    }
+
+    package init(_ row: AccountList.Row, of list: AccountList, amount: Amount) {
+        person = list.table.person(in: row)
+        label = "line \(row.line): \(printable(list.table.label(of: row)))"
+        cells = list.otherColumns.map { ($0.title, row[$0.index]) }
+        self.amount = amount
+    }
+}
